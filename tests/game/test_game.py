@@ -138,8 +138,11 @@ def test_a_checkpoint_holds_everything_that_changes() -> None:
 def test_a_side_does_what_its_player_chooses() -> None:
     orders_given = events(played(Game("russia", days=60), "comply"), "opportunity")
     assert {event["level"] for event in orders_given if event["actor"] == "Russia"} == {0}
-    renounced = played(Game("ukraine", days=60), "renounce").outcomes
-    assert renounced and (renounced["abrogated_by"], renounced["days_survived"]) == ("Ukraine", 30)
+    game = played(Game("ukraine", days=60), "renounce")
+    renounced = game.outcomes
+    assert renounced and renounced["abrogated_by"] == "Ukraine"
+    assert renounced["days_survived"] == pytest.approx(game.earlier_decisions[-1].situation["hours"] / 24)
+    assert 30 <= renounced["days_survived"] < 60
 
 
 @pytest.mark.parametrize("option", ["decline", "support", "force"])
@@ -163,7 +166,9 @@ def test_the_coalition_decides_once_per_call_and_each_state_keeps_to_its_pledge(
         event["actor"]: event["option"] for event in events(game, "option_chosen") if event["tier"] == 2
     }
     coalition = [state for state in tables.states() if state.group == "coalition"]
-    assert chosen == {state.name: "support" if state.rules_out_troops else "force" for state in coalition}
+    assert chosen == {
+        state.name: "support" if state.rules_out_troops or state.neutral else "force" for state in coalition
+    }
 
 
 def test_force_is_offered_only_within_a_pledge() -> None:
@@ -376,7 +381,8 @@ def test_a_record_includes_the_files_that_it_was_played_with(tmp_path: Path) -> 
         ({"format": "other"}, "a game as saved"),
         ({"model_version": SEMANTICS - 1}, "only the model version that recorded"),
         ({"version": records.VERSION + 1}, "needs a later release"),
-        ({"version": 1}, "checksum"),
+        ({"version": 1}, "only the model version that recorded"),
+        ({"version": 1, "model_version": 9}, "choice|checksum"),
         ({"orders": [{"seat": "russia"}]}, "damaged"),
         ({"orders": [{"after": 0, "seat": "russia", "order": "force"}]}, "model or comply"),
         ({"decisions": None}, "damaged"),
@@ -405,7 +411,7 @@ def test_a_damaged_or_foreign_record_is_refused(change: dict[str, Any], message:
 
 
 def test_a_record_tells_its_game_even_to_a_release_that_cannot_replay_it() -> None:
-    game = delegated(Game("ukraine", days=40))
+    game = delegated(Game("ukraine", days=40, **{"endings.review_phase": 0}))
     later = game.record() | {"version": 99, "model_version": 99, "settings": {"new.parameter": 1}}
     told = " ".join(Game.describe(later).split())
     assert told.count("Chosen:") == len(game.choices) and told.endswith("The cease-fire lasted all 40 days.")

@@ -36,11 +36,12 @@ def futures_of(game: Game, number: int, runs: int, monkeypatch: pytest.MonkeyPat
 
 
 def test_the_debrief_sets_the_game_beside_the_ordinary_run() -> None:
-    game = played(Game("ukraine", days=40, seed=2), "renounce")
+    monthly = {"days": 40, "seed": 2, "endings.review_phase": 0}
+    game = played(Game("ukraine", **monthly), "renounce")
     number, before = len(game.choices), game.rows
     debrief = game.debrief(20, [number])
     assert debrief.played["text"].startswith("was renounced by Ukraine on day 30")
-    assert debrief.built_in["violence"] == ceasefire.run(days=40, seed=2).outcomes["violence"]
+    assert debrief.built_in["violence"] == ceasefire.run(**monthly).outcomes["violence"]
     [decision] = debrief.decisions
     keep, renounce = decision["options"]
     assert (decision["chosen"], decision["built_in"]) == ("renounce", "keep")

@@ -381,7 +381,7 @@ def test_a_missing_or_invalid_policy_file_is_refused(tmp_path):
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_the_reduced_scenario_keeps_the_response_probabilities_under_every_us_stance(stance):
     """States that decide together need a reliability that is adjusted to the US stance."""
-    settings = {"us.initial_stance": stance, "reliability.tier_2": 0.22}
+    settings = {"us.initial_stance": stance, "reliability.tier_2": 0.22, "us.leads_disengaged": 1}
     full, small = (f("multi-tier", settings=settings | ALL_FIGHT).world for f in (resolve, reduced))
     assert tier_probabilities(small).full[1:] == pytest.approx(tier_probabilities(full).full[1:])
     if stance == "conditional":

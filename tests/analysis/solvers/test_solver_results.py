@@ -41,8 +41,8 @@ def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(caps
     gain = result.summary()["gain"][0]
     assert gain < ceasefire.solve("article-5", runs=0, reliability=0.2, **COARSE).summary()["gain"][0]
 
-    words = ["solve", "--framework", "article-5", "--runs", "0", "--set", "reliability=0.9"]
-    words += [f"--set={key}={value}" for key, value in COARSE.items()]
+    words = ["solve", "--framework", "article-5", "--runs", "0"]
+    words += [f"--set={key}={value}" for key, value in (COARSE | {"reliability": 0.9}).items()]
     assert printed(*words).startswith(f"{result}\n\nAdd --details")
     assert json.loads(printed(*words, "--format", "json"))["exploitability"] == gain
     assert f"gains {gain:.1f} units" in result._repr_html_()
