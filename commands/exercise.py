@@ -74,7 +74,7 @@ class Sitting:
             raise KeyboardInterrupt(kept) from None
 
     def _part(self, path: str) -> dict[str, Any]:
-        if path.startswith(("doctrine", "debrief")) and not self.exercise.is_stored(path):
+        if self.exercise.is_slow(path):
             print("ceasefire: simulating the alternatives", file=sys.stderr, flush=True)
         return self.exercise.part(path)
 
@@ -200,7 +200,8 @@ class Sitting:
             self.talks.save(self.path)
 
     def _debrief(self, play: Play | None) -> None:
-        zone, no_deal, seed = self.stakes["zone"], self.stakes["no_deal"], self.talks.seed
+        zone, seed = self.stakes["zone"], self.talks.seed
+        no_deal = self.stakes["unsigned" if any(each.agreed for each in self.talks.replies) else "no_deal"]
         _heading("Debrief" if play else "The talks end without agreement")
         lost = self.stakes["rounds"][len(self.talks.replies) - 1]["lost_text"]
         _say(" ".join([f"{zone['title']}.", zone["text"], *zone["notes"], lost]))

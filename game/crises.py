@@ -23,6 +23,7 @@ from game.treaties import Doctrine, Regime, Treaty
 MOST_CRISES = 3
 """Crises after which the player is no longer interrupted."""
 TRIED = (
+    Regime(Treaty("zone", "rear", "uncapped", "phased"), Doctrine("support", "force")),
     Regime(Treaty("current", "none", "800", "phased"), Doctrine("decline", "decline")),
     Regime(Treaty("current", "none", "800", "phased"), Doctrine("support", "force")),
     Regime(Treaty("zone", "rear", "600", "lifted"), Doctrine("support", "support")),
@@ -46,9 +47,14 @@ def picked_replication(seed: int, number: int) -> int:
     """
     first = 0 if number == 1 else (picked_replication(seed, number - 1) // BLOCK + 1) * BLOCK
     for replication in range(first, first + SEARCHED):
-        if all(run_to_crisis(start(regime, seed, replication)) for regime in TRIED):
+        if all(_meets_an_attack(start(regime, seed, replication)) for regime in TRIED):
             return replication
     raise BadInput("seed", seed, f"a seed with a crisis; none of {SEARCHED} cease-fires has one")
+
+
+def _meets_an_attack(game: Game) -> bool:
+    """Return whether a game reaches a crisis, and the first one is no false alarm."""
+    return run_to_crisis(game) and _is_under_way(game.course.run.rows, game.course.asked[-1])
 
 
 def crises_decided(game: Game) -> list[Question]:
@@ -86,12 +92,18 @@ def situation(game: Game) -> dict[str, Any]:
     }
 
 
-def _aftermath(rows: Any, call: Question) -> list[Any]:
-    """Return what became of the attack behind a call, and how many hours after the order."""
+def _is_under_way(rows: Any, call: Question) -> bool:
+    """Return whether the major attack that a call reports is in fact going on."""
     here = (rows["actor"] == RUSSIA) & (rows["sector"] == call.seen["sector"])
     earlier = rows[: call.place][(here & np.isin(rows["event"], STARTS + STOPS))[: call.place]]
-    if not len(earlier) or earlier[-1]["event"] in STOPS or earlier[-1]["level"] != ATTACK:
+    return bool(len(earlier) and earlier[-1]["event"] in STARTS and earlier[-1]["level"] == ATTACK)
+
+
+def _aftermath(rows: Any, call: Question) -> list[Any]:
+    """Return what became of the attack behind a call, and how many hours after the order."""
+    if not _is_under_way(rows, call):
         return ["absent", 0]
+    here = (rows["actor"] == RUSSIA) & (rows["sector"] == call.seen["sector"])
     later = rows[call.place :][
         ((here & np.isin(rows["event"], STOPS)) | (rows["event"] == Event.ENDING))[call.place :]
     ]

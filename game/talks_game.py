@@ -155,7 +155,7 @@ class TalksGame:
 
     @property
     def issues(self) -> dict[str, tuple[str, ...]]:
-        """The options of each issue, from the best for Ukraine to the best for Russia."""
+        """The options of each issue, from Ukraine's position to Russia's."""
         return {key: tuple(term.name for term in issue.options) for key, issue in ISSUES.items()}
 
     @property

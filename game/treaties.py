@@ -29,7 +29,7 @@ class Term(NamedTuple):
 
 
 class OpenIssue(NamedTuple):
-    """An issue on the mediator's table. Its options run from the best for Ukraine to the best for Russia."""
+    """An issue on the mediator's table. Its options run from Ukraine's position to Russia's."""
 
     name: str
     topic: str

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import base64
+import gzip
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -29,6 +30,9 @@ ROOT = SITE.parent.parent
 PAPER, FINDINGS = ROOT / "docs" / "paper.pdf", ROOT / "docs" / "findings.md"
 REPORTS = ("unn2026", "paris2026")
 """The entries of references.bib that describe the plan."""
+READINGS = ("fearon1995", "fortna2003", "powell2006", "raiffa1982", "schelling1966", "werner2005")
+"""The entries that the teacher's guide recommends."""
+RELEASE = f"Ceasefire {VERSION}, model version {SEMANTICS}"
 TEMPLATES = jinja2.Environment(
     loader=jinja2.FileSystemLoader(SITE.parent),
     autoescape=True,
@@ -62,18 +66,49 @@ def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "")
     data
         The result of `stored`.
     documents
-        Whether the findings, paper, briefings and preview image are in the same folder.
+        Whether the exercise, findings, paper, briefings and preview image are in the same folder.
     url
         Public address of that folder, if known.
     """
-    modules = {
-        path.name: _data_address("text/javascript", path.read_bytes().replace(b'from "./', b'from "'))
-        for path in sorted(SITE.glob("*.js"))
-    }
-    style = style_sheet() + "".join(
-        (SITE / f"{name}.css").read_text("utf-8") for name in ("style", "replay", "seat")
+    assets = _assets("main.js", "style", "replay", "seat")
+    return _render(data, files=True, documents=documents, url=url, **assets)
+
+
+@cache
+def exercise_page(files: bool = False, home: bool = True) -> str:
+    """Return the exercise's HTML. With `files` it embeds every stored play; with `home` it links to the main page."""
+    from game.exercise import precomputed, screens  # the main page is shown before the model is loaded
+
+    return TEMPLATES.get_template("exercise.html.j2").render(
+        files=files,
+        home=home,
+        opening=screens.opening(),
+        stakes=precomputed.stakes(),
+        packed=_packed(precomputed.exported()) if files else None,
+        readings=_references(READINGS),
+        model=SEMANTICS,
+        version=RELEASE,
+        **_assets("exercise.js", "style", "exercise"),
     )
-    return _render(data, files=True, documents=documents, url=url, modules=modules, style=style)
+
+
+def _packed(content: Any) -> str:
+    """Return content as JSON, compressed with gzip and encoded in Base64."""
+    return base64.b64encode(
+        gzip.compress(json.dumps(content, separators=(",", ":")).encode(), 6, mtime=0)
+    ).decode()
+
+
+def _assets(script: str, *sheets: str) -> dict[str, Any]:
+    """Return what a self-contained page embeds: a script and its imports as ``modules``, and the ``style``."""
+    modules, pending = dict[str, str](), [script]
+    while pending:
+        if (name := pending.pop()) not in modules:
+            source = (SITE / name).read_text("utf-8")
+            modules[name] = _data_address("text/javascript", source.replace('from "./', 'from "').encode())
+            pending += re.findall(r'from "\./(.+?)"', source)
+    style = style_sheet() + "".join((SITE / f"{name}.css").read_text("utf-8") for name in sheets)
+    return {"modules": modules, "style": style}
 
 
 def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> str:
@@ -106,8 +141,9 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
         verdict=verdict(versions),
         tiers=frameworks.load(PLAN).tiers,
         sources=_sources(),
-        reports=_reports(),
-        version=f"Ceasefire {VERSION}, model version {SEMANTICS}",
+        reports=_references(REPORTS),
+        version=RELEASE,
+        model=SEMANTICS,
         **values,
     )
 
@@ -118,10 +154,10 @@ def _sources() -> list[str]:
     return [*dict.fromkeys(clause.source for clause in clauses if clause.status != "assumed")]
 
 
-def _reports() -> list[dict[str, str]]:
-    """Return the BibTeX fields of each entry in `REPORTS`."""
+def _references(keys: Sequence[str]) -> list[dict[str, str]]:
+    """Return the BibTeX fields of some entries of references.bib."""
     text = (ROOT / "references.bib").read_text("utf-8")
-    entries = (text.partition(f"{{{key},\n")[2].partition("\n}")[0] for key in REPORTS)
+    entries = (text.partition(f"{{{key},\n")[2].partition("\n}")[0] for key in keys)
     return [
         {name: re.sub("[{}]", "", value) for name, value in re.findall(r"(\w+) = \{(.*)\}", entry)}
         for entry in entries

@@ -19,7 +19,7 @@ from environment.errors import BadInput, CeasefireError
 from experiments.running.warmup import warm
 from page.analysts import briefing, settings
 from page.answers import write_json, write_stories
-from page.document import DATA, PAPER, findings_page, front_line, single_file, stored
+from page.document import DATA, PAPER, exercise_page, findings_page, front_line, single_file, stored
 from page.explainer import COLOURS
 from page.first_section import ARM_LABELS, SQUARES, USUAL, headline
 from page.negotiation import talks
@@ -78,6 +78,7 @@ def write_page(out: str, url: str = "") -> Path:
         }
     files |= preview(data["answers"]["grid"]["positions"][USUAL]) | {
         "index.html": single_file(data, documents=True, url=url).encode(),
+        "exercise.html": exercise_page(files=True).encode(),
         "findings.html": findings_page().encode(),
         "paper.pdf": PAPER.read_bytes(),
     }

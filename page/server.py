@@ -25,7 +25,16 @@ from starlette.staticfiles import StaticFiles
 from environment.errors import CeasefireError
 from experiments.running.warmup import compile_in_background, is_compiled, warm
 from packaging_support.names import former_names
-from page.document import PAPER, SITE, findings_page, front_line, served_page, single_file, stored
+from page.document import (
+    PAPER,
+    SITE,
+    exercise_page,
+    findings_page,
+    front_line,
+    served_page,
+    single_file,
+    stored,
+)
 from page.gate import AccessRules, Gate
 from page.queues import Line, RequestRefused, Visitors
 from page.theme import style_sheet
@@ -94,10 +103,14 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
     from page import analysts, folders, negotiation, seat
     from page.answers import quick_answer
     from page.design_comparison import compare_design
+    from page.exercise import Parts
     from page.request import CeasefireRequest, alone, explanation, next_replication, playback
 
+    parts = Parts()
     return {
         **{name: Endpoint(handler) for name, handler in seat.ENDPOINTS.items()},
+        "exercise": Endpoint(parts.quick),
+        "exercise-estimates": Endpoint(parts.simulated, slow=True),
         "run": Endpoint(lambda data: playback(CeasefireRequest.parse(data))),
         "why": Endpoint(lambda data: explanation(CeasefireRequest.parse(data))),
         "next": Endpoint(
@@ -172,11 +185,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             return JSONResponse({"error": "The request is malformed."}, 400)
 
     def index(request: Request) -> Response:
-        """Serve the page, and set the session cookie that the API requires."""
-        answer = HTMLResponse(served_page(dashboard=bool(request.scope.get("root_path"))))
-        if not visitor_of(request):
-            answer.set_cookie(cookie_name(request.scope), str(uuid4()), httponly=True, samesite="strict")
-        return answer
+        return _with_session(request, served_page(dashboard=bool(request.scope.get("root_path"))))
 
     async def briefing(request: Request) -> Response:
         from page.analysts import briefing as briefing_page
@@ -211,6 +220,8 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             Route("/", index),
             Route("/index.html", index),
             Route("/ceasefire.html", _download),
+            Route("/exercise.html", lambda request: _with_session(request, exercise_page())),
+            Route("/ceasefire-exercise.html", _download_exercise),
             Route("/findings.html", _findings),
             Route("/paper.pdf", lambda request: FileResponse(PAPER, filename="ceasefire-paper.pdf")),
             Route("/colours.css", lambda request: Response(style_sheet(), media_type="text/css")),
@@ -225,6 +236,14 @@ def application(results: Path, rules: AccessRules) -> Starlette:
     )
 
 
+def _with_session(request: Request, page: str) -> Response:
+    """Serve a page, and set the session cookie that the API requires."""
+    answer = HTMLResponse(page)
+    if not visitor_of(request):
+        answer.set_cookie(cookie_name(request.scope), str(uuid4()), httponly=True, samesite="strict")
+    return answer
+
+
 def _settings() -> dict[str, Any]:
     from page.analysts import settings  # the page is shown before the model is loaded
 
@@ -235,6 +254,10 @@ def _download(request: Request) -> Response:
     """Serve the web app as one self-contained file to download."""
     text = single_file(stored() | {"settings": _settings()})
     return HTMLResponse(text, headers={"content-disposition": "attachment"})
+
+
+def _download_exercise(request: Request) -> Response:
+    return HTMLResponse(exercise_page(files=True, home=False), headers={"content-disposition": "attachment"})
 
 
 def _findings(request: Request) -> Response:

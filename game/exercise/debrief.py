@@ -154,7 +154,7 @@ def _doctrines(facts: Facts, own: Regime, doctrines: Mapping[str, Regime]) -> Pa
 
 def _luck(facts: Facts, play: Play) -> Part:
     share, end = _survival(facts, play.regime), facts.situation(play)
-    yours = "Yours did too." if end["ending"][0] == "survived" else f"Yours ended on day {end['day']}."
+    yours = "Yours lasted." if end["ending"][0] == "survived" else f"Yours ended on day {end['day']}."
     return {
         "key": "luck",
         "step": "Chance",
@@ -196,7 +196,10 @@ def _orders(facts: Facts, play: Play) -> Part:
         "title": "Other orders would have led to the same ending"
         if decisive is None
         else f"Another order on day {decisive} would have led to another ending",
-        "text": ["This is hindsight about one cease-fire. It does not show which order had the best odds."],
+        "text": [
+            "This is hindsight about one cease-fire. It does not show which order had the best odds.",
+            "An order comes after an attack has begun, whereas a promise can also deter attacks and a return to war.",
+        ],
         "heads": ["Order", "Your cease-fire, replayed"],
         "rows": rows,
         "note": "Each other order is replayed with your own random numbers, and every later promise is then kept.",
@@ -321,9 +324,12 @@ def _what_mattered(facts: Facts, treaties: Sequence[Regime], doctrines: Sequence
         0: "Neither the terms nor the doctrine clearly mattered more",
         -1: "The terms mattered more than the doctrine",
     }
-    terms = f"your choice among the obtainable treaties by {_points(by_treaty)}"
+    terms = (
+        f"Under your doctrine, the obtainable treaties give {_span(facts, treaties)}, a range of "
+        f"{_points(by_treaty)}."
+    )
     text = (
-        f"Your choice of doctrine could move three-year survival by {_points(by_doctrine)}, and "
-        f"{terms if len(treaties) > 1 else 'only one treaty was obtainable'}."
+        f"Under your treaty, the doctrines give {_span(facts, doctrines)} three-year survival, a range of "
+        f"{_points(by_doctrine)}. {terms if len(treaties) > 1 else 'Only one treaty was obtainable.'}"
     )
     return Lesson(abs(lead.value) / 2 if lead.sign else 0.0, titles[lead.sign], text)

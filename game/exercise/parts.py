@@ -82,6 +82,10 @@ class Exercise:
             pass
         return True
 
+    def is_slow(self, path: str) -> bool:
+        """Return whether a path needs estimates that have yet to be simulated."""
+        return path.startswith(("doctrine", "debrief")) and not self.is_stored(path)
+
     def paths(self, seed: int) -> Iterator[str]:
         """Yield every path that a play with a seed can reach, apart from ``opening``. Some are repeated."""
         for russia, firm in RUSSIAS.items():

@@ -19,14 +19,14 @@ from experiments.outdated import Key, current_key, describe
 from experiments.running.progress import bar
 from experiments.storage.journal import journal, write_whole
 from game.crises import MOST_CRISES, TRIED
-from game.exercise.facts import MOST_COMPARED, Facts
+from game.exercise.facts import Facts
 from game.exercise.parts import CEASEFIRES, RUSSIAS, Exercise
 from game.talks_game import ROUNDS, WEEKS_APART
 from game.treaties import MEASURES, RUNS, Treaty, setting_of
 
 FILE = Path(__file__).with_name("precomputed.json")
 STAKES = 6
-FEWEST_SIGNABLE = 3
+FEWEST_SIGNABLE, MOST_SIGNABLE = 3, 6
 MOST_SHARED = 3
 """The largest number of the stored stakes under which any one draft may be signable."""
 
@@ -56,7 +56,7 @@ def _key(runs: int, count: int) -> Key:
     design = [
         count,
         FEWEST_SIGNABLE,
-        MOST_COMPARED,
+        MOST_SIGNABLE,
         MOST_SHARED,
         ROUNDS,
         WEEKS_APART,
@@ -68,17 +68,17 @@ def _key(runs: int, count: int) -> Key:
 
 
 def suitable_seeds() -> Iterator[int]:
-    """Yield the seeds, from 1, under whose stakes a few drafts are signable, and no draft that earlier ones overuse."""
+    """Yield the seeds, from 1, under whose stakes a few drafts are signable, and no draft that earlier ones overuse.
+
+    One of the drafts must have Western troops, so that the sides have something to trade and every doctrine is open.
+    """
     uses = Counter[Treaty]()
     for seed in counting(1):
         facts = Facts({})
         signable = {treaty for firm in RUSSIAS.values() for treaty in facts.signable(seed, firm)}
         is_varied = all(uses[treaty] < MOST_SHARED for treaty in signable)
-        if (
-            len(facts.signable(seed, False)) >= FEWEST_SIGNABLE
-            and len(signable) <= MOST_COMPARED
-            and is_varied
-        ):
+        has_troops = any(treaty.deployment != "none" for treaty in facts.signable(seed, False))
+        if FEWEST_SIGNABLE <= len(signable) <= MOST_SIGNABLE and has_troops and is_varied:
             uses.update(signable)
             yield seed
 

@@ -34,7 +34,10 @@ LABELS = {
     "attacks": "Major attacks per year",
     "lesser_violations": "Lesser violations per year",
 }
-COST = "Cost is counted in deliveries of military support, and includes Ukraine's own effort."
+COST = (
+    "Cost is counted in deliveries of military support, and includes Ukraine's own effort. Direct war between Russia "
+    "and the West is assumed to be impossible unless Western forces come under fire or fight."
+)
 LESSER = ("Stay out", "Send arms and intelligence", "Western troops also fight")
 MAJOR = ("Stay out", "Send arms and impose sanctions", "Also strike the attacking forces")
 PROMISES = dict(zip(RESPONSES, ("to stay out", "support", "force"), strict=True))
@@ -48,13 +51,21 @@ FATES = {
     "continues": "The attack goes on.",
     "absent": "No major attack was in fact under way: the monitors' report was wrong or out of date.",
 }
+UNSIGNED = {
+    "title": "A deal was on the table, and it lapsed",
+    "text": ["Both sides preferred one of your drafts to more war, but it was not signed."],
+}
 ENDINGS = {
     "survived": (
         "The cease-fire has lasted three years",
         "It is still in force, which does not mean that it was quiet.",
     ),
     "collapse": ("The cease-fire collapses", "A major attack was not stopped in time, and the war resumes."),
-    "abrogation": ("{side} renounces the cease-fire", "The war resumes."),
+    "abrogation": (
+        "{side} renounces the cease-fire",
+        "It has weighed a new war against the peace and the response that it expects, and chosen war. What war was "
+        "worth to it was hidden from you.",
+    ),
     "direct_war": (
         "Direct war begins",
         "An exchange of fire between Western and Russian forces has become a war.",
@@ -99,13 +110,14 @@ def opening() -> Part:
         ],
         "guess": {
             "title": "Of 100 such cease-fires, how many will last three years?",
-            "note": "Your doctrine now runs by itself. You are interrupted only when a major attack reaches the tier "
-            f"that you lead, and at most {MOST_CRISES} times.",
+            "note": "Your doctrine now runs by itself. You are interrupted only when a major attack goes on for "
+            f"days, and at most {MOST_CRISES} times.",
             "reply": "You estimated {guess}.",
         },
         "again": {
             "stakes": "Play with other hidden stakes",
             "talks": "Try these talks again",
+            "doctrine": "Try another doctrine",
             "ceasefire": "Live through another cease-fire under this treaty",
             "firm": "Play against a firm Russia",
             "flexible": "Play against a flexible Russia",
@@ -140,10 +152,10 @@ def talks(facts: Facts, seed: int, firm: bool) -> Part:
         "title": f"Both sides would have signed {len(signable) or 'none'} of the {len(TREATIES)} drafts",
         "text": "Each side weighed every draft against more war. Its stakes were drawn at random from assumed ranges.",
         "notes": notes * (not all(always))
-        + ["A firm Russia refuses any draft that crosses its red lines."] * firm,
+        + ["A firm Russia refuses any draft that crosses its red lines, whatever it gains."] * firm,
         "drafts": [*map(draft_digits, signable)],
     }
-    return {"rounds": found, "zone": zone, "no_deal": _no_deal(facts, seed, firm)}
+    return {"rounds": found, "zone": zone, "no_deal": _no_deal(facts, seed, firm), "unsigned": UNSIGNED}
 
 
 def _reply(treaty: Treaty, gains: Floats) -> Part:
@@ -172,13 +184,22 @@ def _no_deal(facts: Facts, seed: int, firm: bool) -> Part:
     text = "With these stakes, every draft was worse than more war for at least one side."
     if firm and (flexible := facts.signable(seed, False)):
         other = f"With a flexible Russia and the same stakes, both would have signed {counted(len(flexible), 'draft')}."
-        return {"title": "Russia's firmness left no deal to find", "text": [text, other]}
+        return {
+            "title": "Russia's firmness left no deal to find",
+            "text": [text, other, "With other stakes, even a firm Russia may sign."],
+        }
     return {"title": "No mediator could have found a deal", "text": [text]}
 
 
 def doctrine_label(doctrine: Doctrine) -> str:
     """Return a doctrine as its responses to a lesser violation and to a major attack."""
     return f"{doctrine.lesser.capitalize()}, then {doctrine.major}"
+
+
+def doctrine_words(doctrine: Doctrine) -> str:
+    """Return a doctrine in words that stand alone."""
+    lesser, major = ("no response to" if each == "decline" else f"{each} against" for each in doctrine)
+    return f"{lesser} lesser violations, {major} major attacks"
 
 
 def figure_words(measure: str, value: float) -> str:
@@ -192,7 +213,7 @@ def cell(measure: str, figure: Figure) -> Part:
     """Return an estimate with its margin, as numbers and as text."""
     digits = int(measure in ("war_risk", "attacks"))
     margin = (format_points if measure in ("survival", "war_risk") else fixed)(figure.margin, digits)
-    return figure._asdict() | {"text": f"{figure_words(measure, figure.value)} ±{margin}"}
+    return figure._asdict() | {"text": figure_words(measure, figure.value) + f" ±{margin}" * any(figure)}
 
 
 def runs_note(facts: Facts) -> str:
@@ -222,7 +243,7 @@ def doctrine(facts: Facts, treaty: Treaty) -> Part:
     return {
         "title": "What do you promise in public?",
         "text": "The treaty is signed, and you are its guarantor. Ukraine always defends itself. Russia hears your "
-        "promise and watches what you do.",
+        "promise and watches what you do. You see its risk and cost now, and its effect in the debrief.",
         "terms": treaty.words,
         "questions": [
             {
@@ -235,7 +256,7 @@ def doctrine(facts: Facts, treaty: Treaty) -> Part:
             },
         ],
         "doctrines": {
-            response_digits(each): {"label": doctrine_label(each)}
+            response_digits(each): {"label": doctrine_label(each), "words": doctrine_words(each)}
             | {name: cell(name, figure) for name, figure in facts.measures(Regime(treaty, each)).items()}
             for each in treaty.doctrines
         },
@@ -247,6 +268,8 @@ def doctrine(facts: Facts, treaty: Treaty) -> Part:
 def story(facts: Facts, play: Play) -> Part:
     """Return what followed a play's last order, and its next crisis or its ending."""
     now, aftermath = facts.situation(play), ""
+    if not play.orders and "ending" in now:
+        aftermath = "No crisis called for your order."
     if play.orders:
         fate, hours = now["aftermath"]
         when = f"{counted(hours, 'hour')} later" if hours else "within the hour"
@@ -285,7 +308,8 @@ def _crisis(
             {"name": name, "label": name.capitalize(), "text": text, "promised": name == promise}
             for name, text in zip(RESPONSES, MAJOR, strict=True)
         ],
-        "note": "Your order binds the United States. Your partners join you only as far as the doctrine promised.",
+        "note": "Your order binds the United States. Your partners join you only as far as the doctrine promised. "
+        "The risk shown with your doctrine was an average that includes cease-fires without such a fight.",
     }
 
 

@@ -1,7 +1,7 @@
 // Convert between the state of the web app (the view) and the URL fragment. Values out of range are corrected.
 
 import { decode, encode } from "./design.js";
-import { all, json } from "./dom.js";
+import { all, files, json } from "./dom.js";
 
 export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null, fixed_parameters: false };
 const [{ grid, questions, parameter_sets: sets }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
@@ -10,6 +10,8 @@ export const CONTROLS = all("#beliefs select");
 export const positionKey = (view) => CONTROLS.map((each) => view[each.name]).join(" ");
 const SECTIONS = all("main > section:not(#guess)").map((each) => each.id);
 export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
+/** The model version of this page, and that of links that name a run but no version. */
+const [MODEL, UNVERSIONED] = [document.documentElement.dataset.model, "9"];
 const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "" };
 
 /** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
@@ -30,6 +32,7 @@ export function write(view) {
   if (view.seed !== OPENING.seed || view.replication !== OPENING.replication || view.hour != null || !isUsual(view)) found.set("run", `${view.seed}-${view.replication}`);
   if (view.hour != null) found.set("hour", Math.ceil(view.hour * 100 - 1e-6) / 100);
   if (!isUsual(view)) found.set("cease-fire", JSON.stringify(changes(view)));
+  if (found.has("run")) found.set("model", MODEL);
   if (view.q === "own") found.set("own", JSON.stringify(changes(view.own)));
   if (view.beside) found.set("beside", JSON.stringify(changes(view.beside)));
   if (found.size && view.at !== section(found)) found.set("at", view.at);
@@ -42,7 +45,7 @@ function former({ tab, a, b, hours }) {
   const both = ["ask", "ensembles"].includes(tab);
   const { seed = 1, replication = 0 } = both ? b : a;
   const part = { brief: "briefing", ask: "compare", ensembles: "compare", talks: "talks", about: "sure" }[tab] ?? "";
-  return new URLSearchParams({ "cease-fire": text(both ? b : a), run: `${seed}-${replication}`, part, ...(hours ? { hour: hours } : {}), ...(both ? { beside: text(a) } : {}) });
+  return new URLSearchParams({ "cease-fire": text(both ? b : a), run: `${seed}-${replication}`, model: MODEL, part, ...(hours ? { hour: hours } : {}), ...(both ? { beside: text(a) } : {}) });
 }
 
 /** Return the view of a URL fragment, and the names of the values that had to be corrected. */
@@ -65,7 +68,7 @@ export async function read(address) {
       const { parameters, frameworks, scenarios } = await json("data/settings.json");
       const settings = Object.entries(found.settings).map(([key, value]) => {
         const spec = parameters.find((each) => each.key === key);
-        if (!spec) return [key, key.startsWith("framework.") ? value : kept(key, value, undefined)];
+        if (!spec) return [key, key.startsWith("framework.") || key === "model_version" ? value : kept(key, value, undefined)];
         if (spec.choices.length) return [key, among(key, value, spec.choices, undefined)];
         if (value === spec.value || typeof spec.value === "string") return [key, value];
         const number = within(key, value, spec.min, spec.max, spec.value);
@@ -107,6 +110,11 @@ export async function read(address) {
     beside: await choice("beside"),
     at: among("at", given.get("at"), SECTIONS, section(given)),
   };
+  const model = among("model", given.get("model"), [MODEL, UNVERSIONED], UNVERSIONED);
+  if (given.has("run") && model !== MODEL) {
+    if (files) mended.add("model version"); // an export has only the current version's runs
+    else view.settings = { model_version: Number(model), ...view.settings };
+  }
   if (view.part === "talks") Object.assign(view, { part: "", at: "talks", talks: given.has("run") ? Number(view.replication) : 0 }); // links of release 0.3
   return { view, mended: [...mended] };
 }

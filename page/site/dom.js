@@ -31,6 +31,15 @@ export function save(name, text) {
   URL.revokeObjectURL(address);
 }
 
+/** A frame of another site may forbid history and storage; the page works without both. */
+export function optional(use) {
+  try {
+    return use();
+  } catch {
+    return undefined;
+  }
+}
+
 /** Whether this is a static export, which has no server to simulate. */
 export const files = "files" in document.documentElement.dataset;
 

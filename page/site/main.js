@@ -2,7 +2,7 @@
 
 import { isUsual, positionKey, read, write } from "./address.js";
 import { analysts } from "./analysts.js";
-import { $, all, api, files, json, link, sent, waiting } from "./dom.js";
+import { $, all, api, files, json, link, optional, sent, waiting } from "./dom.js";
 import { designer } from "./designer.js";
 import { explainer } from "./explainer.js";
 import { negotiation } from "./negotiation.js";
@@ -10,18 +10,10 @@ import { questions } from "./questions.js";
 import { replay } from "./replay.js";
 import { seat } from "./seat.js";
 import { share } from "./share.js";
+import { theme } from "./theme.js";
 
 const [data, scenes] = await Promise.all(["answers", "scenes"].map((name) => json(`data/${name}.json`)));
 document.documentElement.dataset.live = "";
-
-/** A frame of another site may forbid history and storage; the page works without both. */
-function optional(use) {
-  try {
-    return use();
-  } catch {
-    return undefined;
-  }
-}
 
 const view = {};
 /** Write the view into the address; `at` is the section that was used last, where a link opens. */
@@ -72,16 +64,7 @@ const tools = analysts({
 
 share(() => write(view), player.complete);
 
-const dark = matchMedia("(prefers-color-scheme: dark)");
-let chosen = optional(() => localStorage.getItem("theme"));
-const isDark = () => (["light", "dark"].includes(chosen) ? chosen === "dark" : dark.matches);
-function colours() {
-  document.documentElement.dataset.theme = isDark() ? "dark" : "light";
-  $("#theme").textContent = isDark() ? "Light" : "Dark";
-}
-$("#theme").onclick = () => { chosen = isDark() ? "light" : "dark"; optional(() => localStorage.setItem("theme", chosen)); colours(); };
-dark.addEventListener("change", colours);
-colours();
+theme();
 
 for (const each of all(':is(nav, #beliefs) a[href^="#"]')) { // following these links would overwrite the view in the URL
   each.onclick = (event) => {

@@ -16,6 +16,7 @@ from analysis.colours import Colour
 from analysis.results import Results
 from environment.framework_text import differences
 from environment.frameworks import Framework
+from experiments.identity import SEMANTICS
 from page.request import own_framework
 from tests.support.browsers import PATIENCE, hosted, open_page
 from tests.support.page_server import ROOT, Served
@@ -253,9 +254,8 @@ def test_the_us_question_opens_with_no_replacement_for_the_us(
 
 def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, served: Served) -> None:
     choice = {"framework": "other", "settings": {"reliability.usa": 7, "scenario.days": 20, "nothing": 1}}
-    wrong = (
-        f"day=9999&partners=5&tempted=x&square=1e9&hour=1e9&run=1--3&cease-fire={quote(json.dumps(choice))}"
-    )
+    wrong = f"day=9999&partners=5&tempted=x&square=1e9&hour=1e9&run=1--3&model={SEMANTICS}"
+    wrong += f"&cease-fire={quote(json.dumps(choice))}"
     page = open_page(context.new_page(), f"{served.address}#{wrong}")
     assert (
         "five years" in page.inner_text("#answer-title")

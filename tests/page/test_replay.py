@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 import pytest
 
+from experiments.identity import SEMANTICS
 from experiments.parameter_sets import set_index
 from tests.support.browsers import PATIENCE, open_page
 from tests.support.page_server import Served
@@ -38,10 +39,22 @@ def test_one_click_explains_a_collapse_and_a_rerun_can_be_shared(opened: Page) -
 def test_a_link_to_a_run_names_its_parameters(
     context: BrowserContext, served: Served, address: str, words: str, flag: bool
 ) -> None:
-    page = open_page(context.new_page(), f"{served.address}#{address}&part=settings")
+    page = open_page(context.new_page(), f"{served.address}#{address}&model={SEMANTICS}&part=settings")
     assert words in page.inner_text("#which") and not page.inner_text("#notice")
     page.wait_for_selector("#command:has-text('ceasefire run')")
     assert ("--fixed-parameters" in page.inner_text("#command")) == flag
+
+
+def test_a_link_without_a_model_version_shows_the_cease_fire_of_version_9(
+    context: BrowserContext, served: Served
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#run=1-274&hour=24&part=settings")
+    assert page.inner_text("#stage-title").endswith(
+        "collapses on day 14"
+    )  # the opening replay of release 0.4.0
+    assert "model_version = 9" in page.inner_text("#which") and not page.inner_text("#notice")
+    page.wait_for_selector("#command:has-text('model_version=9')")
+    assert open_page(context.new_page(), page.url).inner_text("#which") == page.inner_text("#which")
 
 
 def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exported: str) -> None:

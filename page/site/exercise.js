@@ -1,0 +1,68 @@
+// Start the exercise's page, and show the view that the URL fragment names: a play, or one of the teacher's pages.
+
+import { $, all, optional, waiting } from "./dom.js";
+import { showCards, showResults } from "./exercise_class.js";
+import { STAKES, load, opening, read, write } from "./exercise_play.js";
+import { ACTS, failure } from "./exercise_screens.js";
+import { theme } from "./theme.js";
+
+const TEACHING = ["class", "cards", "results"];
+const root = document.documentElement;
+let turn = 0;
+
+function visit(address) {
+  optional(() => history.pushState(null, "", `${location.href.split("#")[0]}#${address}`));
+  return show(address);
+}
+
+/** Return the index of a play's act, and the elements of its screen. */
+async function screen(address) {
+  try {
+    const play = read(address);
+    const act = ACTS.findIndex((each) => play.at in each);
+    return [act, await ACTS[act][play.at](await load(play), (next) => visit(write(next)))];
+  } catch (error) {
+    return [-1, failure(error, () => show(address))];
+  }
+}
+
+async function show(address) {
+  const [own, given] = [++turn, new URLSearchParams(address)];
+  const view = ["start", ...TEACHING].find((name) => given.has(name)) ?? (address ? "play" : "start");
+  let [act, elements] = [-1, []];
+  delete root.dataset.ready;
+  $("#screen").inert = true;
+  if (given.get("results")) $("#links").value = given.get("results");
+  await waiting($("#status"), async () => {
+    if (view === "play") [act, elements] = await screen(address);
+    if (view === "cards") await showCards();
+    if (view === "results") await showResults($("#links").value);
+  });
+  if (own !== turn) return;
+  $("#screen").replaceChildren(...elements);
+  $("#screen").inert = false;
+  for (const each of all("[data-view]")) each.hidden = each.dataset.view !== view;
+  $("#acts").hidden = act < 0;
+  $("#teaching").hidden = !TEACHING.includes(view);
+  all("#acts li").forEach((each, k) => { each.ariaCurrent = k === act ? "step" : null; });
+  all("#teaching a").forEach((each, k) => { each.ariaCurrent = TEACHING[k] === view ? "page" : null; });
+  const title = $(`[data-view=${view}] h1`);
+  document.title = view === "start" ? opening.title : `${title.textContent} · ${opening.title}`;
+  if (own > 1) title.focus({ preventScroll: true });
+  scrollTo(0, 0);
+  root.dataset.ready = "";
+}
+
+root.dataset.live = "";
+theme();
+$("#begin").onclick = () => visit(write({ seed: $("#seed").value.trim() || STAKES[0], table: $("#table").value.trim() }));
+$("#class-form").onchange = () => waiting($("#status"), showCards);
+$("#plot").onclick = () => visit(String(new URLSearchParams({ results: $("#links").value })));
+for (const each of all("[data-print]")) each.onclick = () => print();
+addEventListener("click", (event) => {
+  const target = event.target.closest('a[href^="#"]');
+  if (target && !(event.ctrlKey || event.metaKey)) { event.preventDefault(); visit(target.hash.slice(1)); }
+  if (event.detail > 1 && event.target.closest("#screen button")) event.stopPropagation(); // a double click would also decide the next screen
+}, true);
+addEventListener("popstate", () => show(location.hash.slice(1)));
+await show(location.hash.slice(1));

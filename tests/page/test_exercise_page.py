@@ -1,0 +1,185 @@
+"""The exercise in a browser, served and exported, and the pages for a class."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING
+
+import pytest
+
+from game.exercise import precomputed
+from game.exercise.parts import Exercise
+from page.document import exercise_page
+from page.exercise import Parts
+from tests.support.browsers import hosted, open_page
+from tests.support.page_server import Served
+
+if TYPE_CHECKING:
+    from playwright.sync_api import BrowserContext, Page
+
+SEED = precomputed.stakes()[0]
+
+
+@pytest.fixture(scope="module")
+def library() -> Exercise:
+    assert not precomputed.why_outdated()
+    return Exercise(precomputed.known())
+
+
+@pytest.fixture(scope="module")
+def one_file(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """Host the exercise's file without the rest of an export, and yield its address."""
+    folder = tmp_path_factory.mktemp("exercise")
+    assert (folder / "exercise.html").write_bytes(exercise_page(files=True).encode()) < 3e6
+    with hosted(folder) as address:
+        yield f"{address}exercise.html"
+
+
+def accepted(library: Exercise, number: int) -> list[str]:
+    """Return the drafts that both sides accept in a round, counted from 1."""
+    replies = library.part(f"talks/flexible/{SEED}")["rounds"][number - 1]["replies"]
+    return [draft for draft, reply in replies.items() if reply["agreed"]]
+
+
+def check_accessibility(page: Page) -> None:
+    from axe_playwright_python.sync_playwright import Axe
+
+    faults = Axe().run(page).response["violations"]
+    assert not faults, [(fault["id"], fault["nodes"][0]["html"][:200]) for fault in faults]
+    assert page.evaluate("() => document.documentElement.scrollWidth <= innerWidth")
+
+
+def press(page: Page, words: str) -> None:
+    page.locator("button:visible, a:visible", has_text=words).first.press("Enter")
+    page.wait_for_selector("html[data-ready]")
+
+
+def choose(page: Page, digits: str) -> None:
+    for group, digit in zip(page.locator(".choice").all(), digits, strict=True):
+        group.locator("input").nth(int(digit)).press("Space")
+
+
+def play(page: Page, draft: str, look: Callable[[Page], None]) -> str:
+    """Sign in round 2, promise force and stay out, all by keyboard; `look` at each screen and return the orders."""
+    for digits, words in (
+        ("", "Begin the talks"), ("", "Write the first draft"), ("0000", "Propose"), ("", "Revise"),
+        (draft, "Propose"), ("", "Sign this treaty"), ("12", "Announce"), ("", "Start the cease-fire"),
+    ):  # fmt: skip
+        choose(page, digits)
+        look(page)
+        press(page, words)
+    orders = ""
+    while page.locator(".orders").count():
+        look(page)
+        press(page, "Decline")
+        orders += "0"
+    look(page)
+    press(page, "Read the debrief")
+    look(page)
+    return orders
+
+
+@pytest.mark.parametrize("where", ["served", "one_file"])
+def test_a_play_ends_with_the_debrief_of_the_library(
+    context: BrowserContext, library: Exercise, request: pytest.FixtureRequest, where: str
+) -> None:
+    page, address, draft = context.new_page(), request.getfixturevalue(where), accepted(library, 2)[0]
+    if where == "served":
+        address = f"{address.address}exercise.html"
+    else:
+        page.set_viewport_size({"width": 390, "height": 800})
+        page.emulate_media(color_scheme="dark")
+    orders = play(open_page(page, address), draft, check_accessibility)
+    debrief = library.part(f"debrief/flexible/{SEED}/1/{draft}/12/{orders}")
+    assert page.locator(".lessons p").all_inner_texts() == [each["text"] for each in debrief["lessons"]]
+    cells = [cell["text"] for each in debrief["sections"] for row in each["rows"] for cell in row["cells"]]
+    assert page.locator("#screen td").all_text_contents() == cells
+    classmate = open_page(context.new_page(), page.input_value(".handover input"))
+    assert classmate.text_content("#screen") == page.text_content("#screen")
+    press(page, "firm Russia")
+    assert "assumes a firm Russia" in page.inner_text("#screen")
+    page.go_back()
+    page.wait_for_selector(".lessons")
+
+
+def test_an_export_leads_to_the_exercise_and_back(context: BrowserContext, exported: str) -> None:
+    page = open_page(context.new_page(), exported)
+    page.click("#exercise a.main")
+    page.wait_for_selector("html[data-ready] #begin")
+    page.get_by_role("link", name="Main page").click()
+    page.wait_for_selector("#exercise + #seat")
+
+
+def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> None:
+    seed = 2**64 - 1
+    address = f"{served.address}exercise.html#seed={seed}&russia=firm&drafts=0000.0001.0002.0010&at=reply"
+    page = open_page(context.new_page(), address)
+    press(page, "See what was possible")
+    talks = Exercise().part(f"talks/firm/{seed}")
+    assert all(talks[key]["title"] in page.inner_text("#screen") for key in ("no_deal", "zone"))
+    check_accessibility(page)
+
+
+def test_only_new_estimates_wait_in_the_queue() -> None:
+    parts, request = Parts(), {"path": "doctrine/0200"}
+    parts._stored, parts._exercise = {}, Exercise(runs=8)
+    assert parts.quick({"path": "talks/firm/5"}) and parts.quick(request) is None
+    assert parts.simulated(request) == parts.quick(request)
+
+
+def test_a_wrong_link_gets_one_message(context: BrowserContext, one_file: str) -> None:
+    page = open_page(context.new_page(), one_file)
+    for address, words in {
+        "seed=x": "needs a seed",
+        "seed=987654": "ceasefire app",
+        f"seed={SEED}&drafts=01": "drafts",
+        f"seed={SEED}&drafts=0000&doctrine=12&at=story": "not possible",
+        f"seed={SEED}&model=3": "another version",
+    }.items():
+        page.goto(f"{one_file}#{address}")
+        page.wait_for_selector(f"#screen .error:has-text('{words}')")
+
+
+def test_the_guide_prints_on_one_sheet_and_24_cards_on_twelve(
+    context: BrowserContext, one_file: str, library: Exercise
+) -> None:
+    def sheets() -> set[int]:
+        return {len(re.findall(rb"/Type\s*/Page\b", page.pdf(format=paper))) for paper in ("A4", "Letter")}
+
+    page = open_page(context.new_page(), f"{one_file}#class")
+    check_accessibility(page)
+    assert sheets() == {1}
+    press(page, "Role cards")
+    assert page.locator(".card").count() == 24 and sheets() == {12}
+    page.select_option("#tables", "1")
+    cards = library.part(f"cards/flexible/{SEED}")["cards"]
+    gains = [cell for card in cards for row in card["rows"] for cell in row[1:]]
+    assert page.locator(".card tbody td").all_text_contents() == gains
+    check_accessibility(page)
+
+
+def test_pasted_links_are_plotted_and_their_text_stays_text(
+    context: BrowserContext, one_file: str, library: Exercise
+) -> None:
+    draft, link = accepted(library, 1)[0], f"{one_file}#seed={SEED}"
+    lines = [
+        f"<i>Window</i> {link}&drafts={draft}&doctrine=12&at=story",
+        f"{link}&table=%3Ci%3EDoor%3C/i%3E&drafts={draft}&doctrine=00&at=story",
+        f"{link}&drafts=0000&at=debrief",
+        "no link",
+    ]
+    page = open_page(context.new_page(), f"{one_file}#results")
+    page.fill("#links", "\n".join(lines))
+    press(page, "Plot the treaties")
+    rows, doctrines = (
+        page.locator("#plotted tbody tr").all_inner_texts(),
+        library.part(f"doctrine/{draft}")["doctrines"],
+    )
+    assert "<i>Window</i>" in rows[0] and "<i>Door</i>" in rows[1] and not page.locator("#plotted i").count()
+    assert doctrines["12"]["survival"]["text"] in rows[0] and doctrines["00"]["cost"]["text"] in rows[1]
+    assert "No deal" in rows[2] and page.inner_text("#unread").startswith("Line 4 is left out")
+    firm, absent = (dot.bounding_box() for dot in page.locator(".plot").first.locator("circle").all())
+    assert firm["x"] > absent["x"] and firm["y"] < absent["y"]
+    check_accessibility(page)
+    assert open_page(context.new_page(), page.url).text_content("#plotted") == page.text_content("#plotted")
