@@ -256,21 +256,23 @@ class RangeResults(Result):
         return f"these runs cannot tell which range matters most for {subject}"
 
     def sentences(self) -> list[str]:
-        """Return the finding, and the changes over the two most important ranges."""
+        """Return the finding, and the two largest changes that exceed Monte Carlo error."""
         finding = self.finding()
         opening = "In the model" + " and over the given ranges" * (len(self.effects) > 1)
         sentences = [f"{capital(finding)}." if finding.startswith("these") else f"{opening}, {finding}."]
-        for place, each in enumerate(self.effects[:2]):
+        for each in [each for each in self.effects if each.is_clear][:2]:
             (start, end), (low, high) = self.levels(each), self.ends(each)
-            verb = "goes" if not each.is_clear else "rises" if each.change.value > 0 else "falls"
-            move = f"stays at {start}" if start == end else f"{verb} from {start} to {end}"
+            verb = "rises" if each.change.value > 0 else "falls"
+            move = f"stays near {start}" if start == end else f"{verb} from {start} to {end}"
             move += " percentage points" * (self.quantity == "contribution")
-            noise = "" if each.is_clear or start == end else ", a change within Monte Carlo error"
-            subject = "It" if place else capital(self._noun)
-            sentences.append(
-                f"{subject} {move} as {setting_name(each.key)} goes from {low} to {high}{noise}."
+            subject = (
+                "It" if sentences[1:] else "Survival" if self.quantity == "survival" else capital(self._noun)
             )
-        return sentences
+            sentences.append(f"{subject} {move} as {setting_name(each.key)} goes from {low} to {high}.")
+        if unclear := [setting_name(each.key) for each in self.effects if not each.is_clear]:
+            which = f"each {'other ' * bool(sentences[1:])}range" if unclear[1:] else unclear[0]
+            sentences.append(f"The effect of {which} is within Monte Carlo error.")
+        return sentences[:3]
 
     def notes(self) -> list[str]:
         """Return the notes on the method, and the caveats of the frameworks."""

@@ -51,7 +51,7 @@ OF_PARTNERS = (*CHANCES, "cohesion.", "doctrine.", "conduct.")
 """Key prefixes of the parameters that have no effect if no partner is bound to respond."""
 OF_RESPONSES = (
     "response.preagreed_", "response.adhoc_", "response.fights", "response.war_fear", "response.backing",
-    "response.without_us", "response.unpromised",
+    "response.without_us", "response.unpromised", "war.per_exchange",
 )  # fmt: skip
 """Key prefixes of further such parameters. Ukraine alone drops only their ranges, since stored digests cover values."""
 
