@@ -164,7 +164,8 @@ def _luck(facts: Facts, play: Play) -> Part:
         "heads": [],
         "rows": [],
         "note": "The 100 have your treaty and always follow your doctrine. Yours was picked because it reaches a "
-        "crisis under most treaties and doctrines, so it is more troubled than most. Its ending was not looked at.",
+        "crisis under most treaties and doctrines, which leaves out quiet cease-fires and those that Russia renounces "
+        "early. Its ending was not looked at.",
     }
 
 
@@ -227,7 +228,8 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
         f", and the risk of direct war {risks[0]} instead of {risks[1]}. " if risks[0] != risks[1] else ". "
     )
     text += {
-        1: f"In this model the bluff still gains {_points(gain)} over promising only what you do.",
+        1: f"In this model the bluff still gains {_points(gain)} over promising only what you do, because Russia "
+        "is assumed to give a promise some credit, and learns only by testing it.",
         0: f"Promising only what you do would serve about as well ({_said(facts, honest)}).",
         -1: f"Promising only what you do would serve better, by {_points(gain)}.",
     }[gain.sign]
