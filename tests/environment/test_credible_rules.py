@@ -32,7 +32,7 @@ def test_r13_neutral_states_support_without_combat_and_say_why():
         assert (after[name]["option"], reason_phrases(after[name])) == ("support", ["it is neutral"])
 
 
-def test_r17_russia_expects_less_combat_if_neutral_states_stay_out_of_it():
+def test_russia_expects_less_combat_if_neutral_states_stay_out_of_it():
     fighting, neutral = (scenario_of(settings={"response.neutrals_fight": on}).world for on in (1, 0))
     assert fighting_shares(neutral, RUSSIA)[1] < fighting_shares(fighting, RUSSIA)[1]
 
@@ -55,7 +55,7 @@ def test_r08_an_incursion_still_needs_the_full_inquiry():
     assert runs[0].find(Event.VERIFIED) and runs[0].text == runs[1].text
 
 
-def test_r19_russia_foresees_that_only_a_major_attack_is_confirmed_at_once():
+def test_russia_foresees_that_only_a_major_attack_is_confirmed_at_once():
     settings = {"verification.delay_hours": 60.0, "reliability": 0.9}
     slow, evident = (scenario_of(settings={**settings, "verification.attack_evident": on}) for on in (0, 1))
     assert evident.world.confirmed_in_day[0, ATTACK] == 1.0 > slow.world.confirmed_in_day[0, ATTACK]

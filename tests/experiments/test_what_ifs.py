@@ -136,23 +136,23 @@ def test_explain_describes_one_key_or_all_forms():
     assert "schedule.NAME.us.stance" in explain("schedule")
 
 
-def test_r38_settings_that_repeat_the_defaults_change_nothing():
+def test_settings_that_repeat_the_defaults_change_nothing():
     same = {"state.DEU.reliability": 0.7, "state.DEU.strength": 25, "state.DEU.takes_part": 1}
     assert events(BUSY | same | {"state.USA.withdrawal_day": 40}) == events(BUSY)
 
 
-def test_r38_setting_every_state_equals_setting_the_group():
+def test_setting_every_state_equals_setting_the_group():
     each = {f"state.{code}.reliability": 0.3 for code in COALITION}
     assert events(BUSY | each) == events(BUSY | {"reliability.coalition": 0.3})
 
 
 @pytest.mark.parametrize(("field", "less", "more"), [("reliability", 0.05, 0.95), ("strength", 5, 60)])
-def test_r38_a_more_reliable_or_stronger_state_makes_delivery_likelier(field, less, more):
+def test_a_more_reliable_or_stronger_state_makes_delivery_likelier(field, less, more):
     low, high = (delivery({f"state.FRA.{field}": value})[1] for value in (less, more))
     assert low < delivery({})[1] < high
 
 
-def test_r38_a_state_sends_the_strength_that_is_set():
+def test_a_state_sends_the_strength_that_is_set():
     def first_arrival(points: int) -> float:
         settings = BUSY | {"state.FRA.reliability": 1.0, "state.FRA.strength": points} | SCRIPTED
         return next(
@@ -164,14 +164,14 @@ def test_r38_a_state_sends_the_strength_that_is_set():
     assert first_arrival(52) == pytest.approx(2 * first_arrival(26), rel=1e-3)
 
 
-def test_r38_an_absent_state_does_not_block_unanimity():
+def test_an_absent_state_does_not_block_unanimity():
     unanimous = {"framework.tier_2.decision": "unanimity", "reliability": 1.0, "state.DEU.takes_part": 0}
     assert delivery(unanimous)[1] > 0.9
     arrived = {e["actor"] for e in events(BUSY | SCRIPTED | unanimous) if e["event"] == "response_arrived"}
     assert "France" in arrived and "Germany" not in arrived
 
 
-def test_r38_without_any_partner_nothing_is_expected_and_nobody_is_asked():
+def test_without_any_partner_nothing_is_expected_and_nobody_is_asked():
     nobody = {f"state.{code}.takes_part": 0 for code in (*COALITION, "USA")}
     assert delivery(nobody)[1:] == (0.0, 0.0)
     found = events(BUSY | SCRIPTED | nobody)
