@@ -302,10 +302,8 @@ class OutlookResults(Result):
     def _attacks_matter(self) -> bool:
         """Return whether knowing the number of attacks changes survival by more than Monte Carlo error."""
         runs = pd.concat([self.futures[MATCHING], self.futures[IN_FORCE]])
-        matches, survival = (
-            1.0 * (np.arange(len(runs)) < len(self.futures[MATCHING])),
-            adjusted_survival(runs),
-        )
+        matches = (np.arange(len(runs)) < len(self.futures[MATCHING])).astype(np.float64)
+        survival = adjusted_survival(runs)
         change = Paired.ratio(survival * matches, matches) - Paired.ratio(
             survival * (1 - matches), 1 - matches
         )

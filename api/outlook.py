@@ -149,8 +149,9 @@ def _simulated(mapped: Map, tasks: list[Batch]) -> pd.DataFrame:
 
     from experiments.histories import futures
 
-    rows = (row for batch in mapped(futures, tasks) for row in batch)
-    return pd.DataFrame(sorted(rows, key=lambda row: row["replication"]))
+    rows = [row for batch in mapped(futures, tasks) for row in batch]
+    rows.sort(key=lambda row: row["replication"])
+    return pd.DataFrame(rows)
 
 
 def _count(name: str, value: object, least: int, most: int) -> int:

@@ -16,6 +16,7 @@ from pydantic import BaseModel, Field, StringConstraints, ValidationError, Valid
 
 from environment.errors import BadInput
 from environment.framework_checks import cross_checks
+from environment.framework_names import PLAN
 from environment.framework_parts import (
     GROUPS,
     PARTIES,
@@ -506,7 +507,7 @@ def load(
         If the framework is missing or invalid. The message gives the first error and the number of others.
     """
     names = shipped()
-    text = os.fspath(name_or_path)
+    text = PLAN if name_or_path == "plan" else os.fspath(name_or_path)
     if text in names:
         return from_mapping(_shipped_tables(text), f"framework {text}", settings, known_states)
     if not is_toml(text):

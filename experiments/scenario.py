@@ -124,7 +124,11 @@ class Scenario:
     def __getstate__(self) -> dict[str, Any]:
         # Generic pydantic models cannot be pickled by name; their plain mapping can.
         clauses = frameworks.to_mapping(self.framework)
-        plain = {"name": self.name, "file_keys": self.file_keys, "parameter_set": self.parameter_set}
+        plain: dict[str, Any] = {
+            "name": self.name,
+            "file_keys": self.file_keys,
+            "parameter_set": self.parameter_set,
+        }
         plain["model_version"] = self.model_version
         if self.ranged:
             plain["ranged"] = self.ranged

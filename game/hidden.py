@@ -213,7 +213,7 @@ class Futures:
         leader = self._state["leaders"][RUSSIA]
         if self._p.abrogation_war_value >= 0.0 or SIDES.get(self._question.seat) == RUSSIA:
             return np.full(self._runs, leader["war_value"])
-        values = np.linspace(*leader["war_values"], 221)
+        values = np.linspace(leader["war_values"][0], leader["war_values"][1], 221)
         log_weight = np.zeros(len(values))
         for weighed in history:
             if weighed.question.kind == "strategic_review" and weighed.question.place < self._question.place:

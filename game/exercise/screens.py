@@ -128,7 +128,7 @@ def opening() -> Part:
 def talks(facts: Facts, seed: int, firm: bool) -> Part:
     """Return the replies to every draft in every round, and what the debrief reveals about the stakes."""
     rounds, signable = facts.rounds(seed, firm), facts.signable(seed, firm)
-    found = []
+    found: list[dict[str, Any]] = []
     for number, (lost, gains) in enumerate(rounds, 1):
         delay = (
             f"Another round means {WEEKS_APART} more weeks of war, in which Ukraine would lose "
