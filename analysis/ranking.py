@@ -26,6 +26,8 @@ MOST_RANKED = 14
 """The number of cases that the table and the chart show, besides the first."""
 WORTHWHILE = 0.05
 """The gain in survival for which the answer names the cheapest case."""
+UNSEEN = 3
+"""A clear change amounts to more than this many runs, since a sample can miss rarer events (the rule of three)."""
 NOISE = "*"
 """Marks a change that is within Monte Carlo noise."""
 
@@ -57,7 +59,7 @@ class Ranking(StudyAnswer):
     def is_clear(self, point: int) -> bool:
         """Return whether a change in survival exceeds Monte Carlo noise, with Bonferroni's correction for all cases."""
         change = self.change(point)
-        return change.low * change.high > 0
+        return change.low * change.high > 0 and abs(change.value) * change.runs > UNSEEN
 
     @cached_property
     def worthwhile(self) -> list[int]:
@@ -197,7 +199,7 @@ class Ranking(StudyAnswer):
         widened = f", simultaneous for the {len(self.ranked)} changes" * (len(self.ranked) > 1)
         note = (
             f"Brackets: {self.interval_name}s{widened} ({runs:,} runs {self.basis_words}, seed {self.study.seed}). "
-            f"{NOISE} Within noise, or too rare for an interval."
+            f"{NOISE} Within noise, or based on too few runs."
         )
         if rest := self.ranked[MOST_RANKED:]:
             clear = sum(map(self.is_clear, rest)) or "none"

@@ -14,7 +14,7 @@ from matplotlib.figure import Figure
 
 from analysis.colours import Colour
 from analysis.documents.paper import selections
-from analysis.estimate_table import CHANGES
+from analysis.estimate_table import CHANGES, UKRAINE_ALONE
 from analysis.estimates import Estimate, Paired
 from analysis.figures.frame import headline, house_style, rendered
 from analysis.quantities import Arm, Quantity, common_replications
@@ -79,7 +79,8 @@ class StudyRuns(StudyTables):
 
     def paired(self, name: str, point: int, violator: str | None = None, beside: int | None = None) -> Paired:
         """Return a quantity at a design point, from the replications that the point `beside` also has."""
-        row = selections.known("quantity", name, selections.SELECTIONS, self.name)
+        offered = {key: row for key, row in selections.SELECTIONS.items() if UKRAINE_ALONE not in row}
+        row = selections.known("quantity", name, offered, self.name)
         own = selections.known("violator", violator or next(iter(self.arms)), self.arms, self.name)
         arms = common_replications([*own[point], *own[point if beside is None else beside]])[:2]
         full, alone = (level(row.quantity, runs).by_block(Arm(runs).blocks) for runs in arms)

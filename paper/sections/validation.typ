@@ -3,11 +3,12 @@
 = Validation <sec-validation>
 
 We calibrated #count("fitted") of the model's #count("parameters") parameters to cease-fires without an agreed response. None of them describes the
-partners. The held-out patterns and directional tests below keep the calibrated parameters at their default values.
+partners. The patterns below come from the same kind of runs as the findings. The directional tests keep the calibrated parameters at their default values.
 
 #if there("validation") [
-  *Held-out patterns.* #claim("patterns") @tab-patterns lists the held-out ones. The test is not blind, however. An earlier version of the model
-  did not match the historical effect of armed peacekeepers, and we then added mechanisms that we knew would change that result. #claim("forces") #claim("observers")
+  *Held-out patterns.* #claim("patterns") @tab-patterns lists the held-out patterns, including the speed of past allies and their use of force. The test is not blind, however. An earlier version of the model
+  did not match the historical effect of armed peacekeepers, and we then added mechanisms that we knew would change that result. We also consulted the
+  patterns on survival before making Russia's value of a new war a hidden trait. #claim("forces") #claim("observers")
   #claim("shape") #claim("alive")
 
   #figure(
@@ -27,7 +28,7 @@ partners. The held-out patterns and directional tests below keep the calibrated 
       )
     },
     kind: table, placement: auto,
-    caption: [Held-out patterns. Parameters that are not calibrated are drawn from their prior ranges.
+    caption: [Held-out patterns. Parameters that are not calibrated have their default values.
       _Touched_ means that the model's interval overlaps the historical range, but its estimate lies outside.],
   ) <tab-patterns>
 ]

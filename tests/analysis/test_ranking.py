@@ -6,6 +6,7 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.documents.briefing.cases import CHANGES
+from analysis.estimates import Estimate
 from analysis.results import Results
 from environment import tables
 from experiments.study import load_study, parse_study
@@ -88,3 +89,12 @@ def test_the_numbers_of_a_ranking_are_reported_and_traced(tmp_path, monkeypatch)
     printed("report", "out")
     for name in ("holds_over_the_first_case", "cost"):
         assert printed("trace", f"own.estimate-{name}.1", "--report", "out/report").endswith(": equal\n")
+
+
+def test_a_change_of_less_than_three_runs_is_noise_whatever_its_interval(monkeypatch):
+    ranking = ranked("gains", {"tiny": (0, 0, 30.0)}).wording
+    for runs, clear in ((400, False), (4000, True)):
+        monkeypatch.setattr(
+            ranking.table, "get", lambda *_, runs=runs: Estimate(0.002, 0.001, 0.003, runs=runs)
+        )
+        assert ranking.is_clear(1) is clear

@@ -47,7 +47,10 @@ SELECTIONS: Mapping[str, Selection] = {
     },
     **{key: Selection(key) for key in ("shelling", "strikes", "incursions", "lesser", "retaliations")},
     **{key: Selection(key, MONITORING_ONLY) for key in CHANGES},
-    **{key: Selection(key) for key in (NO_ATTACK, "collapsed", "renounced", "prefers-war", *BY_PREFERENCE)},
+    **{
+        key: Selection(key)
+        for key in (NO_ATTACK, "collapsed", "renounced", "prefers-war", "cost", *BY_PREFERENCE)
+    },
     "contribution": Selection(HOLDS, UKRAINE_ALONE),
     "renounced-added": Selection("renounced", UKRAINE_ALONE),
     "lasts-ukraine-alone": Selection(LASTS, arm=UKRAINE_ALONE),
