@@ -34,9 +34,10 @@ if TYPE_CHECKING:
 
 LIMITS = (
     "These numbers come from a simulation. Do not use them as real odds of war, for military planning, or as evidence "
-    "that a commitment is safe. The partners' reliability, the effect of their forces and the risk of escalation are "
-    "assumed, and the intervals cover only what these runs vary. A cease-fire lasts if it is still in force, even "
-    "after strikes or halted attacks. The model leaves out casualties, troop numbers and nuclear escalation."
+    "that a commitment is safe. The partners' reliability and speed, the effect of their forces and the risk of "
+    "escalation are assumed, and the intervals cover only what these runs vary. A cease-fire lasts if it is still in "
+    "force, even after strikes or halted attacks. The model leaves out casualties, troop numbers and nuclear "
+    "escalation."
 )
 AUTHORS, TITLE = (
     "The Ceasefire authors",

@@ -9,7 +9,7 @@ import pandas as pd
 
 from analysis.estimate_table import FIRST_CASE, OWN, WAR
 from analysis.estimates import Estimate
-from analysis.study_answer import Line, StudyAnswer, capital
+from analysis.study_answer import Line, StudyAnswer
 from environment.formatting import (
     between,
     counted,
@@ -179,17 +179,17 @@ class Ranking(StudyAnswer):
             return
         first, *others = self.worthwhile
         after, before = (fixed(self.table.get(COST, point).value, 0) for point in (first, 0))
-        cost = f"as much as {after} deliveries of military support a year, compared with {before} without the change"
+        cost = f"responses then cost as much as {after} deliveries of military support a year, instead of {before}"
         if not others:
-            yield f"No other change clearly gains {enough}; with the first, responses cost {cost}."
+            yield f"The only clear gain of {enough}, and so the cheapest, comes {self.at(first)}; {cost}."
             return
         tie = (
             ""
             if self.table.between(COST, others[0], first).low > 0
             else " (the next cheapest is within noise)"
         )
-        yield capital(
-            f"of the {len(self.worthwhile)} changes that gain {enough}, responses cost least {self.at(first)}: "
+        yield (
+            f"Of the {len(self.worthwhile)} gains of {enough}, the cheapest comes {self.at(first)}; "
             f"{cost}{tie}."
         )
 

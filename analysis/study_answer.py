@@ -306,6 +306,8 @@ class StudyAnswer:
             title = framework_title(name, self.study)
             is_variant = name not in self.study.files and title.startswith(plan)
             subjects[name] = f"the plan{title.removeprefix(plan)}" if is_variant else f"“{title}”"
+        if "ad-hoc" in subjects:  # its title, "The same measures, ...", makes no sense alone
+            subjects["ad-hoc"] = "ad hoc responses"
         return subjects
 
     @cached_property

@@ -147,6 +147,8 @@ def _value(key: str, text: str, score: float, where: str) -> float:
         allowed = (
             f"ends above {exact(least)} and below {exact(most)}, because 5% of a range lies beyond each end"
         )
+        if most == 1 < ends[0] and ends[1] < 100:
+            allowed = f"shares instead of percentages: {ends[0] / 100:g}..{ends[1] / 100:g}"
         raise BadInput(key, text, allowed, where=where)
     low, high = (math.log(end - least) - math.log(most - end) for end in ends)
     log_odds = (low + high) / 2 + (high - low) / 2 * score / END_SCORE

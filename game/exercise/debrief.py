@@ -88,12 +88,15 @@ def _span(facts: Facts, regimes: Sequence[Regime]) -> str:
 
 
 def dominant(rows: Mapping[str, Mapping[str, Figure]]) -> str | None:
-    """Return the row whose estimates are at least as good as every other row's on all the `SHOWN` measures, if any."""
+    """Return the row whose printed estimates are at least as good as all others on all the `SHOWN` measures, if any."""
     best = {name: max(sign * row[name].value for row in rows.values()) for name, sign in SHOWN.items()}
     leading = (
         label
         for label, row in rows.items()
-        if all(SHOWN[name] * row[name].value == best[name] for name in best)
+        if all(
+            figure_words(name, row[name].value) == figure_words(name, SHOWN[name] * best[name])
+            for name in best
+        )
     )
     return next(leading, None)
 
@@ -234,7 +237,7 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
         -1: f"Promising only what you do would serve better, by {_points(gain)}.",
     }[gain.sign]
     title = (
-        "A broken promise protects less"
+        "A broken promise protects less" + ", but bluffing still pays in this model" * (gain.sign > 0)
         if loss.sign < 0
         else "Breaking this promise has no clear cost in survival"
     )
@@ -248,7 +251,7 @@ def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Ite
     if gain.sign > 0 and gain.value >= NOTABLE:
         text = (
             f"Both sides would also have accepted these terms: {best.treaty.words}. Three-year survival would have "
-            f"been {_said(facts, best)} instead of {_said(facts, own)}, a gain of {_points(gain)}."
+            f"been {_said(facts, best)} instead of {_said(facts, own)}, a gain of {_points(gain)} before rounding."
         )
         yield Lesson(2 * gain.value, "A more durable treaty was within reach", text)
 

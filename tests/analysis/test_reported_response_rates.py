@@ -85,4 +85,4 @@ def test_the_first_month_study_reports_30_days_and_bad_faith(tmp_path):
     done = ceasefire("sweep", "first-month", "--runs", "10", "--out", "out", "--workers", "1", cwd=tmp_path)
     said = " ".join(done.stdout.split())
     assert "last 30 days" in said and "Russia signs in bad faith." in said
-    assert "last a year" not in said and "value the peace" not in said
+    assert "last a year" not in said and "gain a pause" not in said

@@ -198,3 +198,4 @@ def test_a_row_dominates_only_if_it_is_best_on_every_measure():
 
     assert dominant({"a": row(0.5, 0.1, 3), "b": row(0.6, 0.1, 2)}) == "b"
     assert dominant({"a": row(0.5, 0.1, 3), "b": row(0.6, 0.2, 2)}) is None
+    assert dominant({"a": row(0.5, 0.1, 2.1), "b": row(0.6, 0.1, 2.2)}) == "b"  # both costs are printed as 2
