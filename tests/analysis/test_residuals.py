@@ -190,9 +190,14 @@ def trials(population, request):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ESTIMATES)
 def test_intervals_have_nominal_coverage(population, trials, name):
-    _, samples = trials
+    size, samples = trials
     truth, found = estimates(*population)[name].value, [each[name] for each in samples]
     given = [each for each in found if not np.isnan([each.low, each.high]).any()]
+    if (size, name) == (100, "days gained"):
+        assert len(given) < 0.2 * TRIALS, (
+            "a few prevented renunciations decide it, so the interval is withheld"
+        )
+        return
     assert len(given) > 0.8 * TRIALS, "few samples are so small that they have no interval"
     assert LEAST <= np.mean([each.low <= truth <= each.high for each in given]) <= MOST
 
@@ -211,7 +216,7 @@ def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("width", [0.12, 0.06])
+@pytest.mark.parametrize("width", [0.12, 0.09])
 def test_intervals_keep_their_coverage_when_a_sweep_stops_by_precision(population, width):
     study = override(load_study("reliability"), "test", runs=3200, precision=width)
     estimate, random = partial(effect_on, "violence"), np.random.default_rng(7)

@@ -51,6 +51,7 @@ BRITTLE = SHORT | {
     "table.guarantee": "observe-only|multi-tier",
     "reliability": 0.3,
     "abrogation.peace_russia": 11.0,
+    "abrogation.war_value": 18.0,
     "forecast.shift": 0.0,
 }
 """Truces that do not last."""
@@ -61,6 +62,7 @@ DISTRUST = SHORT | {
     "beliefs.strength": 1.0,
     "beliefs.half_life_days": 2000.0,
     "abrogation.peace_russia": 11.0,
+    "abrogation.war_value": 18.0,
     "forecast.shift": 0.1,
 }
 """Promises that are broken are remembered."""
