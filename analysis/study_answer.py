@@ -494,6 +494,12 @@ class StudyAnswer:
                 parts.append(f"{format_points(max(errors), 1)} {'points ' * (not parts)}in {name}")
         return f"Monte Carlo standard error: up to {' and '.join(parts)}." if parts else ""
 
+    @property
+    def _incentive_moves_renunciations(self) -> bool:
+        """Whether the user sets the incentive in runs that draw Russia's value of war, which can reverse its effect."""
+        is_set = any("violator" in self.study.settings_at(row)[1] for row in self._grid)
+        return is_set and self.calibrated and (self.defaults or {}).get("abrogation.war_value") == -1
+
     def assumption_note(self) -> str:
         """Return the note on what is assumed about Russia."""
         usual = (self.defaults or {}).get(UNMEANT, 0)
@@ -502,6 +508,8 @@ class StudyAnswer:
         faith = VALUES_PEACE
         if chances != {0}:
             faith = "Russia signs in bad faith." if chances == {1} else "Russia may sign in bad faith."
+        elif self._incentive_moves_renunciations:
+            faith = "As calibrated, a Russia that attacks less renounces more."
         if RELIABILITY in self.table.parameters:
             return f"Reliability: the chance of a response. {faith}"
         if any(point.days < YEAR for point in self.table.points.values()):

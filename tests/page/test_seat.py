@@ -75,7 +75,9 @@ def test_equal_probabilities_are_shown_as_equal() -> None:
 @pytest.mark.slow
 def test_the_precomputed_crisis_is_complete_and_is_that_of_the_model() -> None:
     for key, screen in STORED["screens"].items():
-        live = seat.play({"seat": "usa", "replication": REPLICATION, "choices": screen["choices"]})
+        live = seat.play(
+            {"seat": "usa", "game_version": VERSION, "replication": REPLICATION, "choices": screen["choices"]}
+        )
         assert len(screen["choices"]) <= 3
         if "ending" in screen:
             assert live["ending"]["hours"] == pytest.approx(screen["ending"]["hours"])
@@ -147,7 +149,7 @@ def test_an_exported_seat_plays_on_a_phone_without_a_server(context: BrowserCont
     page = context.new_page()
     page.set_viewport_size({"width": 390, "height": 844})
     page.emulate_media(color_scheme="dark")
-    open_page(page, f"{exported}#seat=usa&choices=surrender")
+    open_page(page, f"{exported}#seat=usa&v={VERSION}&choices=surrender")
     assert "not possible" in page.inner_text("#seat-status")
     context.set_offline(True)
     play_to_the_debrief(page)

@@ -291,7 +291,7 @@ def settings(half_life: float, share: float) -> dict[str, Any]:
     return {
         "truce.recommitments_per_year": 0.0, "truce.restraint": share, "truce.restraint_half_life_days": half_life,
         "scenario.days": 60.0, "opportunities.russia_per_day": 0.0, "opportunities.ukraine_per_day": 0.0,
-        "background.flare_up_events": 400,
+        "background.flare_up_events": 400, "endings.review_days": 90.0,
     }  # fmt: skip
 
 
