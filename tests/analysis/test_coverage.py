@@ -141,4 +141,4 @@ def test_intervals_from_a_small_pool_cover_only_if_they_are_clustered() -> None:
     studies = (BLOCK * drawn + np.arange(BLOCK)).reshape(-1, RUNS)
     for name, (covered, given) in coverage(pool, studies, True).items():
         assert covered >= 0.9 and given >= 0.99, name  # 200 studies measure coverage to about 3 points
-    assert coverage(pool, studies, False)["survival with monitoring only"][0] < 0.85
+    assert coverage(pool, studies, False)["attacks"][0] < 0.85

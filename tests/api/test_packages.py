@@ -40,12 +40,8 @@ def test_survival_and_risk_equal_those_of_a_study_of_the_same_terms():
     settings = terms.ceasefire(resolve_talks(), code_of(result.package)).settings
     fields = {"settings": dict(settings), "parameters": {"framework": ["multi-tier"]}, "violators": []}
     study = parse_study({"name": "terms", "runs": 80} | fields, "test")
-    rows = (
-        results_in_memory(study)
-        .estimates.query("baseline == '' and arm == 'multi-tier'")
-        .set_index("quantity")
-    )
-    for key, found in (("holds", result.survival), ("war", result.war_risk)):
+    rows = results_in_memory(study).tidy().query("framework == 'multi-tier'").set_index("quantity")
+    for key, found in (("survival", result.survival), ("war_risk", result.war_risk)):
         assert [*rows.loc[key, ["estimate", "p05", "p95"]]] == pytest.approx(
             [found.value, found.p05, found.p95]
         )

@@ -22,7 +22,8 @@ SLOW_LIBRARIES = {"matplotlib", "mesa", "networkx", "pandas", "scipy.linalg", "s
 def slow_libraries_of(code: str, folder: Path) -> set[str]:
     """Run a program in a folder, and return which of `SLOW_LIBRARIES` it has imported."""
     program = f"import ceasefire, os, sys; os.chdir({str(folder)!r}); {code}; print(*sys.modules)"
-    return SLOW_LIBRARIES & {*python("-c", program).stdout.splitlines()[-1].split()}
+    done = python("-c", program, MPLBACKEND="")  # libraries that other tests import may have set it
+    return SLOW_LIBRARIES & {*done.stdout.splitlines()[-1].split()}
 
 
 @pytest.mark.slow

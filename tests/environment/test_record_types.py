@@ -34,7 +34,7 @@ def test_every_argument_of_a_compiled_function_has_a_specific_type() -> None:
 
 
 MISSPELLINGS = {
-    "agents/russia.py": [("self.war_value", "LeaderRecord"), ("seen.readiness", "Outlook")],
+    "agents/russia.py": [("self.resolve", "LeaderRecord"), ("seen.readiness", "Outlook")],
     "agents/coalition.py": [("self.never_tires", "MemberRecord")],
     "agents/policy.py": [("state.stance", "StateRecord"), ("world.materiality", "WorldRecord")],
 }

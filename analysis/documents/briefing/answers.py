@@ -214,7 +214,7 @@ class Briefing:
             first = [words["achieves"], words["added"]] if both else [words["achieves_one_baseline"]]
             risks = words["no_risk" if WAR in self.ruled_out else "risks"]
             return [*map(self.filled, (*first, risks, words["rests"][self.needed_reliability()]))]
-        same = format_points(abs(self.measured.row(GAIN_KEY, self.main).value), 1) == "0.0"
+        same = abs(self.measured.row(GAIN_KEY, self.main).value) < 0.005  # the sentence has whole percentages
         first = words["without"]["watched" if same and self.framework.name == OBSERVE_ONLY else "achieves"]
         risks = words["without"]["risks"] if FIRE in self.ruled_out else words["risks"]  # forces on the line
         return [
