@@ -279,7 +279,7 @@ def _sequel(course: Course) -> str:
     ending, days = str(truce.outcomes["ending"]), format_days(truce.days)
     if ending == "survived":
         return f"the cease-fire lasts for the remaining {days}"
-    later = f", and {more} more follow{'s' if more == 1 else ''}" if more else ""
+    later = {0: "", 1: ", and a second is agreed later"}.get(more, f", and {more} more are agreed later")
     return f"the cease-fire {ENDINGS[ending]} after {days}{later}"
 
 

@@ -41,7 +41,8 @@ def test_the_cheapest_change_must_be_clear_and_gain_five_points():
     assert [*table["change"]] == pytest.approx([0, 0.2, 0.1, 0.06, 0.04])
     assert [*table["clear"]] == [False, True, True, False, True]
     assert [row[0] for row in results.answer().rows if row[2].endswith("*")] == ["noisy"]
-    assert "rises most if dear: from 50% to 70%" in first and "least if cheap: as much as 35" in cheapest
+    assert "rises most if dear: from 50% to 70%" in first
+    assert "cheapest comes if cheap; responses then cost as much as 35" in cheapest
     drawn = {line.get_label(): line.get_xdata()[0] for line in results.plot(Figure().subplots()).lines}
     assert [drawn[case] for case in cases] == [*table["change"][[*cases]]]
 

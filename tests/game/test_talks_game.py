@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from itertools import product
 
 import numpy as np
 import pytest
@@ -36,8 +37,8 @@ def test_the_stakes_are_those_of_the_simulated_delegations(firm):
 
 @pytest.mark.parametrize("firm", [False, True])
 def test_an_objection_is_close_exactly_if_a_change_on_that_issue_wins_the_signature(firm):
-    gains, seen = rounds_of(2, firm)[0][1], set()
-    for place, treaty in enumerate(TREATIES):
+    stakes, seen = [rounds_of(seed, firm)[0][1] for seed in (1, 2, 3, 4)], set()
+    for gains, (place, treaty) in product(stakes, enumerate(TREATIES)):
         for side, verdict in enumerate(reply_to(treaty, gains).verdicts):
             winning = {
                 issue

@@ -100,7 +100,7 @@ def test_an_agreement_in_later_talks_is_the_answer():
     )
     found = json.loads(json.dumps(answer_json(TABLE, course), allow_nan=False))
     assert "agree after 10 rounds in 2 attempts" in found["answer"][0]
-    assert found["answer"][0].endswith("the cease-fire collapses after 1 day, and 1 more follows.")
+    assert found["answer"][0].endswith("the cease-fire collapses after 1 day, and a second is agreed later.")
     assert (found["agreement"]["talks"], found["agreement"]["package"]["term"]) == (2, "50")
 
 
