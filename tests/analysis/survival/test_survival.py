@@ -301,10 +301,10 @@ def test_the_half_life_of_the_model_is_recovered_from_its_logs(half_life):
     with_it = resolve("observe-only", settings=settings(half_life, 0.9))
     without = resolve("observe-only", settings=settings(half_life, 0.0))
     counts, others = (
-        [daily_counts(simulate(each, 1, k)[0]) for k in range(40)] for each in (with_it, without)
+        [daily_counts(simulate(each, 1, k)[0]) for k in range(400)] for each in (with_it, without)
     )
     found = estimate_restraint(counts, others)
-    assert found.days == 60 and found.truces == 40
+    assert found.days == 60 and found.truces == 400
     assert found.half_life.value == pytest.approx(half_life, rel=0.06)
     assert found.share.value == pytest.approx(0.9, rel=0.03) and found.level.value == pytest.approx(
         1, rel=0.03
