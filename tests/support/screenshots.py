@@ -8,7 +8,8 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, expect
 
-from page.document import single_file, stored
+from game.exercise.precomputed import stakes
+from page.document import exercise_page, single_file, stored
 from tests.support.browsers import PATIENCE, hosted, launched, open_page
 from tests.support.page_server import ROOT, running
 
@@ -23,6 +24,7 @@ PICTURES = {
     "printed": (720, {"media": "print", "color_scheme": "dark"}),
 }
 FIRST = "first-screen.png"  # for the README
+DRAFT = "1010"  # a first draft in the exercise to which both sides object
 COLOURS = 256
 
 
@@ -51,8 +53,24 @@ def dashboard(browser: Browser, path: Path) -> None:
     smaller(path)
 
 
+def exercise(browser: Browser, path: Path) -> None:
+    """Save a screenshot of the exercise's negotiation, with both sides' objections to a first draft."""
+    page = browser.new_page(viewport={"width": 1060, "height": 900}, color_scheme="light")
+    with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address:
+        Path(own, "index.html").write_text(exercise_page(files=True), "utf-8", newline="\n")
+        open_page(page, f"{address}#seed={stakes()[0]}&drafts={DRAFT}&at=draft")
+    top, bottom = page.evaluate(
+        "() => ['#acts', '.rounds'].map((each) => document.querySelector(each).getBoundingClientRect())"
+    )
+    page.screenshot(
+        path=path,
+        clip={"x": 0, "y": top["top"] - 16, "width": 1060, "height": bottom["bottom"] - top["top"] + 40},
+    )
+    smaller(path)
+
+
 def main(folder: Path = FOLDER) -> None:
-    """Save screenshots at both widths in light and dark mode, in forced colours, as printed, and of the dashboard."""
+    """Save screenshots at both widths in light and dark mode, in forced colours, as printed, and of the other pages."""
     folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address, launched() as browser:
         Path(own, "index.html").write_text(single_file(stored(), documents=True), "utf-8", newline="\n")
@@ -72,6 +90,7 @@ def main(folder: Path = FOLDER) -> None:
                 smaller(folder / FIRST)
             context.close()
             print(path, flush=True)
+        exercise(browser, folder / "exercise.png")
         dashboard(browser, folder / "mesa.png")
 
 
