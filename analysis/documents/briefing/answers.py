@@ -1,6 +1,6 @@
 """Write a briefing's answers to five policy questions, using the sentence templates in answers.toml.
 
-Intervals decide which sentence is used. A number in a text is a placeholder with its name (`Selection.mark`), which
+An answer begins with its estimate. A number in a text is a placeholder with its name (`Selection.mark`), which
 `analysis.documents.briefing.briefing_files` prints with its interval. All numbers come from one study's runs.
 """
 
@@ -54,6 +54,7 @@ ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"
 NONE, IMPOSSIBLE = "none", "impossible"
 """Sentence keys for an event that did not occur in any run, and for one that the framework makes impossible."""
 FIRE = "fire"
+TOO_FEW_RUNS = "(too few runs for an interval)"
 LEVELS = {1: "harassing fire", 2: "shelling", 3: "a deep strike", 4: "an incursion", 5: "a major attack"}
 BLANK = re.compile(r"\{([^{}]+)\}")
 CASES = {
@@ -61,6 +62,8 @@ CASES = {
     "all": reliable(1.0),
 }  # fmt: skip
 """Maps the CASE in a ``{quantity:CASE}`` placeholder to the name of the simulated case."""
+FORMS = {"signed": "-", "value": "v", "interval": "i"}
+"""Maps the FORM in a ``{quantity:FORM}`` placeholder to the form that `Selection.mark` takes."""
 POSTERIOR_MEANS = {
     **{
         name + end: (name, case)
@@ -108,7 +111,7 @@ class AnsweredQuestion:
     facts
         Sentences on the relevant clauses of the framework.
     depends
-        A sentence on whether the conclusion depends on Russia's incentive to attack.
+        A sentence with the estimate at the other levels of Russia's incentive to attack.
     condition, change
         What the answer assumes, and which of the tested changes affect it most.
     rows
@@ -164,13 +167,19 @@ def ruled_out(scenario: Scenario) -> set[str]:
 def effect_on_holding(measured: Selection, violator: str, case: str) -> str:
     """Return the effect of a change on one-year survival, as a clause."""
     quantity, what = f"{CHANGE}-{HOLDS}", "one-year survival"
-    where = side(measured.get(quantity, violator, case), 0.0)
-    if where == UNKNOWN:
-        return f"the effect on {what} cannot be estimated from these runs"
-    verb = {ABOVE: "rises", BELOW: "falls"}.get(where)
-    if verb is None:
+    change = measured.get(quantity, violator, case)
+    where = side(change, 0.0)
+    if not change.is_known:
+        return f"the effect on {what} was not estimated"
+    if where == UNCLEAR or change.value == 0:
         return f"the effect on {what} is within Monte Carlo error"
-    return f"{what} {verb} by {measured.mark(quantity, violator, case)}"
+    clause = f"{what} {'rises' if change.value > 0 else 'falls'} by {measured.mark(quantity, violator, case)}"
+    return clause + f" {TOO_FEW_RUNS}" * (where == UNKNOWN)
+
+
+def _subject(quantity: str) -> str:
+    """Return a quantity's name as the subject of a sentence."""
+    return "one-year survival" if quantity == HOLDS else QUANTITIES[quantity].words.format(year="a year")
 
 
 class Briefing:
@@ -290,8 +299,10 @@ class Briefing:
         least, most = (
             side(self.measured.get(SPARED, self.main, CASES[case]), 0.5) for case in ("few", "all")
         )
-        if most != UNKNOWN and self.measured.get(SPARED, self.main, CASES["all"]).value < 0:
+        if self.measured.get(SPARED, self.main, CASES["all"]).value < 0:
             return "worse"
+        if most == UNKNOWN and self._is_known(SPARED, CASES["all"]):
+            return "rough"
         return "everywhere" if least == ABOVE else most
 
     def _is_known(self, quantity: str, case: str = AGREED) -> bool:
@@ -307,53 +318,46 @@ class Briefing:
         exposed = quantity in (FIRE, WAR) and FIRE not in self.ruled_out
         if "without" in question and not self.partners and not exposed:
             return self._answer_without_partners(question)
-        mark = float(question["mark"])
         return AnsweredQuestion(
             key, text, self._verdict(question), [fact for name in question["facts"] for fact in self.facts(name)],
-            self.dependence(quantity, mark, question["depends"]), self.filled(question["condition"]),
+            self.dependence(quantity), self.filled(question["condition"]),
             self.largest_changes(quantity), tuple(question["rows"]),
         )  # fmt: skip
 
     def _verdict(self, question: Mapping[str, Any]) -> str:
-        """Return the sentences that answer a question, claiming no more than the runs show."""
+        """Return the sentences that answer a question. The first gives the estimate and its interval."""
         quantity, says = question["quantity"], question["says"]
         estimate = widest(self.measured.row(quantity, self.main))
         if quantity in self.ruled_out:
             text = says[IMPOSSIBLE]
+        elif not estimate.is_known:
+            text = says.get("missing", "These runs give no estimate.")
         elif "peaceful" in question and not self.armed_measures():
             text = question["peaceful"]
-        elif NONE in says and estimate.value == 0 and not math.isnan(estimate.high):
+        elif NONE in says and estimate.value == 0:
             text = says[NONE]
         else:
-            text = says[side(estimate, float(question["mark"]))]
+            text = says.get(side(estimate, question.get("mark", math.nan)), says["estimate"])
         more = [words for name, words in question.get("also", {}).items() if self._is_known(name)]
         return self.filled(" ".join([text, *more]))
 
     def _answer_without_partners(self, question: Mapping[str, Any]) -> AnsweredQuestion:
         """Answer a question about partners for a framework that has none, by reporting survival or attacks instead."""
         quantity = str(question["instead"])
-        text = str(WORDS["instead"][quantity])
-        others = [
-            f"with a {self.measured.incentive(violator)}, {self.filled(text, violator)}"
-            for violator in self.violators
-            if violator != self.main
-        ]
         own = "acts to halt violations" if self.framework.tiers else "defends itself as before the cease-fire"
-        depends = f"{'; '.join(others)}." if others else "Only one incentive was simulated."
         return AnsweredQuestion(
             question["key"],
             question["question"],
-            f"{question['without']} In the model, {self.filled(text)}.",
+            f"{question['without']} {self.filled(WORDS['instead'][quantity])}",
             [],
-            depends[0].upper() + depends[1:],
+            self.dependence(quantity),
             f"Ukraine {own}, and nobody else is bound to act.",
             self.largest_changes(quantity),
             (),
         )
 
-    def filled(self, text: str, violator: str = "") -> str:
+    def filled(self, text: str) -> str:
         """Fill in a sentence template from answers.toml, and return it with placeholders for its named numbers."""
-        main = violator or self.main
         known = {
             "subject": self.subject,
             "model": "the model" + " at fixed parameters" * (not self.calibrated),
@@ -365,7 +369,7 @@ class Briefing:
                 return known[name]
             if name == "times":
                 return self.frequency(more)
-            return self.measured.mark(name, main, CASES.get(more, AGREED), "-" * (more == "signed"))
+            return self.measured.mark(name, self.main, CASES.get(more, AGREED), FORMS.get(more, ""))
 
         return BLANK.sub(fill, text)
 
@@ -377,49 +381,40 @@ class Briefing:
         scale = 100 * (float(self.scenario.values[by]) if key == "verification.success" else 1.0)
         return f"{scale * value:.3g} times in 100 (range {scale * spec.low:.3g} to {scale * spec.high:.3g})"
 
-    def dependence(self, quantity: str, mark: float, words: Mapping[str, str]) -> str:
-        """Return a sentence on whether a quantity is on the same side of the threshold `mark` at every incentive."""
+    def dependence(self, quantity: str) -> str:
+        """Return a sentence with a quantity's estimates at the other levels of Russia's incentive to attack."""
         if len(self.violators) == 1:
             return f"Only the {self.measured.incentive(self.main)} was simulated."
-        sides: dict[str, list[str]] = {}
-        for violator in self.violators:
-            where = (
-                IMPOSSIBLE
-                if quantity in self.ruled_out
-                else side(widest(self.measured.row(quantity, violator)), mark)
-            )
-            sides.setdefault(where, []).append(self.measured.incentive(violator).split()[0])
-        if len(sides) == 1:
-            return f"The conclusion is the same for every incentive: {words[next(iter(sides))]}."
-        parts = [f"with a {listed(types, 'or')} incentive, {words[each]}" for each, types in sides.items()]
-        start = (
-            "The conclusion depends on Russia's incentive"
-            if {ABOVE, BELOW} <= sides.keys()
-            else "By incentive"
-        )
-        return f"{start}: {'; '.join(parts)}."
+        others = [
+            f"{self.measured.mark(quantity, violator)} with a {self.measured.incentive(violator)}"
+            for violator in self.violators
+            if violator != self.main and self.measured.row(quantity, violator).is_known
+        ]
+        if quantity in self.ruled_out or not (others or self._is_known(quantity)):
+            return "The answer is the same for every incentive to attack."
+        if not others:
+            return f"Only the runs with the {self.measured.incentive(self.main)} give an estimate."
+        subject = _subject(quantity)
+        return f"{subject[0].upper()}{subject[1:]} is {listed(others)}."
 
     def largest_changes(self, quantity: str) -> str:
         """Return sentences on the tested changes that have the largest significant effects on a quantity."""
-        tried = changes_of(self.framework)
-        subject = (
-            "one-year survival" if quantity == HOLDS else QUANTITIES[quantity].words.format(year="a year")
-        )
+        tried, subject = changes_of(self.framework), _subject(quantity)
         moved = {case: self.measured.get(f"{CHANGE}-{quantity}", self.main, case) for case in tried}
         sure = [case for case, each in moved.items() if side(each, 0.0) in (ABOVE, BELOW)]
-        if quantity not in self.ruled_out and all(side(each, 0.0) == UNKNOWN for each in moved.values()):
-            return f"these runs are too few to tell whether any of the {len(tried)} changes tried moves {subject}."
-        if not sure:
+        rough = [case for case, each in moved.items() if side(each, 0.0) == UNKNOWN and abs(each.value) > 0]
+        if not sure and (not rough or any(each.low < each.high for each in moved.values())):
             return f"none of the {len(tried)} changes tried moves {subject} beyond Monte Carlo error."
-        largest = sorted(sure, key=lambda case: -abs(moved[case].value))[:MOST_CHANGES]
+        largest = sorted(sure or rough, key=lambda case: -abs(moved[case].value))[:MOST_CHANGES]
         these = "these have the largest effects" if len(largest) > 1 else "only this one has an effect"
-        texts = [f"of {len(tried)} changes tried, {these} beyond Monte Carlo error."]
+        how = " beyond Monte Carlo error" if sure else f", which may be Monte Carlo error {TOO_FEW_RUNS}"
+        texts = [f"of {len(tried)} changes tried, {these}{how}."]
         for case in largest:
             verb = "rises" if moved[case].value > 0 else "falls"
             by = self.measured.mark(f"{CHANGE}-{quantity}", self.main, case)
-            texts.append(
-                f"If {tried[case].words}, {subject} {verb} by {by}{self._survival_clause(quantity, case)}."
-            )
+            survival = self._survival_clause(quantity, case)
+            survival = survival if sure else survival.removesuffix(f" {TOO_FEW_RUNS}")
+            texts.append(f"If {tried[case].words}, {subject} {verb} by {by}{survival}.")
             subject = "it"
         return " ".join(texts)
 

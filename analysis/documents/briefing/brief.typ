@@ -73,4 +73,4 @@
 }
 #heading(level: 1, "How to read this")
 #set text(size: 8.5pt)
-#for body in briefing.notes { par(body) }
+#par(briefing.notes.join(" "))

@@ -17,7 +17,7 @@ from matplotlib.figure import Figure
 
 from analysis.colours import GREY
 from analysis.documents.briefing.annexes import annex_table
-from analysis.documents.briefing.answers import WORDS, Briefing, NumberTable
+from analysis.documents.briefing.answers import TOO_FEW_RUNS, WORDS, Briefing, NumberTable
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import RELIABLE, reliable
 from analysis.documents.briefing.measurements import (
@@ -43,7 +43,7 @@ from experiments.storage.manifest import REPORT
 
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent
-MARK = re.compile(r"\[\[(\S+?)(?: ([-+=]))?\]\]")
+MARK = re.compile(r"\[\[(\S+?)(?: ([-+=vi]))?\]\]")
 """Matches the placeholder ``[[NAME FORM]]`` that stands for a number in a briefing's text."""
 
 
@@ -201,24 +201,37 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, NamedEstimate]) -> str:
     number = numbers.get(name)
     if number is None:
         return "an unknown number"
+    over_sets = name.split(".")[1].startswith(POSTERIOR)
+    if form == "i":
+        return _named_interval(number, over_sets)
     turned = form is None and number.value < 0
     value, low, high = (
         (-number.value, -number.high, -number.low) if turned else (number.value, number.low, number.high)
     )
     digits, percent = number.digits, number.unit == "%"
     interval = between(low, high, digits)
-    if name.split(".")[1].startswith(POSTERIOR):
+    if form == "v":
+        interval = ""
+    elif over_sets:
         interval = "" if low == high else between(low, high, digits, PARENTHESES)
     text = format_percent(value / 100, digits) if percent else fixed(value, digits)
     if form == "+":  # its column gives the unit
         return f"{'+' * (value > 0)}{fixed(value, digits)} {_joined(interval)}".rstrip()
-    if form is None and value != 0 and not text.strip("0."):
+    if form in (None, "v") and value != 0 and not text.strip("0."):
         text = f"<{fixed(10**-digits, digits)}"
     if form != "=":
         text = text.replace("<", "less than ").replace(">", "more than ")
     return " ".join(
         filter(None, (text, "" if percent else number.unit, _joined(interval) if form == "=" else interval))
     )
+
+
+def _named_interval(number: NamedEstimate, over_sets: bool) -> str:
+    """Return a number's interval with its name, such as "(90% interval 31% to 54%)", or why it has none."""
+    if math.isnan(number.low) or math.isnan(number.high):
+        return TOO_FEW_RUNS
+    low, high = (fixed(end, number.digits) + number.unit for end in (number.low, number.high))
+    return f"({'90%' if over_sets else '95% Monte Carlo'} interval {low} to {high})"
 
 
 def _joined(interval: str) -> str:

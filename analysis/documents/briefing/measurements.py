@@ -180,6 +180,7 @@ class Selection:
         ----------
         form
             ``=`` in a table, ``+`` in a table of changes, or ``-`` in a sentence whose verb does not give the sign.
+            ``v`` gives the value alone, and ``i`` the interval alone, with its name.
         """
         prefix = "" if math.isnan(self.row(quantity, violator, case).p05) else POSTERIOR
         name = name_of(self.study.name, prefix + quantity, violator, case)

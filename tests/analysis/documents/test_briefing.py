@@ -15,7 +15,7 @@ import pytest
 
 from analysis.documents.briefing import measurements, shipped
 from analysis.documents.briefing.annexes import annex_studies, annex_table
-from analysis.documents.briefing.answers import ABOVE, BELOW, UNCLEAR, UNKNOWN, WORDS, Briefing, side
+from analysis.documents.briefing.answers import WORDS, Briefing
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.briefing_files import briefing_files, page, with_numbers
 from analysis.documents.briefing.cases import AGREED, CHANGES, brief_study, reliable
@@ -38,6 +38,7 @@ from experiments.parameter_sets import ordered_draws, over_sets
 from experiments.scenario import UKRAINE_ACTS, resolve
 from experiments.sweep import compare_study, design_of
 from tests.analysis.effects.test_headline import runs_of
+from tests.support.markdown import fences
 
 TYPES = tuple(VIOLATORS)
 USUAL = {
@@ -146,13 +147,13 @@ def test_a_number_without_an_interval_over_sets_shows_its_monte_carlo_interval()
 
 def test_an_interval_that_was_stretched_to_reach_its_estimate_is_not_shown():
     stretched, usual = (briefing_of(fire=(0.5, 0.4, 0.6, low, 0.7)) for low in (0.5, 0.2))
-    assert "0.50 [0.40, 0.60] times" in printed_answers(stretched)["forces"]
-    assert "0.50 (0.20 to 0.70) times" in printed_answers(usual)["forces"]
+    assert "a year (95% Monte Carlo interval 0.40 to 0.60)" in printed_answers(stretched)["forces"]
+    assert "0.50 times a year (90% interval 0.20 to 0.70)" in printed_answers(usual)["forces"]
 
 
 def test_a_conclusion_must_hold_over_the_parameter_sets_too():
-    assert "less than 1 in 100." in answer_to("war", war=(0.007, 0.006, 0.008, 0.005, 0.009)).answer
-    assert "cannot tell" in answer_to("war", **OVER_SETS).answer
+    assert "it is unlikely" in answer_to("war", war=(0.007, 0.006, 0.008, 0.005, 0.009)).answer
+    assert "unlikely" not in answer_to("war", **OVER_SETS).answer
 
 
 def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
@@ -205,17 +206,44 @@ def test_an_assessment_reads_back():
 
 
 @pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
-def test_each_position_of_the_interval_gives_a_different_answer(question):
-    name, mark = question["quantity"], question["mark"]
-    sides = {
-        ABOVE: (2, 1.5, 2.5),
-        BELOW: (0.3, 0.2, 0.5),
-        UNCLEAR: (1, 0.5, 2),
-        UNKNOWN: (0, math.nan, math.nan),
-    }
-    found = [[mark * each for each in ends] for ends in sides.values()]
-    assert [side(Estimate(*ends, 0.1), mark) for ends in found] == [*sides]
-    assert len({answer_to(question["key"], **{name: ends}).answer for ends in found}) == 4
+@pytest.mark.parametrize(
+    ("ends", "interval"),
+    [
+        ((0.7, 0.6, 0.8, 0.55, 0.9), r"90% interval (55|0\.55|0\.6)\S* to (90|0\.9)\S*"),
+        ((0.7, 0.0, 0.8), r"95% Monte Carlo interval 0\S* to (80|0\.8)\S*"),
+        ((0.7, math.nan, math.nan), "too few runs for an interval"),
+    ],
+)
+def test_an_answer_begins_with_its_estimate_and_interval(question, ends, interval):
+    answer = printed_answers(briefing_of(**{question["quantity"]: ends}))[question["key"]]
+    assert re.search(rf" (70%|70\.0%|0\.70?) [a-z ]+ \({interval}\)\.?$", answer.split(". ")[0]), answer
+
+
+@pytest.mark.parametrize(
+    ("key", "quantity", "ends", "start"),
+    [
+        ("respond", "comes", (0.7, 0.6, 0.8), "More often than not:"),
+        ("respond", "comes", (0.3, 0.2, 0.4), "Not reliably:"),
+        ("respond", "comes", (0.3, 0.2, 0.6), "Partners respond"),
+        ("respond", "comes", (math.nan,) * 3, "Partners were never asked"),
+        ("breach", "confirmed", (0.7, 0.6, 0.8), "Most incidents can be"),
+        ("breach", "confirmed", (0.3, 0.2, 0.4), "Most incidents cannot be"),
+        ("breach", "confirmed", (0.7, 0.4, 0.8), "Verification confirms"),
+        ("breach", "confirmed", (math.nan,) * 3, "No incident was examined"),
+        ("forces", "fire", (0.5, 0.2, 0.8), "They may fight, and that is not rare"),
+        ("forces", "fire", (0.05, 0.02, 0.08), "They may fight, but rarely do"),
+        ("forces", "fire", (0.05, 0.02, 0.2), "They may fight, and they exchange"),
+    ],
+)
+def test_an_answer_has_a_verdict_only_if_its_whole_interval_supports_it(key, quantity, ends, start):
+    assert answer_to(key, **{quantity: ends}).answer.startswith(start)
+
+
+def test_the_manual_shows_the_answers_of_the_plan():
+    (shown,) = (block.body for block in fences("docs/briefing.md") if block.language == "text")
+    made = shipped.load("multi-tier")
+    answers = printed_answers(made)
+    assert shown.split() == " ".join(f"{each.question} {answers[each.key]}" for each in made.answers).split()
 
 
 def test_every_answer_has_a_number():
@@ -248,7 +276,8 @@ HIGH, LOW, HALF = (0.8, 0.7, 0.9), (0.2, 0.1, 0.3), (0.5, 0.4, 0.6)
         (NONE, LOW, HIGH, "cannot be estimated from these runs"),
         (NONE, LOW, LOW, "do not fall by half"),
         (NONE, LOW, HALF, "which may be more or less than half"),
-        (NONE, NONE, NONE, "these runs are too few to estimate"),
+        (NONE, NONE, (0.6, math.nan, math.nan), "]] (too few runs for an interval)"),
+        (NONE, NONE, NONE, "too few major attacks to estimate"),
     ],
 )
 def test_a_reliability_is_named_only_where_it_is_reached(reach, few, full, expected):
@@ -257,7 +286,6 @@ def test_a_reliability_is_named_only_where_it_is_reached(reach, few, full, expec
     assert (f".{REACH}." in text) == (reach is not NONE)
 
 
-RISKY = {"war_strongly": (0.03, 0.02, 0.04)}
 SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
 
 
@@ -266,9 +294,6 @@ SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
     [
         ({"framework": "observe-only"}, "respond", "answer", "No state but Ukraine is bound to respond."),
         ({"framework": "observe-only"}, "war", "answer", "no other state is drawn in"),
-        ({}, "war", "depends", "the same for every incentive: the risk is below 1% a year."),
-        (RISKY, "war", "depends", "with a low or calibrated incentive, the risk is below 1%"),
-        (RISKY, "war", "depends", "with a high incentive, the risk is above 1%"),
         (
             SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, -0.05)}},
             "war",
@@ -329,7 +354,8 @@ def test_forces_that_may_not_fight_have_no_risk_of_war(tmp_path):
     answers = printed_answers(made)
     assert answers["war"].startswith("Not in the model") and answers["forces"].startswith("They do not fight")
     assert (
-        made.answers[-1].depends.endswith("there is no risk.") and "cannot lead to direct war" in made.lead[2]
+        "the same for every incentive" in made.answers[-1].depends
+        and "cannot lead to direct war" in made.lead[2]
     )
     assert ["risk of direct war per year", "0", "0", "0"] in made.table().rows
 
@@ -357,21 +383,36 @@ def test_events_that_a_briefing_rules_out_never_occur_in_runs(framework, setting
 
 def test_a_possible_event_that_no_run_had_gets_an_upper_limit():
     answers = printed_answers(briefing_of(**NOT_SEEN))
-    assert "only its upper limit is known: 0.0% [0.0, 1.8]" in answers["war"]
+    assert "the estimate is 0% a year (95% Monte Carlo interval 0.0% to 1.8%)" in answers["war"]
     assert "no exchange of fire occurred in these runs" in answers["forces"]
 
 
-@pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
-def test_a_wide_interval_is_not_reported_as_close_to_the_mark(question):
-    mark = question["mark"]
-    answer = answer_to(question["key"], **{question["quantity"]: (mark / 20, 0.0, 1.5 * mark)})
-    assert "cannot tell" in answer.answer and "cannot tell" in answer.depends
-    assert "about" not in (answer.answer + answer.depends).lower()
+def printed_part(part: str, **given: Any) -> str:
+    """Return one part of the answer on direct war, with its numbers."""
+    made = briefing_of(**given)
+    return with_numbers(getattr(made.answers[-1], part), made.measured.numbers)
 
 
-def test_an_inconclusive_incentive_is_not_reported_as_a_dependence():
-    assert answer_to("war", war_strongly=(0.008, 0.002, 0.02)).depends.startswith("By incentive")
-    assert answer_to("war", **RISKY).depends.startswith("The conclusion depends on Russia's incentive")
+def test_an_answer_is_followed_by_the_estimates_at_the_other_incentives():
+    low = "The risk of direct war a year is 0.2% [0.1, 0.3] with a low incentive"
+    both = printed_part("depends", war_strongly=(0.03, 0.02, 0.04))
+    assert both == f"{low} and 3.0% [2.0, 4.0] with a high incentive."
+    assert printed_part("depends", war_strongly=NONE) == f"{low}."
+    assert printed_part("depends", war_strongly=NONE, war_hardly=NONE).startswith(
+        "Only the runs with the cal"
+    )
+
+
+def test_changes_without_an_interval_give_their_estimates_and_say_so():
+    survival = {"holds_changes": {"repeated breaches": (-0.1, math.nan, math.nan)}}
+    assert printed_part("change", **SAFER, **survival).endswith(
+        "survival falls by 10.0 percentage points (too few runs for an interval)."
+    )
+    rough = printed_part("change", war_changes={"repeated breaches": (0.003, math.nan, math.nan)}, **survival)
+    assert "which may be Monte Carlo error (too few runs for an interval)" in rough
+    assert rough.endswith(
+        "rises by 0.30 percentage points, and one-year survival falls by 10.0 percentage points."
+    )
 
 
 def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
@@ -383,10 +424,9 @@ def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
         spared={1.0: (-0.2, -0.3, -0.1)},
     )
     answers = printed_answers(made)
-    assert answers["breach"].endswith("of those examined are confirmed.")
-    assert "the risk is less than 0.1%" in answers["war"]
+    assert answers["breach"].endswith("are confirmed (95% Monte Carlo interval 0% to 10%).")
+    assert "the risk of direct war is less than 0.1%" in answers["war"]
     assert with_numbers(made.lead[-1], made.measured.numbers).endswith("attacks rose by 20% [10, 30].")
-    assert made.answers[-1].change.startswith("these runs are too few to tell")
 
 
 def test_fire_is_exchanged_only_where_a_tier_is_triggered():
@@ -537,6 +577,7 @@ def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     assert data["key"]["scenarios"] == shipped.scenarios_digest(made.measured.study), again
     texts = str(with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers))
     assert len(made.answers) == 5 and "unknown number" not in texts and "[[" not in texts
+    assert not re.search("cannot (tell|be estimated)|to tell|not estimated", texts)
     assert (data["runs"], data["seed"]) == (400, 1) and "precomputed" in made.sure
 
 

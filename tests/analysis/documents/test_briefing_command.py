@@ -181,8 +181,8 @@ def test_another_setting_gives_another_answer(place, monkeypatch):
     words = ("--runs", "20", "--fixed-parameters", "--all", "--set")
     kept = ceasefire("brief", *words, "reliability=0.95").stdout
     broken = ceasefire("brief", *words, "reliability=0.1").stdout
-    assert "More often than not: partners respond to" in kept
-    assert "Not reliably: partners respond to only" in broken
+    assert "More often than not: partners respond in" in kept
+    assert "Not reliably: partners respond in" in broken
     assert "at fixed parameters (20 runs each" in " ".join(kept.split())
 
 
