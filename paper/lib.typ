@@ -16,7 +16,8 @@
   less_text: "–", less_interval: "", less_percent: "–", less_percent_interval: "",
   signed_text: "–", signed_percent: "–", percent_low: "–", percent_high: "–", percent_range: "", named_range: "",
 ))
-#let joined(value, interval) = if interval == "" { value } else [#value~#text(size: .92em, interval)]
+#let unbroken(interval) = interval.replace(" ", "\u{a0}")
+#let joined(value, interval) = if interval == "" { value } else [#value~#text(size: .92em, unbroken(interval))]
 
 #let in-points(text) = text + if text in ("1", "+1", "−1", "-1") { " point" } else { " points" }
 
@@ -39,7 +40,7 @@
 #let spanpts(name) = [#number(name).percent_low to #number(name).percent_high points]
 // `hundred` prints a percentage without "%". The "guess" forms print a posterior mean with its 90% interval, and `interval` only that interval.
 #let hundred(name) = number(name).percent
-#let ranged(value, name) = (value + " " + number(name).percent_range).trim()
+#let ranged(value, name) = (value + " " + unbroken(number(name).percent_range)).trim()
 #let guess(name) = ranged(number(name).percent, name)
 #let guesspct(name) = ranged(number(name).percent + "%", name)
 #let guesspts(name) = ranged(in-points(number(name).percent), name)

@@ -12,6 +12,7 @@
 #show heading.where(level: 1): it => block(above: 1.7em, below: .8em, text(size: 13pt, weight: "semibold", it))
 #show heading.where(level: 2): it => block(above: 1.3em, below: .65em, text(size: 11pt, weight: "semibold", style: "italic", it))
 #set math.equation(numbering: "(1)")
+#show math.equation.where(block: true): set block(spacing: 1em)
 #show figure: set block(above: 1.2em, below: 1.2em)
 #show figure.where(kind: table): set figure.caption(position: top)
 #show figure.caption: it => block(width: 100%, align(left, text(size: 9pt)[

@@ -1,5 +1,6 @@
 #import "../lib.typ": *
 
+#show: block.with(breakable: false, above: 1.7em)
 #heading(numbering: none)[Appendix: the plan, clause by clause]
 
 The table shows how the model represents the plan. Each value is _stated_ in a source, _inferred_ from one, or _assumed_. Reports differ on some clauses, for instance on whether the

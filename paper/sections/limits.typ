@@ -7,7 +7,7 @@ that with monitoring only, Ukraine does no more than return fire and retaliate.
 
 *The main intervals cover only the calibrated parameters.* They leave out uncertainty about how reliable and how fast partners are, and how quickly forces halt an attack. The halting rate is assumed, and small
 forces have rarely deterred in the past @reiter2021 @musgrave2023. A response's effect depends on the share of the requested strength that arrives, so the model cannot
-say how many troops are needed. The ends of the intervals are estimated from four runs per parameter set and tend to be too close together, especially for direct war.
+say how many troops are needed. The ends of the intervals are estimated from four runs per parameter set and are imprecise; the interval for survival tends to be too narrow.
 
 *The time to collapse is assumed,* and was set so that the last tier can arrive. #claim("collapse")
 

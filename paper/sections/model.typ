@@ -63,8 +63,8 @@ parameters conditional on the cost. No finding relies on the low incentive.
 
 A state that is asked to respond can decline, give support without combat, or use force. Its _reliability_ $r$ is the probability that it responds in either way in a reference case:
 a first, verified breach of medium severity, with no fatigue and no risk of war. Circumstances shift the probability $P_i$ that state $i$ responds:
-$ "logit" P_i = "logit" r + "will"_i + "solidarity" + "backing" + "severity" + "record" \
-  - "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
+$ "logit" P_i = "logit" r & + "will"_i + "solidarity" + "backing" + "severity" + "record" \
+  & - med "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
 States are more willing if other states respond (solidarity), if the United States backs them, if the breach is severe and, up to a limit, if there were earlier breaches (record). Exposure to Russia,
 fatigue, doubt about the perpetrator and fear of war make them less willing @snyder1984. Without prior agreement they respond less often, since refusing breaks no
 promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of requests they share one random draw. If a tier is automatic, a state's own
@@ -89,4 +89,4 @@ the line and the year, and counts as full-scale war from the day on which a ceas
 Unless a section says that its parameters are fixed, runs are spread over _calibrated parameter sets_: posterior draws of the calibrated parameters, including Russia's
 incentive. Each block of four runs uses one set, and an estimate is the mean over all runs. All comparisons are paired: each framework gets the same
 parameter sets and random numbers @salmon2011. Round brackets give the _#(data.interval)_ over the sets, after removing Monte Carlo noise. Square brackets give the
-#data.confidence _Monte Carlo interval_, clustered by block, which shows only how precisely the runs determine the mean.
+#data.confidence _Monte Carlo interval_, clustered by block, which shows only how precisely the runs determine the mean. Differences are taken before rounding.

@@ -15,5 +15,5 @@ The model's structure is also an assumption. #claim("core") #claim("earlier") Th
   A total-order Sobol index is the share of the variance of #what("drivers.signal")
   that a parameter explains alone or with others. #claim("drivers")
 
-  #tabled("drivers", [Parameters that explain most of the variance of #what("drivers.signal").], size: 8.3pt) <tab-drivers>
+  #tabled("drivers", [Sobol indices of the parameters that explain most of the variance of #what("drivers.signal").], size: 8.3pt) <tab-drivers>
 ]

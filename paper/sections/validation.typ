@@ -29,7 +29,8 @@ partners. The patterns below come from the same kind of runs as the findings. Th
     },
     kind: table, placement: auto,
     caption: [Held-out patterns. Parameters that are not calibrated have their default values.
-      _Touched_ means that the model's interval overlaps the historical range, but its estimate lies outside.],
+      #if data.tables.validation.rows.any(row => row.last() == "touched" and row.any(cell => cell.starts-with("held"))) [
+        _Touched_ means that the model's interval overlaps the historical range, but its estimate lies outside.]],
   ) <tab-patterns>
 ]
 
@@ -37,7 +38,8 @@ partners. The patterns below come from the same kind of runs as the findings. Th
   *Other cease-fires.* We simulated the terms of truces in Kashmir, Nagorno-Karabakh, Lebanon and between Thailand and Cambodia, without
   recalibrating. #claim("others-observed") @tab-others lists the comparisons.
 
-  #tabled("validation.others", columns: (1fr, auto, auto, auto), [Observed and simulated outcomes of cease-fires that were not used in calibration.]) <tab-others>
+  #tabled("validation.others", columns: (1fr, auto, auto, auto), [Observed and simulated outcomes of cease-fires that were not used in calibration.
+    For days and ratios, brackets give the range of most simulated cease-fires, not a Monte Carlo interval; _later_ is beyond the simulated period.]) <tab-others>
 ]
 
 #if there("signs") [*Directional tests.* #claim("signs") The repository lists and explains them.]

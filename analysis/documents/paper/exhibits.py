@@ -32,6 +32,7 @@ from analysis.named_numbers import NamedEstimate, name_of, printed
 from analysis.point_columns import Row
 from analysis.quantities import YEAR
 from analysis.results import Results
+from analysis.setting_words import setting_name
 from analysis.table_files import JOIN, cell
 from analysis.tables import Table, text_table
 from environment.formatting import short, typeset
@@ -248,8 +249,10 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
             observed = " to ".join(dict.fromkeys(short(row[f"observed_{end}"]) for end in ("low", "high")))
             ours = f"{short(row['ours'])} [{short(row['low'])}, {short(row['high'])}]".replace("inf", "later")
             met = "met" if row["verdict"] == "inside" else "missed"
-            rows.append((row["what"], f"{observed} {row['unit']}", ours, met))
-        yield f"{VALIDATION}.others", text_table(("cease-fire", "observed", "model", ""), "pllr", rows)
+            rows.append(
+                (row["what"], observed + ("" if row["unit"] in PURE else f" {row['unit']}"), ours, met)
+            )
+        yield f"{VALIDATION}.others", text_table(("cease-fire", "observed", "model", ""), "plll", rows)
     if results.is_stored(SIGNS):
         rows = [
             (
@@ -268,9 +271,16 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
     if results.is_stored(DRIVERS):
         found = stored_drivers(results).rows.head(MOST_DRIVERS).to_dict("records")
         rows = [
-            (r["parameter"], _between(r, "first"), _between(r, "total"), str(int(r["rank"]))) for r in found
+            (
+                r["parameter"],
+                setting_name(r["parameter"]).removeprefix("the "),
+                _between(r, "first"),
+                _between(r, "total"),
+                str(int(r["rank"])),
+            )
+            for r in found
         ]
-        yield DRIVERS, text_table(("parameter", "first order", "total", "rank"), "lllr", rows)
+        yield DRIVERS, text_table(("parameter", "meaning", "first order", "total", "rank"), "lpllr", rows)
 
 
 def claims_table(verdicts: Mapping[str, Verdict], numbers: Mapping[str, NamedEstimate]) -> Table:

@@ -104,7 +104,7 @@ def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
                 level = float(rows.iloc[0][measure])
                 axes.axhline(level, color=look[0], zorder=0, label=f"_{INCENTIVES[name]}, {words}", **style)
         axes.set(ylabel=label, xlabel="reliability of partners")
-    in_percent(panels[0].yaxis)
+    in_percent(panels[0].yaxis, *(axes.xaxis for axes in panels))
     yield from _first_and_last(panels)
     for words, style in REFERENCES.items():
         panels[0].plot([], [], color=GREY, label=words, **style)
@@ -228,7 +228,7 @@ def _talks(panels: Sequence[Axes], table: pd.DataFrame) -> Seen:
     for panel, y_label, column, stance, label, look in TALKED:
         _curve(panels[panel], table[where["russia"].to_numpy() == stance], column, label, look)
         panels[panel].set(ylabel=y_label, ylim=(0, 1), xlabel="reliability of partners")
-        in_percent(panels[panel].yaxis)
+        in_percent(panels[panel].xaxis, panels[panel].yaxis)
     return _first_and_last(panels)
 
 
