@@ -14,6 +14,7 @@ from typing import Any
 
 from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
+from analysis.one_run.summary import ending_sentence
 from api.sweeps import comparison
 from environment import frameworks, tables
 from environment.errors import BadInput, nearest
@@ -249,8 +250,8 @@ def explanation(request: CeasefireRequest) -> dict[str, Any]:
     Returns
     -------
     dict
-        The ``reason``, the ``remedy`` and the ``chance`` as sentences; the ``reruns`` with one change, the ``pair`` of
-        changes that saves it where none of them does, and the key of the change that the remedy names (``saved``).
+        The ``ending``, ``reason``, ``remedy`` and ``chance`` as sentences; the ``reruns`` with one change, the ``pair``
+        of changes that saves it where none of them does, and the key of the change that the remedy names (``saved``).
         The plan with its usual settings has no ``chance``: the web app precomputes one from more cease-fires.
     """
     ceasefire = simulate_history(request.resolved, request.seed, request.replication)
@@ -260,6 +261,7 @@ def explanation(request: CeasefireRequest) -> dict[str, Any]:
     usual = (request.framework, request.scenario) == (PLAN, BASELINE) and request.draws
     usual = usual and not (request.text or request.settings)
     return {
+        "ending": f"The {ending_sentence(ceasefire)}",
         "reason": explained.reason,
         "remedy": explained.remedy,
         "chance": "" if usual else chance_of_holding(ceasefire, explained),
@@ -270,7 +272,8 @@ def explanation(request: CeasefireRequest) -> dict[str, Any]:
 
 
 def _rerun_as_json(rerun: Rerun) -> dict[str, Any]:
-    return {**rerun.change._asdict(), "held": rerun.held, "fate": rerun.fate}
+    outcome = {"held": rerun.held, "ending": rerun.ending, "day": int(rerun.days), "fate": rerun.fate}
+    return rerun.change._asdict() | outcome
 
 
 def next_replication(request: CeasefireRequest, ending: str) -> dict[str, str]:

@@ -44,10 +44,11 @@ def main_reasons_to_decline(response: TierResponse) -> str:
         reason for state in response.choosing("decline") for reason in response.chosen[state]["reasons"]
     )
     named = [
-        f"{REASONS_TO_DECLINE.get(reason, reason.replace('_', ' '))} ({number})"
+        f"{REASONS_TO_DECLINE.get(reason, reason.replace('_', ' '))} ({number} state{'s' if number > 1 else ''})"
         for reason, number in counts.most_common(2)
     ]
-    return f"Main reason{'s' if len(named) > 1 else ''} for declining: {listed(named)}." if named else ""
+    reasons = "reasons for declining were" if len(named) > 1 else "reason for declining was"
+    return f"The main {reasons} {listed(named)}." if named else ""
 
 
 def withheld_force(response: TierResponse) -> bool:

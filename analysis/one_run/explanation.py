@@ -68,7 +68,7 @@ class Counterfactual(NamedTuple):
         )
 
 
-AGREED_PLAN = Counterfactual("plan", "there had been the agreed plan", {}, "the agreed plan", PLAN)
+AGREED_PLAN = Counterfactual("plan", "the agreed plan had been in force", {}, "the agreed plan", PLAN)
 """The counterfactual that introduces the plan, for frameworks that bind no partner."""
 
 
@@ -115,13 +115,11 @@ class Explanation(NamedTuple):
     @property
     def remedy(self) -> str:
         """A sentence on which change saves the cease-fire, or that none does."""
+        none = "No single change would have saved it"
         if self.saved is None:
-            return f"No single change saves it{', nor do any two together' if self.pairs_tried else ''}."
-        given, fate = self.saved.change.given, self.saved.fate.replace("The ", "the ", 1)
-        lasts = f"it lasts: {fate}" if fate else "it lasts."
-        return (
-            f"No single change saves it; with both {given} {lasts}" if self.pair else f"With {given} {lasts}"
-        )
+            return f"{none}{', nor would any two together' if self.pairs_tried else ''}."
+        how = f"{none}, but it would have lasted with both" if self.pair else "It would have lasted with"
+        return f"{how} {self.saved.change.given}. {self.saved.fate}".rstrip()
 
 
 def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
@@ -130,7 +128,7 @@ def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
     changes = [
         Counterfactual(
             "coalition",
-            f"the reliability of each coalition state had been {RELIABLE:.0%}",
+            f"each coalition state had been {RELIABLE:.0%} reliable",
             {"reliability.coalition": RELIABLE},
             f"coalition states that are {RELIABLE:.0%} reliable",
         ),
@@ -148,19 +146,19 @@ def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
         ),
         Counterfactual(
             "proof",
-            "every inquiry had been conclusive and undisputed",
+            "every inquiry into who fired had been clear and undisputed",
             {"verification.success": 1.0, "attribution.commission.dispute": 0.0},
             "conclusive, undisputed inquiries",
         ),
         Counterfactual(
             "speed",
-            f"an undisputed inquiry had taken {delay / 2:g} hours on average, not {delay:g}",
+            f"a typical inquiry into who fired had taken {delay / 2:g} hours, not {delay:g}",
             {"verification.delay_hours": delay / 2},
             "inquiries that take half the time",
         ),
         Counterfactual(
             "ukraine",
-            "Ukraine had followed its cautious rules",
+            "Ukraine had been more cautious about breaking the cease-fire",
             {"rules.ukraine": "cautious"},
             "a cautious Ukraine",
         ),
@@ -287,7 +285,7 @@ def _saving_pair(
 
 
 def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
-    """Return a sentence on what happens in a rerun to the attack that ended the original cease-fire."""
+    """Return a sentence on what would have happened, with a change, to the attack that ended the cease-fire."""
     last, level = fatal.steps[-1]
     found = next(
         (
@@ -301,12 +299,13 @@ def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
         None,
     )
     if found is None:
-        return f"{fatal.side} does not begin this attack."
+        return f"{fatal.side} would not have begun this attack."
     violation, hour = found
     if violation.end == math.inf:
-        return "The attack is still under way at the end."
+        end = "the simulation" if rerun.ending == "survived" else "the cease-fire"
+        return f"The attack would have gone on until {end} ended."
     how = "halted" if violation.halted else "called off" if violation.called_off else "over"
-    return f"The attack is {how} after {violation.end - hour:.0f} hours."
+    return f"The attack would have been {how} after {violation.end - hour:.0f} hours."
 
 
 if not TYPE_CHECKING:

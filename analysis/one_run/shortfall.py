@@ -101,16 +101,20 @@ def _renounced(ceasefire: CeasefireHistory) -> Shortfall:
     if not tiers_of_partners:
         return Shortfall(f"{words}, and no partner was bound to respond.", ("plan",))
     lacked = "too little deterred it from war" if side == "Russia" else "it expected too little from peace"
+    words += f" because {lacked}."
     called = [
         case
         for case in ceasefire.cases
         if case.accused == "Russia" and any(k in case.tiers for k in tiers_of_partners)
     ]
     if not called:
-        return Shortfall(f"{words}: {lacked}. Partners had not yet been asked to respond.")
+        return Shortfall(f"{words} Partners had not yet been asked to respond.")
     missed = sum(not case.delivered(tiers_of_partners) for case in called)
-    record = f"Partners had fallen short in {missed or 'none'} of {len(called)} cases."
-    return Shortfall(f"{words}: {lacked}. {record}", STRENGTH if missed else ())
+    asked, short = ("once" if count == 1 else f"{count} times" for count in (len(called), missed))
+    record = f"had fallen short {short}" if missed else "had not fallen short"
+    return Shortfall(
+        f"{words} Partners had been asked to respond {asked}, and {record}.", STRENGTH if missed else ()
+    )
 
 
 def _unproven(ceasefire: CeasefireHistory, fatal: Violation) -> str:
@@ -225,14 +229,16 @@ def _too_few(response: TierResponse, tier: Tier, number: int) -> Shortfall:
     stayed = f"{away} of {len(called)} {who} declined{', the United States among them' if absent else ''}"
     pledged = response.pledged / response.called if response.called else 0.0
     if tier.quorum and misses_quorum(response, tier):
-        agreed = f"{share_below(pledged, tier.quorum.value)} of the strength agreed to act{at}"
-        return Shortfall(f"{agreed}, {tier.quorum.value:.0%} is required: {stayed}.", remedies)
+        share, quorum = share_below(pledged, tier.quorum.value), tier.quorum.value
+        agreed = f"Too few agreed to act{at}: they had {share} of the strength, and {quorum:.0%} was needed."
+        return Shortfall(f"{agreed} This was because {stayed}.", remedies)
     need = tier.required_strength.value
-    came = share_below(response.share, need) if response.arrivals else "None"
+    came = share_below(response.share, need) if response.arrivals else "none"
     causes = [stayed] if away else []
     if coming := len(honoured) - len(response.arrivals):
         causes.append(f"{coming} {'was' if coming == 1 else 'were'} still on the way")
     if pledged >= need and not coming:
         causes.append("those who took part brought only some of their strength")
-    because = f": {', and '.join(causes)}" if causes else ""
-    return Shortfall(f"{came} of the strength arrived{at}, {need:.0%} is required{because}.", remedies)
+    because = f" This was because {', and '.join(causes)}." if causes else ""
+    arrived = f"{came} of the strength that was asked for arrived, and {need:.0%} was needed"
+    return Shortfall(f"The response{at} was too weak: {arrived}.{because}", remedies)

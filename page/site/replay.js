@@ -6,7 +6,12 @@ import { downloads } from "./download.js";
 import { stage } from "./stage.js";
 
 const [data, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
-const ENDS = { collapse: ["collapses", "collapse"], direct_war: ["ends in direct war", "end in direct war"], abrogation: ["is renounced", "end"] };
+/** Each early ending as a verb in the present, the infinitive and the perfect. */
+const ENDS = {
+  collapse: ["collapses", "collapse", "collapsed"],
+  direct_war: ["ends in direct war", "end in direct war", "ended in direct war"],
+  abrogation: ["is renounced", "end", "been renounced"],
+};
 
 export function replay(view, { remember, assumptions, follow }) {
   let assumed; // the assumptions that were last applied, as JSON
@@ -98,30 +103,31 @@ export function replay(view, { remember, assumptions, follow }) {
       return;
     }
     if (shown !== run) return;
-    const { reason, remedy = "", chance, reruns, pair, saved: named } = run.why;
+    const { ending, reason, chance, reruns, pair, saved: named } = run.why;
     const { lost, saved } = data.saves;
+    box.replaceChildren(make("h3", {}, `Why did it ${ENDS[run.ending][1]}?`), make("p", {}, run.ending === "collapse" ? `${ending} ${reason}` : reason));
     const held = reruns.filter((each) => each.held);
-    const count = held.length ? `${held.length} of ${reruns.length} single changes would have saved it` : "No single change would have saved it";
-    const rule = `This is one run. Of ${data.runs.toLocaleString("en")} precomputed runs of the plan, ${lost} end within a year`
-      + `${named in saved ? `, and that change saves ${saved[named]} of them` : ""}.`;
-    box.replaceChildren(make("h3", {}, `Why did it ${ENDS[run.ending][1]}?`), make("p", {}, reason), make("p", {}, `${remedy} ${chance || (usual() ? rule : "")}`));
     const rows = [...(pair ? [pair] : []), ...held, ...reruns.filter((each) => !each.held)].map((each) => {
-      const item = make("li", { className: each.held ? "held" : "lost" }, `${each.held ? "It would have lasted" : "It would still have ended early"} if ${each.words}. ${each.fate} `);
+      const isSame = each.ending === run.ending && each.day === Math.floor(run.end / 24);
+      const outcome = each.held ? "would have lasted" : `would ${isSame ? "still " : ""}have ${ENDS[each.ending][2]} on day ${each.day}`;
+      const item = make("li", { className: each.held ? "held" : "lost" }, `If ${each.words}, `, make("b", {}, `this cease-fire ${outcome}.`), isSame ? " " : ` ${each.fate} `);
       const kept = Object.entries(view.settings).filter(([key]) => !each.framework || !key.startsWith("framework."));
       const settings = { ...Object.fromEntries(kept), ...each.settings };
       const other = each.framework ? { framework: each.framework, text: "", settings } : { settings };
       if (!files || stored({ ...view, ...other })) {
-        item.append(link("Watch it", () => { watch({ ...view, ...other }).then(() => run && player.play(true)); }, { ariaLabel: `Watch it if ${each.words}` }));
+        item.append(link("Watch this rerun", () => { watch({ ...view, ...other }).then(() => run && player.play(true)); }, { ariaLabel: `Watch this rerun: if ${each.words}` }));
       }
-      if (usual() && each.key in saved) item.append(make("small", { textContent: ` Saves ${saved[each.key]} of ${lost}.` }));
+      if (usual() && each.key in saved) item.append(make("small", {}, `Of all ${lost} simulated cease-fires that ended early, the same change would have saved ${saved[each.key] || "none"}.`));
+      else if (chance && each.key === named) item.append(make("small", {}, chance));
       return item;
     });
+    const found = held.length ? `It lasted with ${held.length} of the ${reruns.length} changes.` : `No single change was enough${pair ? ", but two together were" : ""}.`;
+    const counted = `The ${lost} cease-fires are those of ${data.runs.toLocaleString("en")} precomputed runs of the plan that ended within a year. `
+      + `As a check, we made a change too small to matter, which saved ${saved.trifle || "none"} of them.`;
     $("#saves").replaceChildren(
-      make("h3", { textContent: count }), make("ul", {}, ...rows),
-      make("p", { className: "note", textContent: "The same cease-fire is run again with the same parameters and random numbers, with one thing changed at a time, and with two where one is not enough. "
-        + (usual() ? `The counts are over the ${lost} of ${data.runs.toLocaleString("en")} precomputed runs of the plan that end within a year. `
-          + `Chance alone can save one, since all that follows a change differs: a change too small to matter saves ${saved.trifle} of ${lost}.`
-          : "Chance alone can save it, since all that follows a change differs.") }));
+      make("h3", {}, "What would have saved it?"),
+      make("p", {}, `We ran the same cease-fire again on the same random numbers, with one change at a time. ${found}`), make("ul", {}, ...rows),
+      make("p", { className: "note" }, `A change alters later events, so it can save one cease-fire by coincidence. ${usual() ? counted : named ? "" : chance}`));
   }
 
   async function another(ending) {

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
@@ -25,6 +26,28 @@ def test_one_click_explains_a_collapse_and_a_rerun_can_be_shared(opened: Page) -
     address, which = opened.url, opened.inner_text("#which")
     other = open_page(opened.context.new_page(), address)
     assert other.inner_text("#which") == which
+
+
+@pytest.mark.parametrize("where", ["served", "exported"])
+def test_each_rerun_is_described_in_sentences_that_its_replay_bears_out(
+    context: BrowserContext, request: pytest.FixtureRequest, where: str
+) -> None:
+    address = request.getfixturevalue(where)
+    page = open_page(context.new_page(), getattr(address, "address", address))
+    page.get_by_role("button", name="Why does it").click()
+    page.wait_for_selector("#why:has-text('The cease-fire collapsed on day')")
+    rows = page.locator("#saves li").all_inner_texts()
+    form = (
+        r"If .+, this cease-fire would (have lasted|.+ (on day \d+))\. (.+\. )?Watch this rerun\n"
+        r"Of all \d+ simulated cease-fires that ended early, the same change would have saved (\d+|none)\."
+    )
+    found = [re.fullmatch(form, row) for row in rows]
+    assert rows and all(found), rows
+    lasted = sum("would have lasted" in row for row in rows)
+    assert f"It lasted with {lasted} of the {len(rows)} changes." in page.inner_text("#saves")
+    page.locator("#saves li button").last.click()
+    page.wait_for_selector("#which:has-text('The same cease-fire if')")
+    assert found[-1] and page.inner_text("#stage-title").endswith(found[-1][2])
 
 
 @pytest.mark.parametrize(

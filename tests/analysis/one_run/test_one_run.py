@@ -164,7 +164,7 @@ def test_the_summary_describes_an_escalating_case_in_order():
         "Ukraine counters the attack at once, in self-defence.",
         "Tier 2 is called again for the major attack at hour 72: 2 of 3 coalition states respond "
         "(1 with force, 1 without combat); 25% of the strength called arrives, 30% is required. "
-        "Main reasons for declining: fear of direct war (1) and fatigue (1).",
+        "The main reasons for declining were fear of direct war (1 state) and fatigue (1 state).",
         "Tier 3 at hour 73: the United States supports without combat (it fears direct war). "
         "2 of 2 partners respond (without combat), in the required strength at hour 85",
         "Partners' choices: 3 to decline, 3 to support without combat, 1 to use force (US: 0, 1, 0).",
@@ -177,7 +177,8 @@ def test_the_reason_names_escalation_a_second_call_and_a_lead_that_withholds_for
     found = shortfall(simulated(*GROWING, event(202, "ending", sector=None), ending="collapse"))
     assert found.words.startswith(
         "The attack grew from a local incursion that had begun 72 hours earlier. "
-        "Partners had to be called again at tier 2, 120 hours before the end. 25% of the strength arrived"
+        "Partners had to be called again at tier 2, 120 hours before the end. "
+        "The response at tier 2 was too weak: 25% of the strength that was asked for arrived"
     )
     assert found.words.endswith(
         "The United States supported without combat (it fears direct war), so nobody used force at tier 3."
@@ -244,12 +245,13 @@ def collapsed(*events, side="Russia", framework="multi-tier"):
         ("Ukraine did not take the agreed local action", [OPENED, answer("Ukraine", "no", 1)]),
         ("None of 2 coalition states took part", [OPENED, answer("France", "no"), answer("Spain", "no")]),
         (
-            "None of the strength arrived at tier 2, 30% is required: 1 of 2 coalition states declined, "
-            "and 1 was still on the way",
+            "The response at tier 2 was too weak: none of the strength that was asked for arrived, and 30% was needed. "
+            "This was because 1 of 2 coalition states declined, and 1 was still on the way",
             [OPENED, answer("France", "yes"), answer("Spain", "no")],
         ),
         (
-            "32% of the strength arrived at tier 3, 40% is required: 1 of 2 partners declined.",
+            "at tier 3 was too weak: 32% of the strength that was asked for arrived, and 40% was needed. "
+            "This was because 1 of 2 partners declined.",
             [
                 OPENED,
                 delivered(2),
@@ -293,12 +295,13 @@ def test_the_reason_says_where_nobody_was_bound_to_respond():
 def test_the_reason_names_a_missed_quorum():
     answers = answer("France", "yes", 1, strength=0.2), answer("United States", "no", 1, share=0.2)
     found = reason(collapsed(OPENED, *answers, framework="article-5"))
-    assert found.startswith("20% of the strength agreed to act, 50% is required")
+    assert found.startswith("Too few agreed to act: they had 20% of the strength, and 50% was needed.")
 
 
 def test_the_reason_for_a_renunciation_counts_the_calls_that_fell_short():
     events = OPENED, answer("France", "no"), event(720, "ending", sector=None)
-    assert "short in 1 of 1 cases" in reason(simulated(*events, ending="abrogation", abrogated_by="Russia"))
+    found = reason(simulated(*events, ending="abrogation", abrogated_by="Russia"))
+    assert found.endswith("Partners had been asked to respond once, and had fallen short once.")
 
 
 def saving(*needed):
@@ -318,18 +321,23 @@ CONCLUSIVE = {"verification.success": 1.0}
 @pytest.mark.parametrize(
     ("events", "needed", "words"),
     [
-        ([], [RELIABLE, CONCLUSIVE], "With conclusive, undisputed inquiries it lasts"),
+        ([], [RELIABLE, CONCLUSIVE], "It would have lasted with conclusive, undisputed inquiries."),
         (
             [OPENED, answer("France", "no"), answer("United States", "no", 3)],
             [RELIABLE, COMMITTED],
-            "With the United States committed from the start it lasts",
+            "It would have lasted with the United States committed from the start.",
         ),
         (
             [],
             [COMMITTED | CONCLUSIVE],
-            "No single change saves it; with both conclusive, undisputed inquiries and the United States",
+            "No single change would have saved it, but it would have lasted with both conclusive, undisputed inquiries "
+            "and the United States",
         ),
-        ([], [COMMITTED | CONCLUSIVE | RELIABLE], "No single change saves it, nor do any two together."),
+        (
+            [],
+            [COMMITTED | CONCLUSIVE | RELIABLE],
+            "No single change would have saved it, nor would any two together.",
+        ),
     ],
 )
 def test_the_remedy_supplies_what_was_missing_with_as_few_changes_as_possible(events, needed, words):
@@ -377,7 +385,7 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
             {"framework": "observe-only", "settings": settings, "replication": k, "fixed_parameters": True}
         )
     )
-    assert why["saved"] == "plan" and why["remedy"].startswith("With the agreed plan it lasts")
+    assert why["saved"] == "plan" and why["remedy"].startswith("It would have lasted with the agreed plan.")
     held = [simulate_many(each, 1, range(200))["ending"].count("survived") / 2 for each in (alone, plan)]
     assert [float(share) for share in re.findall(r"([\d.]+)% \[", why["chance"])] == pytest.approx(
         held, abs=0.51
@@ -398,9 +406,12 @@ def test_a_long_horizon_skips_the_survival_estimate():
 def test_plain_python_skips_pairs_of_changes_and_the_survival_estimate(monkeypatch):
     monkeypatch.setattr("analysis.one_run.explanation.PLAIN", True)
     found = explain_ending(collapsed(), saving(COMMITTED | CONCLUSIVE))
-    assert (found.remedy, chance_of_holding(collapsed(), found)) == ("No single change saves it.", "")
+    assert (found.remedy, chance_of_holding(collapsed(), found)) == (
+        "No single change would have saved it.",
+        "",
+    )
 
 
 def test_the_page_names_both_changes_of_a_pair():
     request = CeasefireRequest.parse({"settings": COMMITTED | RELIABLE})
-    assert "90% and the United States had been committed" in playback(request)["changed"]
+    assert "90% reliable and the United States had been committed" in playback(request)["changed"]
