@@ -167,7 +167,7 @@ def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
 
 
 def _deterrence(position: str, runs: int, known: Known) -> Any:
-    """Return the values of Russia's options for one set of assumptions, from `known` if they are there."""
+    """Return Russia's best options for one set of assumptions, from `known` if they are there."""
     name = f"deterrence {position}"
     if name not in known:
         print(f"ceasefire: Russia's options for the web app: {position}", file=sys.stderr, flush=True)

@@ -21,6 +21,7 @@ from page import explainer
 from page.design_form import design_form
 from page.first_section import ARM_LABELS, CONTROLS, DAYS, USUAL, headline, verdict
 from page.map import front_line as front_line
+from page.speed import contributions, speed_chart
 from page.theme import style_sheet
 
 SITE = Path(__file__).with_name("site")
@@ -28,6 +29,7 @@ DATA = SITE / "data"
 ROOT = SITE.parent.parent
 """Root folder of the repository or of the installed package."""
 PAPER, FINDINGS = ROOT / "docs" / "paper.pdf", ROOT / "docs" / "findings.md"
+RESPONSE = ROOT / "docs" / "findings" / "response.csv"
 REPORTS = ("unn2026", "paris2026")
 """The entries of references.bib that describe the plan."""
 READINGS = ("fearon1995", "fortna2003", "powell2006", "raiffa1982", "schelling1966", "werner2005")
@@ -129,6 +131,7 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
             }
             for name, position in positions.items()
         },
+        speed=speed_chart(contributions(RESPONSE)),
         compared=explainer.frameworks_chart(answers["frameworks"]),
         arms=ARM_LABELS,
         colours=explainer.COLOURS,

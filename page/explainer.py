@@ -7,19 +7,20 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import Any
 
 from environment import frameworks
-from environment.formatting import PARENTHESES, between, fixed, format_percent, format_points, told_apart
+from environment.formatting import PARENTHESES, between, fixed, format_points, told_apart
 from environment.framework_names import PLAN
 from page import labels
-from page.first_section import ARM_LABELS, DAYS, YEAR, Stored
+from page.first_section import ARM_LABELS, DAYS, SQUARES, YEAR, Stored
 from page.texts import in_hundred, more, risk
 
 Z = 1.96
 """Half-width of a 95% interval, in standard errors."""
 FEW = 30
-"""Number of opportunities below which the bars get a warning in place of margins of error."""
+"""Number of tempting opportunities below which they are not drawn as 100."""
 OPTIONS = (
     "Comply",
     "Harassing fire",
@@ -28,6 +29,8 @@ OPTIONS = (
     "Local incursion",
     "Major attack",
 )
+SHADES = {"attack": 5, "incursion": 4, "fire": 1, "comply": 0}
+"""CSS class of each kind of square, and the index of the least severe option that it includes."""
 COLOURS = {"monitors": "mo", "acts": "ua", "plan": "pa"}
 """CSS class of each arm."""
 MAIN_FRAMEWORKS = {PLAN: "plan", "ukraine-acts": "acts", "observe-only": "monitors"}
@@ -46,55 +49,49 @@ TOP, BOTTOM, LEFT = 36, 400, 34
 
 
 def options_chart(values: Stored) -> dict[str, Any]:
-    """Describe the bars of Russia's options, given the result of `page.deterrence.summarise`."""
-    if not values["tempting"]:
-        return {**values, "title": "In these runs, a major attack never pays best, even with monitoring only"}
-    means = {arm: [mean for mean, _ in values[arm]] for arm in ("monitors", "plan")}
-    removed, error = values["removed"][-1]
-    share = removed / means["monitors"][-1]
-    few = values["tempting"] < FEW
-    if few:
-        title = "With these assumptions, there is rarely a major attack to deter"
-    elif error is None or abs(removed) <= Z * error:
-        title = "In the model, the plan does not clearly change what a major attack is worth"
-    elif share < 0:
-        title = f"In the model, the plan makes a major attack worth {format_percent(-share)} more"
-    else:
-        worth = "cost more than it gains" if share > 1 else f"worth {format_percent(share)} less"
-        title = f"In the model, the plan deters by making a major attack {worth}"
-    low, high = (end([*means["monitors"], *means["plan"]]) for end in (min, max))
-    comply, *smaller, attack = values["best"]
-    columns = {
-        "monitors": "value_monitoring_only",
-        "plan": "value_plan",
-        "removed": "value_removed",
-        "best": "share_best_under_plan",
-    }
+    """Describe the blocks of 100 tempting moments, given the result of `page.deterrence.summarise`."""
+    if values["tempting"] < FEW:
+        often = "rarely" if values["tempting"] else "never"
+        title = f"In these runs, a major attack is {often} Russia’s best option, even with monitoring only"
+        return {**values, "title": title, "counts": None}
+    shares = values["shares"]
+    counts = {arm: _hundred([share for share, _ in shares[arm]]) for arm in ARM_LABELS}
+    left = counts["plan"]["attack"]
+    change, error = values["added"][-1]
+    best = f"still Russia’s best option at {left}" if left else "Russia’s best option at none"
     return {
         **values,
-        "title": title,
-        "few": few,
-        "options": OPTIONS,
-        "means": means,
-        "ends": {arm: [round(100 * (each - low) / (high - low), 2) for each in means[arm]] for arm in means},
-        "verdict": _deterrence_verdict(comply[0], attack[0]),
-        "attack": f"{attack[0]:.0%}{_margin(attack[1], 100)}",
-        "smaller": f"{sum(each[0] for each in smaller):.0%}",
-        "comply": f"{comply[0]:.0%}",
-        "cut": f"{fixed(removed, 0)}{_margin(error)}",
+        "title": f"With the plan, a major attack is {best} of 100 tempting moments",
+        "counts": counts,
+        "verdict": {0: "complete", SQUARES: "absent"}.get(left, "partial"),
+        "significant": error is not None and abs(change) > Z * error,
+        "intervals": {
+            "added": _interval(abs(change), error),
+            **{arm: _interval(*shares[arm][-1]) for arm in ("acts", "plan")},
+        },
         "rows": [
-            ["option", *(name + end for name in columns.values() for end in ("", "_standard_error"))],
-            *([name, *(x for key in columns for x in values[key][k])] for k, name in enumerate(OPTIONS)),
+            ["framework", "option", "share_best", "standard_error"],
+            *(
+                [name, option, *share]
+                for arm, name in ARM_LABELS.items()
+                for option, share in zip(OPTIONS, shares[arm], strict=True)
+            ),
         ],
     }
 
 
-def _deterrence_verdict(complies: float, attacks: float) -> str:
-    return "complete" if complies == 1 else "absent" if attacks == 1 else "partial"
+def _hundred(shares: Sequence[float]) -> dict[str, int]:
+    """Round the shares of Russia's options to 100 squares; return their counts by `SHADES`."""
+    totals = [0, *(round(SQUARES * sum(shares[least:])) for least in SHADES.values())]
+    return {shade: high - low for shade, (low, high) in zip(SHADES, pairwise(totals), strict=True)}
 
 
-def _margin(error: float | None, scale: float = 1) -> str:
-    return f" (±{math.ceil(Z * error * scale)})" if error else ""
+def _interval(share: float, error: float | None) -> str:
+    """Format the 95% interval of a share as counts out of 100, such as ``28 to 45``."""
+    if error is None:
+        return "not known"
+    ends = (max(0, share - Z * error), min(1, share + Z * error))
+    return " to ".join(format_points(end, 0) for end in ends)
 
 
 def survival_chart(position: Stored) -> dict[str, Any]:
@@ -108,8 +105,6 @@ def survival_chart(position: Stored) -> dict[str, Any]:
         "title": f"The plan keeps its lead, but {ended}"
         if lead > position["chance_added"][-1]
         else f"The plan has no clear lead in the long run: {ended}",
-        "ukraine": more([last["acts"] - last["monitors"], None, None]),
-        "partners": more([last["plan"] - last["acts"], None, None]),
         "x": [round(100 * day / DAYS[-1], 2) for day in (0, *DAYS)],
         "y": heights,
         "marks": [
@@ -138,14 +133,14 @@ def frameworks_chart(estimates: Stored) -> dict[str, Any]:
     dots = [_dot(name, each) for name, each in estimates.items()]
     plan = dots[[*estimates].index(PLAN)]
     riskiest = max(dots, key=lambda dot: dot["war"][0])
-    better = sum((dot["more"][3] or 0) > 0 for dot in dots)
-    title = {0: "No alternative clearly outlasts", 1: "One alternative outlasts"}.get(
-        better, f"{better} alternatives outlast"
-    ) + " the plan"
+    title = "No alternative clearly outlasts the plan"
+    if any((dot["more"][3] or 0) > 0 for dot in dots):
+        lead = more([max(dot["more"][0] for dot in dots), None, None], " of 100 cease-fires")
+        title = f"The most durable alternative saves {lead} than the plan"
     if plan["war"][0] and (riskiest["war"][3] or 0) > (plan["war"][4] or 1):
         ratio = riskiest["war"][0] / plan["war"][0]
         times, _ = told_apart(ratio, 1, int(ratio < 3), fixed)
-        title += f", and the riskiest has {times} times its risk of direct war"
+        title += f", and the riskiest has {times} times the plan’s risk of direct war"
     ends = ("", "_p05", "_p95", "_monte_carlo_low", "_monte_carlo_high")
     return {
         "title": title,

@@ -59,6 +59,6 @@ export function explainer(grid, headlines, view, { assumed, moved, watch }) {
   };
   const rowsOfDay = () => JSON.parse($("#survival [data-rows]").dataset.rows).filter(([, day], k) => !k || day === view.day);
   $("#answer").append(chartDownloads($("#answer"), "blocks", rowsOfDay));
-  addDownloads($("#frameworks"), () => "");
+  for (const section of all("#arrival, #frameworks")) addDownloads(section, () => "");
   return { show };
 }

@@ -126,7 +126,7 @@ export function seat(view, { remember, assumptions }) {
     $("#seat-again").hidden = $("#seat-print").hidden = !ending;
     $("#seat-another").hidden = !ending || files;
     $("#seat-title").textContent = (decision ?? ending)?.title ?? INVITATION;
-    $("#seat-step").textContent = screen ? `Simulation · You are ${party} · ${decision ? `Decision ${screen.choices.length + 1} · ${capital(decision.when)}` : "Debrief"}` : "A table-top exercise";
+    $("#seat-step").textContent = screen ? `Simulation · You are ${party} · ${decision ? `Decision ${screen.choices.length + 1} · ${capital(decision.when)}` : "Debrief"}` : "A table-top game";
     const retake = (made) => go({ choices: made.join("."), orders: joined(orders(made.length + 1)) });
     $("#seat-screen").replaceChildren(...(decision ? decisionView(screen, (key) => retake([...screen.choices, key]))
       : ending ? debriefView(screen, { estimate, retake, precomputed: isStored() }) : []));
@@ -134,7 +134,7 @@ export function seat(view, { remember, assumptions }) {
     $("[data-seat=usa]").disabled = absent;
     $("#seat-assumptions").textContent = [
       screen?.game === FIRST_GAME ? PICKED : screen?.picked,
-      files ? "This exercise is precomputed with the default assumptions; yours do not change it." : "This exercise uses your assumptions. Changing them restarts it.",
+      files ? "This game is precomputed with the default assumptions; yours do not change it." : "This game uses your assumptions. Changing them restarts it.",
       absent && "Under your assumptions the United States takes no part.",
     ].filter(Boolean).join(" ");
   }
@@ -155,7 +155,7 @@ export function seat(view, { remember, assumptions }) {
       if (own !== turn) return false;
       Object.assign(view, before ?? { ...NO_SEAT, game: "" });
       if (!before) render(null);
-      status(`${before ? "That step failed." : "This exercise cannot be opened."} ${error.message}`, "error");
+      status(`${before ? "That step failed." : "This game cannot be opened."} ${error.message}`, "error");
       return false;
     }
   }

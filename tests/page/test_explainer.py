@@ -13,10 +13,11 @@ from environment.errors import BadInput
 from page import explainer, labels
 from page.design_comparison import compare_design, verdict
 from page.deterrence import option_values, summarise
-from page.document import served_page, stored
-from page.first_section import DAYS, USUAL, YEAR
+from page.document import FINDINGS, RESPONSE, TEMPLATES, served_page, stored
+from page.first_section import ARM_LABELS, DAYS, USUAL, YEAR, headline
 from page.negotiation import talks
 from page.request import CeasefireRequest, alone
+from page.speed import contributions, speed_chart
 
 
 @pytest.fixture(scope="module")
@@ -25,8 +26,20 @@ def answers():
 
 
 def opportunities(*attacks):
-    """Return option values in which a major attack has the given pairs of values, without and with the plan."""
-    return np.array([[[0, 1, 2, 3, 4, value] for value in pair] for pair in attacks], float)
+    """Return option values, given a major attack's with monitoring only, with Ukraine alone and under the plan.
+
+    The best other option is a local incursion, which is worth 4.
+    """
+    return np.array([[[0, 1, 2, 3, 4, value] for value in cases] for cases in attacks], float)
+
+
+def screen(*runs):
+    """Return the title and text of the tempting moments, given one opportunity for each run."""
+    chart = explainer.options_chart(summarise([opportunities(each) for each in runs]))
+    charts = TEMPLATES.get_template("charts.html.j2").make_module(
+        {"arms": ARM_LABELS, "colours": explainer.COLOURS}
+    )
+    return charts.options_screen(chart).striptags()
 
 
 @pytest.mark.slow
@@ -39,24 +52,75 @@ def test_only_a_response_lowers_the_value_of_a_major_attack():
 
 
 def test_opportunities_are_selected_without_regard_to_the_plan():
-    found = summarise([opportunities((10, 2), (1, 50)), opportunities((20, 30))])
+    found = summarise([opportunities((10, 9, 2), (1, 50, 50)), opportunities((20, 25, 30))])
     assert (found["opportunities"], found["tempting"]) == (3, 2)
     assert [found[key][-1][0] for key in ("monitors", "plan", "removed", "best")] == [15, 16, -1, 0.5]
+    assert [found["shares"][arm][-1][0] for arm in ARM_LABELS] == [1, 1, 0.5]
+    assert found["added"][-1][0] == -0.5
+
+
+def test_moments_of_one_run_do_not_count_as_independent():
+    moments = [(9, 9, 9)] * 20 + [(9, 9, 2)] * 20
+    apart, together = (
+        [opportunities(*moments[k : k + size]) for k in range(0, 40, size)] for size in (1, 10)
+    )
+    narrow, wide = (summarise(runs)["shares"]["plan"][-1][1] for runs in (apart, together))
+    assert narrow == pytest.approx(0.5 / 39**0.5, rel=0.02) and wide > 3 * narrow
 
 
 @pytest.mark.parametrize(
-    ("pairs", "words"),
+    ("runs", "phrases"),
     [
-        ([(10, 6)] * 40, "worth 40% less"),
-        ([(10, 12)] * 40, "worth 20% more"),
-        ([(10, -5)] * 40, "cost more than it gains"),
-        ([(10, 1), (10, 18)] * 20, "does not clearly change"),
-        ([(10, 6)] * 5, "rarely a major attack"),
-        ([(1, 1)] * 40, "never pays best"),
+        (
+            [(9, 9, 9)] * 10 + [(9, 9, 2)] * 20 + [(9, 2, 2)] * 10,
+            [
+                "With the plan, a major attack is still Russia’s best option at 25 of 100",
+                "Deterrence is partial",
+                "still the best option at 75",
+                "lower that by 50 (95% interval 34 to 66)",
+                "a smaller violation is best at 75 of the 100 moments, and complying at none",
+                "61 to 89 with Ukraine alone and 11 to 39 under the plan",
+            ],
+        ),
+        ([(9, 9, 2)] * 40, ["best option at none of 100", "Deterrence is complete"]),
+        ([(9, 2, 9)] * 40, ["best option at 100 of 100", "Deterrence is absent", "raise that by 100"]),
+        ([(9, 9, 2)] * 21 + [(9, 2, 9)] * 19, ["no clear difference"]),
+        ([(9, 9, 2)] * 5 + [(1, 1, 1)] * 35, ["is rarely Russia’s best option", "5 of 40 opportunities"]),
+        ([(1, 9, 9)] * 40, ["is never Russia’s best option", "too few"]),
     ],
 )
-def test_the_title_of_the_bars_follows_the_values(pairs, words):
-    assert words in explainer.options_chart(summarise([opportunities(pair) for pair in pairs]))["title"]
+def test_the_sentences_on_tempting_moments_follow_the_values(runs, phrases):
+    text = screen(*runs)
+    assert [phrase for phrase in phrases if phrase not in text] == []
+
+
+def test_each_block_has_100_moments_and_rounds_the_share_of_major_attacks(answers):
+    charts = [explainer.options_chart(each) for each in answers["deterrence"].values()]
+    drawn = [chart for chart in charts if chart["counts"]]
+    assert len(drawn) >= 16
+    for chart in drawn:
+        for arm, counts in chart["counts"].items():
+            assert sum(counts.values()) == 100 and min(counts.values()) >= 0
+            assert abs(counts["attack"] - 100 * chart["shares"][arm][-1][0]) <= 0.5
+
+
+def test_the_speed_chart_has_the_numbers_of_the_findings_and_of_the_blocks(answers):
+    groups = speed_chart(contributions(RESPONSE))["groups"]
+    assert [[bar["usual"] for bar in bars] for bars in groups.values()] == [[False, True, False]] * 4
+    (_, usual, reliable), *_, (_, slow, slow_but_reliable) = groups.values()
+    findings = FINDINGS.read_text("utf-8").partition("## How fast do the partners")[2].partition("\n## ")[0]
+    for bar in (usual, reliable, slow, slow_but_reliable):
+        assert "{estimate} points [{low}, {high}]".format(**bar["points"]) in findings
+    added = headline(answers["grid"]["positions"][USUAL])["added"]
+    assert added == "{estimate} more (90% interval {p05} to {p95})".format(**usual["points"])
+
+
+def test_the_claims_of_the_speed_chart_follow_the_estimates():
+    estimates = contributions(RESPONSE)
+    chart = speed_chart(estimates)
+    assert "take a week to arrive, their contribution falls from" in chart["title"] and chart["outweighed"]
+    chart = speed_chart({(hours, chance): estimates[18, chance] for hours, chance in estimates})
+    assert chart["title"].endswith("is not clearly smaller") and not chart["outweighed"]
 
 
 @pytest.mark.parametrize(("lead", "words"), [(0.2, "keeps its lead"), (0.001, "no clear lead")])
@@ -73,8 +137,10 @@ def test_the_title_of_the_scatter_plot_follows_survival_and_risk():
         return explainer.frameworks_chart({"multi-tier": plan, "ad-hoc": plan | other})["title"]
 
     assert title(more=[0.1, 0, 0.2, -0.01, 0.2]) == "No alternative clearly outlasts the plan"
-    assert title(more=[0.1] * 5) == "One alternative outlasts the plan"
-    assert "4 times its risk" in title(war=[0.04] * 5)
+    assert (
+        title(more=[0.1] * 5) == "The most durable alternative saves 10 more of 100 cease-fires than the plan"
+    )
+    assert "4 times the plan’s risk" in title(war=[0.04] * 5)
 
 
 def test_the_scatter_plot_agrees_with_the_blocks_and_its_labels_do_not_overlap(answers):

@@ -68,8 +68,34 @@ def test_assumptions_change_each_section_or_it_says_otherwise(opened: Page) -> N
         box = opened.locator(part).bounding_box()
         assert box and 0 <= box["y"] < 844 - box["height"] / 2
     assert all(opened.inner_text(f"#{name}") != text for name, text in before.items())
-    for name in ("frameworks", "limits", "talks", "questions"):
+    for name in ("arrival", "frameworks", "limits", "talks", "questions"):
         assert "Your assumptions do not change" in opened.inner_text(f"#{name}")
+
+
+def test_the_tempting_moments_match_their_title_and_data_under_each_assumption(opened: Page) -> None:
+    under_plan = []
+    for partners in ("0.2", "0.9"):
+        assume(opened, partners=partners)
+        blocks = opened.locator("#options figure svg").all()
+        attacks = [block.locator(".attack").count() for block in blocks]
+        assert [block.locator("rect").count() for block in blocks] == [100] * 3
+        assert [*map(str, attacks)] == opened.locator("#options strong").all_inner_texts()
+        assert f"best option at {attacks[2]} of 100" in opened.inner_text("#options-title")
+        rows = csv.DictReader(
+            downloaded(opened, "Data (CSV) of the chart: russia options").decode().splitlines()
+        )
+        assert attacks == [
+            round(100 * float(row["share_best"])) for row in rows if row["option"] == "Major attack"
+        ]
+        under_plan.append(attacks[2])
+    assert under_plan[1] < under_plan[0]
+    picture = ElementTree.fromstring(downloaded(opened, "SVG of the chart: russia options"))
+    squares = [each for each in picture.iter() if each.get("width", "").startswith("8.")]
+    assert (
+        len(squares) == 304 and len({(each.get("fill"), each.get("fill-opacity")) for each in squares}) == 4
+    )
+    assume(opened, tempted="hardly")
+    assert "too few" in opened.inner_text("#options") and not opened.locator("#options svg").count()
 
 
 def test_charts_download_with_their_titles_and_data(opened: Page) -> None:
@@ -77,13 +103,14 @@ def test_charts_download_with_their_titles_and_data(opened: Page) -> None:
     charts = {
         "answer": "blocks",
         "options": "russia options",
+        "arrival": "speed",
         "survival": "survival",
         "frameworks": "frameworks",
     }
     for section, name in charts.items():
         picture = ElementTree.fromstring(downloaded(opened, f"SVG of the chart: {name}"))
         assert picture[0].text == opened.inner_text(f"#{section} h2")
-        assert ("attack: high" in " ".join(picture.itertext())) == (section != "frameworks")
+        assert ("attack: high" in " ".join(picture.itertext())) == (section not in ("arrival", "frameworks"))
     rows = csv.DictReader(downloaded(opened, "Data (CSV) of the chart: blocks").decode().splitlines())
     assert [round(100 * float(row["share_in_force"])) for row in rows] == numbers(opened)
     assert downloaded(opened, "PNG of the chart: survival").startswith(b"\x89PNG")
@@ -100,7 +127,11 @@ def test_a_downloaded_svg_looks_as_on_the_page_without_features_that_office_prog
         return boxes.flatMap(({ x, y }) => [x - origin.x, y - origin.y]);
     }"""
     viewer = opened.context.new_page()
-    for name, chart in {"survival": "#survival svg", "frameworks": "#frameworks svg.wide"}.items():
+    for name, chart in {
+        "speed": "#arrival svg",
+        "survival": "#survival svg",
+        "frameworks": "#frameworks svg.wide",
+    }.items():
         text = downloaded(opened, f"SVG of the chart: {name}").decode()
         for part in [*ElementTree.fromstring(text).iter()][1:]:
             assert not part.tag.endswith("}svg") and not {"paint-order", "dx", "dy"} & {*part.attrib}

@@ -60,11 +60,11 @@ def exercise(browser: Browser, path: Path) -> None:
         Path(own, "index.html").write_text(exercise_page(files=True), "utf-8", newline="\n")
         open_page(page, f"{address}#seed={stakes()[0]}&drafts={DRAFT}&at=draft")
     top, bottom = page.evaluate(
-        "() => ['#acts', '.rounds'].map((each) => document.querySelector(each).getBoundingClientRect())"
+        "() => ['#acts', '.actions'].map((each) => document.querySelector(each).getBoundingClientRect())"
     )
     page.screenshot(
         path=path,
-        clip={"x": 0, "y": top["top"] - 16, "width": 1060, "height": bottom["bottom"] - top["top"] + 40},
+        clip={"x": 0, "y": top["top"] - 16, "width": 1060, "height": bottom["bottom"] - top["top"] + 28},
     )
     smaller(path)
 
