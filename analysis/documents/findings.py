@@ -28,7 +28,8 @@ from experiments.study_model import DEFAULT_RUNS
 from packaging_support.names import former_names
 
 HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headline figures -->"
-"""The comments that enclose the generated part of a README."""
+DETAILS_BEGIN, DETAILS_END = "<!-- further figures -->", "<!-- end of further figures -->"
+"""The comments that enclose the generated parts of a README."""
 TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 PICTURE = "headline"
 """The name of the figure that compares the plan with its two baselines."""
@@ -79,22 +80,40 @@ def findings_page(
 
 
 def answer(paper: Paper, verdict: str = "") -> str:
-    """Return the main result as Markdown: survival and risk in a three-row table, and how uncertain they are."""
+    """Return the main result as Markdown: the result to quote, then its details."""
+    return f"{_quote(paper)}\n\n{_details(paper, verdict)}"
+
+
+def _quote(paper: Paper) -> str:
+    return f"> **{paper.text('quote')}** {paper.text(*TEXTS['main']['conditions'])}"
+
+
+def _details(paper: Paper, verdict: str) -> str:
+    """Return survival and risk in a three-row table, and how the result changes with its assumptions."""
     main = TEXTS["main"]
-    parts = [
-        f"**{paper.text('answer')}** {paper.text(*main['above'])}",
-        _table(paper, main["table"]),
-        f"{main['note']} {paper.text(*main['below'])} {verdict}",
-    ]
-    return "\n\n".join(part.strip() for part in parts)
+    parts = [_table(paper, main["table"]), f"{main['note']} {paper.text(*main['below'])} {verdict}".strip()]
+    cases = {label: paper.text(*claims) for label, claims in main["depends"].items()}
+    if listed := "\n".join(f"- **{label}.** {text}" for label, text in cases.items() if text):
+        parts += [main["other_cases"], listed]
+    return "\n\n".join(parts)
 
 
 def with_headline(readme: str, paper: Paper, command: str, verdict: str = "") -> str:
-    """Return the text of a README with the current main result between its two marker comments."""
-    before, opening, rest = readme.partition(HEADLINE_BEGINS)
-    _, closing, after = rest.partition(HEADLINE_ENDS)
+    """Return the text of a README with the current main result between its marker comments.
+
+    If the README has a second pair of comments for the details, the first pair gets only the result to quote.
+    """
     note = f"<!-- Written by `{command}` with model version {SEMANTICS}. -->"
-    return f"{before}{opening}\n{answer(paper, verdict)}\n\n{note}\n{closing}{after}"
+    if not 0 <= readme.find(DETAILS_BEGIN) < readme.find(DETAILS_END):
+        return _replaced(readme, HEADLINE_BEGINS, f"{answer(paper, verdict)}\n\n{note}", HEADLINE_ENDS)
+    readme = _replaced(readme, HEADLINE_BEGINS, f"{_quote(paper)}\n", HEADLINE_ENDS)
+    return _replaced(readme, DETAILS_BEGIN, f"{_details(paper, verdict)}\n\n{note}", DETAILS_END)
+
+
+def _replaced(text: str, begin: str, content: str, end: str) -> str:
+    before, opening, rest = text.partition(begin)
+    _, closing, after = rest.partition(end)
+    return f"{before}{opening}\n{content}\n{closing}{after}"
 
 
 def study_figures(studies: Mapping[str, Results]) -> dict[str, bytes]:
@@ -126,7 +145,8 @@ def table_rows(table: Mapping[str, Any]) -> list[list[str]]:
 def cited_numbers(paper: Paper) -> list[str]:
     """Return the names of the numbers that the findings page prints, without duplicates."""
     main, findings = TEXTS["main"], [each for each in TEXTS["findings"] if _lead(paper, each)]
-    claims = ["answer", *main["above"], *main["below"], *TEXTS["limits"]["claims"]]
+    claims = ["quote", *main["conditions"], *main["below"], *TEXTS["limits"]["claims"]]
+    claims += [name for names in main["depends"].values() for name in names]
     claims += [name for each in findings for name in (*each["claims"], *each["change"])]
     texts = [paper.verdicts[name].say for name in claims if paper.verdicts[name].verdict != ABSENT]
     tables = [each["table"] for each in (main, *findings) if "table" in each]

@@ -7,10 +7,10 @@
 
 == How much of the gain comes from the partners?
 
-#lead[#claim("earns-lead")] #claim("earns") #claim("earns-how") #claim("earns-strict") #claim("holds") @tab-who-earns compares the three incentives.
+#lead[#claim("earns-lead")] #claim("earns") #claim("earns-how") #claim("earns-strict") #claim("holds") #claim("holds-incentive") @tab-who-earns compares the three incentives.
 
 #tabled("who-earns", [One-year survival by Russia’s incentive to attack: means and #(data.interval)s over calibrated parameter sets, from
-  #n("frameworks.pairs") paired runs. Differences are taken before rounding.]) <tab-who-earns>
+  #n("frameworks.pairs") paired runs.]) <tab-who-earns>
 
 #change #claim("earns-change")
 

@@ -15,6 +15,8 @@ from PIL import Image
 from analysis.documents import findings as findings_document
 from analysis.documents.briefing import shipped
 from analysis.documents.findings import (
+    DETAILS_BEGIN,
+    DETAILS_END,
     HEADLINE_BEGINS,
     HEADLINE_ENDS,
     STUDIES,
@@ -52,7 +54,13 @@ def page(*studies: str, **figures: str) -> str:
 
 def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
     head, reading, *_ = page().split("\n## ")
-    order = ("**In the model, 65% of cease-fires", "90% interval", "direct war", "value the peace")
+    order = (
+        "> **In the model, the partners raise",
+        "90% interval",
+        "six days",
+        "direct war",
+        "value the peace",
+    )
     assert sorted(order, key=head.index) == [*order]
     assert "`ceasefire findings --runs 4 --seed 7` with model version" in reading
     assert "add `runs=4, seed=7` to the code" in reading
@@ -108,10 +116,20 @@ def test_the_web_app_embeds_the_csv_files_as_downloads(tmp_path, monkeypatch):
 def test_the_answer_replaces_the_text_between_the_marks():
     old = f"before\n{HEADLINE_BEGINS}\nold\n{HEADLINE_ENDS}\nafter\n"
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
-    assert found.startswith(f"before\n{HEADLINE_BEGINS}\n**In the model, 65% of cease-fires")
+    assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model, the partners raise")
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
     assert re.search(r"\| The plan +\| 65% \(60 to 70\) +\| 65% \(60 to 70\)", found)
     assert found.count("\n| ") == 1 + 3
+    assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
+
+
+def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
+    old = f"{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nbetween\n{DETAILS_BEGIN}\nold\n{DETAILS_END}\nafter\n"
+    found = with_headline(old, made_paper("helps"), "ceasefire findings")
+    first, second = found.split("\nbetween\n")
+    assert "within about a day" in first and "six days" in first and "|" not in first
+    assert "| The plan" in second and "- **Speed.**" in second and "In the model" not in second
+    assert second.endswith(f"{DETAILS_END}\nafter\n") and "\nold\n" not in found
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
@@ -296,13 +314,12 @@ def test_a_failed_step_raises_an_error_with_its_command(results, monkeypatch):
 @pytest.mark.usefixtures("unrendered")
 def test_the_published_headline_is_what_compare_prints(tmp_path):
     results = compare("multi-tier", out=tmp_path / "results", workers=1, progress=False)
-    monitoring, alone, plan = (row[1].split()[0] for row in results.answer().rows)
+    _, alone, plan = (row[1].split()[0] for row in results.answer().rows)
     added = results.table.row("holds", 0, UKRAINE_ALONE)
     mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))
     for name in ("README.md", "docs/findings.md"):
         text = " ".join((ROOT / name).read_text("utf-8").split())
-        assert f"{plan} of cease-fires last a year under the plan, compared with {alone} if" in text
-        assert f"and {monitoring} with monitoring only" in text
+        assert f"from {alone} with Ukraine acting alone to {plan} under the plan" in text
         assert f"{mean} percentage points (90% interval {low} to {high})" in text
         rows = results.answer().rows
         assert all(f"| {cell} |" in text for cell in (*(row[1] for row in rows), rows[-1][-1]))

@@ -509,7 +509,7 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     assert all(finding["asks"] in page for finding in PAGE["findings"])
     assert "### The model against the evidence" in page and "### Predictions of theory" in page
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
-    assert answer.startswith("**In the model, ") and answer in page
+    assert answer.startswith("> **In the model, ") and answer in page
 
     tables = {Path(name).stem: pd.read_csv(docs / name) for name in re.findall(r"\]\(([^)]+\.csv)\)", page)}
     assert tables.keys() == {*built.studies, *PAGE["downloads"]}
@@ -718,8 +718,10 @@ def test_every_name_in_the_text_exists(built):
         }
 
 
-def test_every_claim_is_made_in_the_text():
+def test_every_claim_is_made_in_the_text_or_in_the_main_result():
     made = {name for text in TEXTS.values() for name in NAMED["claims"].findall(text)}
+    main = PAGE["main"]
+    made |= {"quote", *main["conditions"], *(name for names in main["depends"].values() for name in names)}
     assert made == set(load_claims(SOURCES))
 
 

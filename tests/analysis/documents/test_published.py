@@ -11,7 +11,7 @@ from pathlib import Path
 import pandas as pd
 import pytest
 
-from analysis.documents.findings import HEADLINE_BEGINS, HEADLINE_ENDS, cited_numbers
+from analysis.documents.findings import cited_numbers
 from analysis.documents.findings_downloads import step_files
 from analysis.documents.paper import committed
 from analysis.documents.paper.claims import HOLDS, load_claims
@@ -50,7 +50,8 @@ def test_no_published_result_is_outdated():
 
 def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper, tmp_path):
     readme = (ROOT / "README.md").read_text("utf-8")
-    emptied = re.sub(f"(?s)({HEADLINE_BEGINS}).*({HEADLINE_ENDS})", r"\1\2", readme)
+    emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", readme)
+    assert parts == 2
     command = findings._command(PUBLISHED)
     findings.publish(paper, PUBLISHED, command, tmp_path / "findings.md", (tmp_path / "README.md", emptied))
     assert (tmp_path / "README.md").read_text("utf-8") == readme, STORED
