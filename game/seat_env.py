@@ -21,7 +21,8 @@ class SeatEnv(gymnasium.Env[Observation, Any]):
     """A Gymnasium environment in which one seat plays against the built-in agents.
 
     An episode is one cease-fire. The reward is the change in `Game.payoff`. A masked action changes nothing and sets
-    ``info["illegal_action"]``. The last step's ``info["outcomes"]`` has the outcomes. docs/game.md has the details.
+    ``info["illegal_action"]``. The last step's ``info["outcomes"]`` has the outcomes.
+    docs/advanced/learning.md has the details.
 
     Parameters
     ----------

@@ -1,4 +1,4 @@
-"""Observations and actions as arrays, shared by the PettingZoo and Gymnasium environments (docs/game.md)."""
+"""Observations and actions as arrays, shared by the PettingZoo and Gymnasium environments."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Read the list of public objects in ``docs/reference/api.md`` and add their docstrings to that page."""
+"""Read the list of public objects in ``docs/reference/api.md`` and make a page for each."""
 
 from __future__ import annotations
 
@@ -6,8 +6,11 @@ import inspect
 import pkgutil
 import re
 import textwrap
+from collections.abc import Iterator
 
 import click
+
+from docs._site.subpages import Subpage
 
 ROW = re.compile(r"^\| `(ceasefire\.[\w.]+)` \|([^|\n]*)\|(.*)$", re.MULTILINE)
 
@@ -43,13 +46,15 @@ def directive(name: str, members: list[str]) -> str:
     return f".. autofunction:: {name}" if callable(target) and not isinstance(target, click.Command) else ""
 
 
-def with_docstrings(text: str) -> str:
-    """Return the page with each table linked to, and followed by, the docstrings of its objects."""
-    sections = []
-    for section in re.split(r"(?m)^(?=## )", text):
-        for name, members in public_objects(section).items():
-            if found := directive(name, members):
-                section = section.replace(f"| `{name}` |", f"| {{py:obj}}`~{name}` |")
-                section += f"\n```{{eval-rst}}\n{found}\n```\n\n"
-        sections.append(section)
-    return "".join(sections)
+def object_pages(text: str) -> Iterator[Subpage]:
+    """Yield a page with the docstrings of each function and class that the reference lists."""
+    for name, members in public_objects(text).items():
+        if found := directive(name, members):
+            yield Subpage(name, name.rpartition(".")[2], [f"```{{eval-rst}}\n{found}\n```"])
+
+
+def with_links(text: str) -> str:
+    """Return the reference with each function and class linked to its page."""
+    for page in object_pages(text):
+        text = text.replace(f"| `{page.name}` |", f"| {{py:obj}}`~{page.name}` |")
+    return text

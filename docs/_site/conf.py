@@ -4,9 +4,10 @@ import ceasefire
 
 project = "Ceasefire"
 release = ceasefire.__version__
-extensions = ["myst_nb", "sphinx.ext.autodoc", "numpydoc", "sphinx_copybutton", "docs._site.extension"]
+extensions = ["myst_parser", "sphinx.ext.autodoc", "numpydoc", "sphinx_copybutton", "docs._site.extension"]
+source_suffix = {".md": "markdown", ".myst": "markdown"}  # generated pages are .myst
 root_doc = "docs/index"
-include_patterns = ["*.md", "docs/**.md", "benchmarks/README.md", "paper/README.md"]
+include_patterns = ["*.md", "docs/**.md", "docs/**.myst", "benchmarks/README.md", "paper/README.md"]
 exclude_patterns = [".*", "build", "results", "tests"]
 
 myst_heading_anchors = 4
@@ -18,19 +19,13 @@ autodoc_member_order = "bysource"
 autodoc_preserve_defaults = True
 maximum_signature_line_length = 100
 toc_object_entries_show_parents = "hide"
+autosummary_generate = False  # numpydoc loads that extension
 numpydoc_show_class_members = False  # its tables would list the methods inherited from Mesa and pydantic
-
-nb_execution_mode = "force"
-nb_execution_in_temp = True
-nb_execution_raise_on_error = True
-nb_execution_timeout = 900  # the first simulation may compile the model
-nb_merge_streams = True
-nb_output_stderr = "remove"  # progress messages
 
 html_title = f"{project} {release}"
 html_theme = "pydata_sphinx_theme"
-html_theme_options = {"header_links_before_dropdown": 6, "navbar_align": "left"}
-html_sidebars: dict[str, list[str]] = {"docs/findings": []}
+html_theme_options = {"header_links_before_dropdown": 8, "navbar_align": "left"}
+html_sidebars: dict[str, list[str]] = {"docs/findings": [], "docs/gallery/index": []}
 html_show_copyright = False
 html_copy_source = False
 html_static_path = ["static"]

@@ -1,4 +1,4 @@
-"""Generate the listings of the reference pages from the code. Each listing yields blocks of Markdown."""
+"""Generate the listings of the reference pages from the code. Each yields blocks of Markdown, or whole pages."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ import click
 
 import ceasefire
 from analysis.quantities import QUANTITIES, RELATIVE_QUANTITIES
+from docs._site.subpages import Subpage
 from environment import frameworks, parameters
 from environment.framework_text import describe
 from environment.measures import load_measures
@@ -18,6 +19,20 @@ from environment.parameters import Spec
 from environment.talks import parameters as talks
 from experiments import scenario
 from experiments.study import load_study, shipped_studies
+
+TOPICS = {
+    "Partners": "reliability response cohesion doctrine conduct us standing entry",
+    "Monitoring and verification": "monitoring verification attribution base_rate false_alarm",
+    "Decisions of Russia and Ukraine": "rules choice beliefs planning payoff reply abrogation readiness",
+    "Violations": "background opportunities truce tension ground line",
+    "Levels of violation": "ladder",
+    "Measures": "measures",
+    "Halting and endings": "halting tripwire war endings",
+    "Treaties and earlier cease-fires": "scale carried",
+    "Negotiations": "talks worth forecast table",
+    "Stakes in negotiations": "weight stakes red_line",
+}
+"""The groups of parameters on each page. A key's group is its first part; other groups share a last page."""
 
 
 def escape(text: object) -> str:
@@ -32,54 +47,60 @@ def table(headings: list[str], rows: Iterable[Iterable[object]]) -> str:
     return "\n".join("| " + " | ".join(escape(x).replace("|", r"\|") for x in line) + " |" for line in lines)
 
 
-def commands(parent: click.Context | None = None) -> Iterator[str]:
-    """Yield the usage, description and options of every command and subcommand."""
-    parent = parent or click.Context(ceasefire.main, info_name="ceasefire", show_default=True)
-    if not isinstance(parent.command, click.Group):
-        return
-    for name, command in parent.command.commands.items():
-        context = click.Context(command, parent, name)
-        yield f"{'###' if parent.parent else '##'} {name}"
-        yield f"```text\n{command.get_usage(context)}\n```"
-        for text in (command.help, command.epilog):
-            for paragraph in inspect.cleandoc(text or "").partition("\f")[0].split("\n\n"):
-                prose, _, verbatim = paragraph.partition("\b\n")
-                yield escape(prose)
-                if verbatim:
-                    yield f"```text\n{textwrap.dedent(verbatim)}\n```"
-        if options := [record for option in command.params if (record := option.get_help_record(context))]:
-            yield table(["Option", "Description"], ((f"`{flag}`", meaning) for flag, meaning in options))
-        yield from commands(context)
-
-
-def parameter_groups(specs: Mapping[str, Spec]) -> Iterator[str]:
-    """Yield a description of every parameter, grouped by the first part of its key."""
-    for group in sorted({key.partition(".")[0] for key in specs}):
-        yield f"### {group}"
-        for key, spec in specs.items():
-            if key.partition(".")[0] == group:
-                plausible = "" if spec.low is None else f" Plausible range: {spec.low:g} to {spec.high:g}."
-                details = f"Allowed: {spec.allowed}.{plausible} Source: {spec.source.rstrip('.')}."
-                yield (
-                    f"`{key} = {spec.value!r}` ({spec.status})\\\n"
-                    f"{escape(spec.meaning[:1].upper() + spec.meaning[1:]).rstrip('.')}.\\\n"
-                    f"<small>{escape(details)}</small>"
-                )
-
-
-def all_parameters() -> Iterator[str]:
-    """Yield the parameters of cease-fires and of negotiations."""
-    yield "## Cease-fire parameters"
-    yield from parameter_groups(parameters.schema())
-    yield "## Negotiation parameters"
-    yield from parameter_groups(talks.schema())
-
-
-def built_in_frameworks() -> Iterator[str]:
-    """Yield the clauses and sources of every built-in framework."""
-    for name in frameworks.shipped():
+def command_help(context: click.Context) -> Iterator[str]:
+    """Yield the usage, description and options of a command and its subcommands."""
+    command = context.command
+    yield f"```text\n{command.get_usage(context)}\n```"
+    for text in (command.help, command.epilog):
+        for paragraph in inspect.cleandoc(text or "").partition("\f")[0].split("\n\n"):
+            prose, _, verbatim = paragraph.partition("\b\n")
+            yield escape(prose)
+            if verbatim:
+                yield f"```text\n{textwrap.dedent(verbatim)}\n```"
+    if options := [record for option in command.params if (record := option.get_help_record(context))]:
+        yield table(["Option", "Description"], ((f"`{flag}`", meaning) for flag, meaning in options))
+    for name, inner in getattr(command, "commands", {}).items():
         yield f"## {name}"
-        yield f"```text\n{describe(frameworks.load(name))}\n```"
+        yield from command_help(click.Context(inner, context, name))
+
+
+def command_pages() -> Iterator[Subpage]:
+    """Yield a page for each command."""
+    parent = click.Context(ceasefire.main, info_name="ceasefire", show_default=True)
+    for name, command in ceasefire.main.commands.items():
+        blocks = command_help(click.Context(command, parent, name))
+        yield Subpage(f"command-{name}", f"ceasefire {name}", blocks, command.get_short_help_str(120))
+
+
+def described(groups: Mapping[str, Mapping[str, Spec]]) -> Iterator[str]:
+    """Yield a description of every parameter, under the heading of its group."""
+    for group, specs in groups.items():
+        yield f"## {group}"
+        for key, spec in specs.items():
+            plausible = "" if spec.low is None else f" Plausible range: {spec.low:g} to {spec.high:g}."
+            details = f"Allowed: {spec.allowed}.{plausible} Source: {spec.source.rstrip('.')}."
+            yield (
+                f"`{key} = {spec.value!r}` ({spec.status})\\\n"
+                f"{escape(spec.meaning[:1].upper() + spec.meaning[1:]).rstrip('.')}.\\\n"
+                f"<small>{escape(details)}</small>"
+            )
+
+
+def parameter_pages() -> Iterator[Subpage]:
+    """Yield a page for each topic of the parameters of cease-fires and negotiations."""
+    remaining: dict[str, dict[str, Spec]] = {}
+    for key, spec in {**parameters.schema(), **talks.schema()}.items():
+        remaining.setdefault(key.partition(".")[0], {})[key] = spec
+    topics = {title: {name: remaining.pop(name) for name in names.split()} for title, names in TOPICS.items()}
+    for title, groups in (topics | {"Other parameters": remaining}).items():
+        summary = ", ".join(f"`{name}.*`" for name in groups)
+        yield Subpage(f"parameters-{title.lower().replace(' ', '-')}", title, described(groups), summary)
+
+
+def framework_pages() -> Iterator[Subpage]:
+    """Yield a page with the clauses and sources of each built-in framework."""
+    for name in frameworks.shipped():
+        yield Subpage(f"framework-{name}", name, [f"```text\n{describe(frameworks.load(name))}\n```"])
 
 
 def framework_keys() -> Iterator[str]:
@@ -115,10 +136,15 @@ def quantities() -> Iterator[str]:
     yield table(["Quantity", "Meaning", "Printed in", "Needs"], relative)
 
 
+def links(headings: list[str], pages: Iterable[Subpage]) -> Iterator[str]:
+    """Yield a table of links to pages, with their summaries."""
+    rows = (f"| [{page.title}]({page.link}) | {escape(page.summary)} |" for page in pages)
+    yield "\n".join([table(headings, []), *rows])
+
+
 LISTINGS: dict[str, Callable[[], Iterable[str]]] = {
-    "commands": commands,
-    "parameters": all_parameters,
-    "frameworks": built_in_frameworks,
+    "commands": lambda: links(["Command", "Purpose"], command_pages()),
+    "parameters": lambda: ["## All parameters", *links(["Topic", "Keys"], parameter_pages())],
     "framework keys": framework_keys,
     "studies": studies,
     "quantities": quantities,

@@ -9,13 +9,15 @@ import pytest
 
 import ceasefire
 from docs._site.api import public_objects
-from docs._site.tutorials import as_notebook, store_output
+from docs._site.examples import Output, cell_source, is_current, pages_with_output, runnable, store_output
+from docs._site.listings import parameter_pages
 from environment import frameworks, sentences
 from environment.agenda import EventKind
 from environment.compiler.kernel import ROOT, RULES, rule_sources
 from environment.log import Event
 from environment.parameters import COMBINED, schema
 from environment.rules.draws import STREAMS
+from environment.talks import parameters as talks
 from tests.support.markdown import DOCUMENTS, rows, text, ticked
 
 
@@ -95,15 +97,34 @@ def test_the_api_reference_lists_every_exported_name() -> None:
     assert exported <= set(public_objects(text("docs/reference/api.md")))
 
 
-def test_refreshing_a_tutorial_replaces_its_output_and_nothing_else(tmp_path) -> None:
-    page, source = tmp_path / "page.md", "# Title\n\n```python\nprint(x)\n```\n\nText.\n"
+def test_every_parameter_is_on_exactly_one_page() -> None:
+    blocks = [block for page in parameter_pages() for block in page.blocks]
+    keys = [found[1] for block in blocks if (found := re.match(r"`(\S+) = ", block))]
+    assert sorted(keys) == sorted([*schema(), *talks.schema()])
+
+
+def test_refreshing_a_page_replaces_its_output_and_nothing_else(tmp_path) -> None:
+    page, source = tmp_path / "page.md", "# Title\n\n```python\nprint(x)\n```\n\n```sh\nls\n```\n\nText.\n"
     page.write_text(source, "utf-8")
-    for output in ({"data": {"image/png": "AAAA"}}, {"text": ["old\n"]}, {"text": ["new\n"]}):
-        store_output(page, {"cells": [{"cell_type": "code", "outputs": [output]}]})
-        assert (tmp_path / "page-1.png").exists() == ("data" in output)
-    stored = page.read_text("utf-8")
-    assert "```text\nnew\n```" in stored and "old" not in stored
-    assert as_notebook(stored) == as_notebook(source)
+    for output in (Output("new", [b"picture"]), Output("old"), Output("new"), Output("")):
+        assert not is_current(page.read_text("utf-8"), [output])
+        store_output(page, [output])
+        assert is_current(page.read_text("utf-8"), [output])
+        assert (tmp_path / "page-1.png").exists() == bool(output.figures)
+    assert page.read_text("utf-8") == source
+
+
+def test_a_shell_block_runs_only_if_it_has_output() -> None:
+    source = "```sh\nslow\n```\n\n```sh\nquick\n```\n\n<!-- output -->\n<!-- end of output -->\n"
+    assert [cell_source(block).split()[-1] for block in runnable(source)] == ["quick"]
+
+
+def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> None:
+    folders = [ROOT / "docs" / name for name in ("gallery", "tutorials", "how-to", "advanced")]
+    pages = {page for folder in folders for page in folder.glob("*.md") if page.stem != "index"}
+    assert pages <= set(pages_with_output(ROOT / "docs"))
+    gallery = [page.read_text("utf-8") for page in pages if page.parent.name == "gallery"]
+    assert len(gallery) == 8 and all("\n![" in each for each in gallery)
 
 
 def anchors(name: str) -> set[str]:

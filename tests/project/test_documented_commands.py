@@ -1,6 +1,6 @@
-"""Run the examples of the README and the how-to guides. The site's build runs the tutorials.
+"""Run the README's example and the guides' commands. The site's build runs all examples that show output.
 
-A guide's blocks run in order in one folder, at reduced size, so each can use the files written before it.
+A guide's commands run in order in one folder, at reduced size, so each can use the files written before it.
 """
 
 from __future__ import annotations
@@ -17,7 +17,6 @@ import pytest
 
 from analysis.changes import CANDIDATES
 from analysis.evidence.signs import signs
-from api.running import configured
 from ceasefire import main
 from environment.log import Event
 from experiments.compose import compose
@@ -29,8 +28,12 @@ from experiments.talks.setting import resolve_talks
 from tests.support.command_line import ROOT, ceasefire, printed
 from tests.support.markdown import DOCUMENTS, commands, fences, text
 
-GUIDES = [name for name in DOCUMENTS if name.startswith("docs/how-to/") and fences(name)]
-EXPENSIVE = "docs/how-to/stress-test.md"
+GUIDES = [
+    name
+    for name in DOCUMENTS
+    if re.match("docs/(gallery|how-to|advanced/stress|reference/what-if)", name) and commands(fences(name))
+]
+EXPENSIVE = "docs/advanced/stress-test.md"
 """Even a small exact solution is expensive. The solvers' own tests run these commands in CI."""
 SMALL_SOLUTION = (
     "--set opportunities.value_points=1 --set readiness.wear=0 --set readiness.initial=1 "
@@ -82,24 +85,16 @@ def reader_folder(tmp_path, monkeypatch, unrendered) -> None:
 @pytest.mark.parametrize(
     "name", [pytest.param(x, marks=pytest.mark.long) if x == EXPENSIVE else x for x in GUIDES]
 )
-def test_the_examples_of_a_guide_run(name: str, reader_folder, monkeypatch) -> None:
+def test_the_commands_of_a_guide_run(name: str, reader_folder, monkeypatch) -> None:
     monkeypatch.setattr("api.changes.CANDIDATES", dict(list(CANDIDATES.items())[:2]))
     monkeypatch.setattr("api.validate.signs", lambda: signs()[:2])
     monkeypatch.setattr("commands.sweep.load_study", small_study)
     monkeypatch.setattr("api.sweeps.RUNS_WITH_RANGES", 4)
     monkeypatch.setattr("api.outlook.ROUND", 400)
     monkeypatch.setattr("api.outlook.WANTED_MATCHES", 160)
-    if Path(name).stem in ("compare", "what-if"):
-        small = {"runs": 4, "days": 5}
-        monkeypatch.setattr(
-            "api.sweeps.configured", lambda study, **given: configured(study, **given | small)
-        )
-    variables = {}
     for block in fences(name):
         if block.language == "toml":
             Path(block.body.splitlines()[0].removeprefix("# ")).write_text(block.body, "utf-8")
-        elif block.language == "python":
-            exec(block.body, variables)
         for words in commands([block]):
             run_small(words[1:])
 
@@ -143,8 +138,12 @@ def test_a_wrong_command_in_a_guide_would_fail(line: str, reader_folder) -> None
         run_small(line.split())
 
 
-def test_the_readme_is_short_and_has_the_two_commands_that_ci_runs() -> None:
-    assert commands(fences("README.md")) == [["ceasefire", "sweep", "reliability"], ["pytest"]]
+def test_the_readme_is_short_and_has_only_commands_that_ci_runs() -> None:
+    assert commands(fences("README.md")) == [
+        ["ceasefire", "sweep", "reliability"],
+        ["ceasefire", "app"],
+        ["pytest"],
+    ]
     assert len(text("README.md").splitlines()) <= 90
 
 

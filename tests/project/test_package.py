@@ -2,15 +2,18 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 import zipfile
 from collections.abc import Sequence
+from email import message_from_bytes, policy
 from pathlib import Path
 
 import pytest
 
+from docs._site.examples import pages_with_output, runnable, stored_text, trimmed
 from environment.compiler.kernel import ROOT
 from tests.support.command_line import printed
 from tests.support.page_server import running
@@ -77,10 +80,47 @@ def installed(built, tmp_path_factory):
         "utf-8",
     )
     (wheel,) = built.glob("*.whl")
-    uv("venv", "--quiet", "--python", sys.executable, room / "env")
-    programs = room / "env" / ("Scripts" if os.name == "nt" else "bin")
-    uv("pip", "install", "--quiet", "--python", programs / "python", f"{wheel}[app,game,report]", other)
+    return environment_with(room / "env", f"{wheel}[app,game,report]", other)
+
+
+@pytest.fixture(scope="module")
+def without_extras(built, tmp_path_factory):
+    """Install only the wheel; return the environment's scripts folder."""
+    return environment_with(tmp_path_factory.mktemp("plain") / "env", *built.glob("*.whl"))
+
+
+def environment_with(folder: Path, *packages: str | Path) -> Path:
+    """Create an environment with these packages, and return its scripts folder."""
+    uv("venv", "--quiet", "--python", sys.executable, folder)
+    programs = folder / ("Scripts" if os.name == "nt" else "bin")
+    uv("pip", "install", "--quiet", "--python", programs / "python", *packages)
     return programs
+
+
+def test_the_description_renders_on_a_package_index_without_broken_links(built):
+    from readme_renderer.markdown import render
+
+    with zipfile.ZipFile(*built.glob("*.whl")) as wheel:
+        (name,) = (each for each in wheel.namelist() if each.endswith(".dist-info/METADATA"))
+        metadata = message_from_bytes(wheel.read(name), policy=policy.default)
+    assert metadata["Description-Content-Type"] == "text/markdown" and "Project-URL" not in metadata
+    html = render(metadata.get_payload(decode=True).decode())
+    assert "The result to quote" in html and "<table>" in html and "](" not in html
+    targets = re.findall(r'(?:href|src)="([^"#][^"]*)"', html)
+    assert targets == ["https://mesa.readthedocs.io"]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "page",
+    [page for name in ("gallery", "tutorials") for page in pages_with_output(ROOT / "docs" / name)],
+    ids=lambda page: page.stem,
+)
+def test_a_page_runs_as_a_script_from_the_wheel_and_prints_what_it_shows(without_extras, tmp_path, page):
+    blocks = [block for block in runnable(page.read_text("utf-8")) if block["language"] == "python"]
+    (tmp_path / "example.py").write_text("\n".join(block["code"] for block in blocks), "utf-8")
+    found = output_of([without_extras / "python", "example.py"], tmp_path)
+    assert trimmed(found) == "\n".join(filter(None, map(stored_text, blocks)))
 
 
 def test_a_wheel_has_one_top_level_name(built):

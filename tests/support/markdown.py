@@ -50,7 +50,7 @@ def commands(blocks: list[Fence]) -> list[list[str]]:
         if block.language not in ("", "sh", "console"):
             continue
         for line in block.body.replace("\\\n", " ").splitlines():
-            for part in line.removeprefix("$ ").split("&&"):
+            for part in re.split("&&| [|>] ", line.removeprefix("$ ")):
                 bare = re.sub(r"^python3 -m uv run (--extra \w+ )*", "", part.strip())
                 if re.match(r"(ceasefire|pytest)(\s|$)", bare):
                     found.append(shlex.split(bare, comments=True))
