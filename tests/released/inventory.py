@@ -265,6 +265,10 @@ SLOW = {
     "compare": f"compare none multi-tier --runs 2 --set scenario.days=10 --workers 1 --out compared {JSON}",
     "change": "compare multi-tier --change verification.delay_hours=6 --runs 2 --set scenario.days=10 "
     f"--workers 1 --out changed {JSON}",
+    "tidy": f"report changed --tidy tidy.csv {JSON}",
+    "ranges": f"compare plan --set reliability=0.2..0.6 --runs 400 --days 5 --workers 1 --out ranges {JSON}",
+    "outlook": f"outlook --day 2 --major-attacks 0 --days 5 --runs 120 --workers 1 --out odds {JSON}",
+    "package": f"talks --package line=zone --runs 4 --out package {JSON}",
     "signs": f"validate --signs signs.toml --runs 2 --workers 1 --out signs {JSON}",
     "latin hypercube": f"sweep latin-hypercube.toml --workers 1 --out latin-hypercube {JSON}",
     "morris": f"sweep morris.toml --workers 1 --out morris {JSON}",

@@ -1,4 +1,4 @@
-"""Save games and web links with a release, together with what that release does when it replays and continues them.
+"""Save games, talks and web links with a release, and what that release does when it replays and continues them.
 
     cd CHECKOUT_OF_THE_RELEASE && python PATH/saved_games.py PATH/games/VERSION
 
@@ -62,6 +62,12 @@ LINKS = {
     "DEU": ("second", {"seed": 2}),
 }
 """For each seat of the web app, a way of choosing and the rest of its request."""
+TALKS = {"talks-unsigned": (26, False), "talks-firm": (1, True), "talks-signed": (1, False)}
+"""The seed of each saved negotiation, and whether Russia is firm."""
+DRAFTS = [
+    {"line": "current", "deployment": "forward", "army": "uncapped", "sanctions": "kept"},
+    {"line": "current", "deployment": "none", "army": "600", "sanctions": "lifted"},
+]
 
 
 def pick(way, options, number):
@@ -97,6 +103,14 @@ def continued(game):
     }
 
 
+def continued_talks(talks):
+    """Propose the last draft if no treaty is signed, and return each round's objections and the cease-fire's course."""
+    if not talks.game:
+        talks.propose(**DRAFTS[-1])
+    rounds = [each["objections"] for each in talks.record()["rounds"]]
+    return {"rounds": rounds, "game": talks.game and continued(talks.game)}
+
+
 def outline(screen):
     """Return what identifies a screen of the web app, whatever its wording."""
     if decision := screen.get("decision"):
@@ -123,6 +137,18 @@ def _save_games(folder):
             halfway.save(folder / f"{name}-unfinished.json")
 
 
+def _save_talks(folder):
+    import ceasefire
+
+    for name, (seed, firm) in TALKS.items():
+        talks = ceasefire.TalksGame(seed, firm=firm)
+        talks.propose(**DRAFTS[0])
+        if name == "talks-signed":
+            talks.propose(**DRAFTS[1])
+            talks.sign(lesser="support", major="force").choose("support")
+        talks.save(folder / f"{name}.json")
+
+
 def _link(seat, way, given):
     from page.seat import play
 
@@ -143,9 +169,11 @@ def main(folder):
 
     folder.mkdir(parents=True, exist_ok=True)
     _save_games(folder)
-    paths = sorted(path for path in folder.glob("*.json") if path.name != EXPECTED)
+    _save_talks(folder)
+    paths = sorted(path for path in folder.glob("*.json") if path.name != EXPECTED and path.stem not in TALKS)
     expected = {
         "games": {path.stem: continued(ceasefire.Game.load(path)) for path in paths},
+        "talks": {name: continued_talks(ceasefire.TalksGame.load(folder / f"{name}.json")) for name in TALKS},
         "links": {seat: _link(seat, *rest) for seat, rest in LINKS.items()},
     }
     (folder / EXPECTED).write_text(json.dumps(expected, indent=1) + "\n", "utf-8", newline="\n")

@@ -1,4 +1,4 @@
-"""The web app keeps the routes and API endpoints of release 0.3.0."""
+"""The web app keeps the routes and API endpoints of every release."""
 
 from __future__ import annotations
 
@@ -14,6 +14,9 @@ ROUTES = {
     ("GET", "/"),
     ("GET", "/index.html"),
     ("GET", "/ceasefire.html"),
+    ("GET", "/exercise.html"),
+    ("GET", "/ceasefire-exercise.html"),
+    ("GET", "/colours.css"),
     ("GET", "/findings.html"),
     ("GET", "/paper.pdf"),
     ("GET", "/data/front.json"),
@@ -21,7 +24,10 @@ ROUTES = {
     ("GET", "/briefing/{name}.html"),
     ("GET", "/results/{folder}/report/{file:path}"),
 }
-ENDPOINTS = "run why next alone log framework check folders stored stored-run answer compare talks"
+ENDPOINTS = """
+run why next alone log framework check folders stored stored-run answer compare talks design exercise
+exercise-estimates seat debrief
+"""
 """The names under ``/api/``, except ``status``, which the server answers without the model."""
 
 

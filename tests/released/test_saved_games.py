@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from ceasefire import BadInput, Game
+from ceasefire import BadInput, Game, TalksGame
 from experiments.identity import SEMANTICS
 from experiments.scenario import Scenario
 from game import records
 from page import seat
-from tests.released.saved_games import EXPECTED, continued, outline, pick
+from tests.released.saved_games import EXPECTED, continued, continued_talks, outline, pick
 
 FOLDERS = sorted((Path(__file__).parent / "games").iterdir())
 QUICK = {
@@ -29,7 +29,7 @@ def cases(kind, quick=()):
             folder / f"{name}.json", expected, id=name, marks=() if name in quick else pytest.mark.slow
         )
         for folder in FOLDERS
-        for name, expected in json.loads((folder / EXPECTED).read_text("utf-8"))[kind].items()
+        for name, expected in json.loads((folder / EXPECTED).read_text("utf-8")).get(kind, {}).items()
     ]
 
 
@@ -38,6 +38,11 @@ def test_a_saved_game_replays_and_continues_as_in_its_release(path, expected):
     game = Game.load(path)
     assert list(game.choices) == json.loads(path.read_text("utf-8"))["choices"]
     assert continued(game) == expected
+
+
+@pytest.mark.parametrize(("path", "expected"), cases("talks", {"talks-signed"}))
+def test_saved_talks_replay_and_continue_as_in_their_release(path, expected):
+    assert continued_talks(TalksGame.load(path)) == expected
 
 
 @pytest.mark.parametrize("name", ["russia-attacks-unfinished", "coalition-framework-finished"])
