@@ -91,7 +91,7 @@ def _quote(paper: Paper) -> str:
 def _details(paper: Paper, verdict: str) -> str:
     """Return survival and risk in a three-row table, and how the result changes with its assumptions."""
     main = TEXTS["main"]
-    parts = [_table(paper, main["table"]), f"{main['note']} {paper.text(*main['below'])} {verdict}".strip()]
+    parts = [_table(paper, main["table"]), f"{main['note']} {verdict}".strip()]
     cases = {label: paper.text(*claims) for label, claims in main["depends"].items()}
     if listed := "\n".join(f"- **{label}.** {text}" for label, text in cases.items() if text):
         parts += [main["other_cases"], listed]
@@ -145,7 +145,7 @@ def table_rows(table: Mapping[str, Any]) -> list[list[str]]:
 def cited_numbers(paper: Paper) -> list[str]:
     """Return the names of the numbers that the findings page prints, without duplicates."""
     main, findings = TEXTS["main"], [each for each in TEXTS["findings"] if _lead(paper, each)]
-    claims = ["quote", *main["conditions"], *main["below"], *TEXTS["limits"]["claims"]]
+    claims = ["quote", *main["conditions"], *TEXTS["limits"]["claims"]]
     claims += [name for names in main["depends"].values() for name in names]
     claims += [name for each in findings for name in (*each["claims"], *each["change"])]
     texts = [paper.verdicts[name].say for name in claims if paper.verdicts[name].verdict != ABSENT]
