@@ -23,6 +23,7 @@ from typing import Any
 
 import pytest
 
+from analysis.changes import ChangeResults
 from analysis.likely import ADDED
 from analysis.results import Results
 from analysis.solvers.closed_forms import ClosedForms
@@ -560,6 +561,17 @@ def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path)
         texts += [repr(results), printed("effects", str(stored))]
     for found in texts:
         assert re.search(version_pattern(stored), found), found[:500]
+
+
+def test_a_stored_what_if_with_a_range_opens_whole(tmp_path: Path) -> None:
+    """The numbers are those that release 0.5.0 printed."""
+    with tarfile.open(HERE / "0.5.0" / "what-if.tar.xz") as archive:
+        archive.extractall(tmp_path, filter="data")
+    printed("verify", str(tmp_path / "what-if"))
+    results = ChangeResults.load(tmp_path / "what-if")
+    survival = results.tidy("survival").set_index("case")["estimate"].round(2)
+    assert survival.to_dict() == {"before": 0.85, "after": 0.76, "difference": -0.09}
+    assert "between 20% and 60%" in " ".join(str(results).split())
 
 
 @pytest.mark.parametrize("stored", ["semantics-7"], indirect=True)
