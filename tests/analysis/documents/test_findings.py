@@ -54,13 +54,7 @@ def page(*studies: str, **figures: str) -> str:
 
 def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
     head, reading, *_ = page().split("\n## ")
-    order = (
-        "> **In the model, the partners raise",
-        "90% interval",
-        "six days",
-        "direct war",
-        "value the peace",
-    )
+    order = ("> **In the model, the partners raise", "90% interval", "gain a pause", "six days", "direct war")
     assert sorted(order, key=head.index) == [*order]
     assert "`ceasefire findings --runs 4 --seed 7` with model version" in reading
     assert "add `runs=4, seed=7` to the code" in reading
@@ -88,7 +82,8 @@ def test_findings_and_figures_without_results_are_left_out():
     text = page("frameworks", "reliability")
     assert "What wears the partners down" not in text and "Ukraine prefers" not in text
     assert "\n## How reliable do the partners need to be?\n" in text
-    assert "**In the model" in text and "If all other assumptions vary" not in text
+    assert "**In the model" in text and "If every assumption varies" not in text
+    assert "If every assumption varies" in page()
     rows = page(*STUDIES)
     assert "Starts fully committed" in rows and "Withdraws on day 180" not in rows
     assert "![" not in page() and "](findings/headline.png)" in page(headline="findings/headline.png")
