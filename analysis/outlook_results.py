@@ -105,7 +105,7 @@ class OutlookResults(Result):
     seed: int
     histories: int
     futures: Mapping[str, pd.DataFrame]
-    _command: str
+    _command: str = "ceasefire outlook"
 
     @cached_property
     def _odds(self) -> dict[str, Odds]:

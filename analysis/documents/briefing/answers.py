@@ -356,7 +356,7 @@ class Briefing:
             (),
         )
 
-    def filled(self, text: str) -> str:
+    def filled(self, text: str, violator: str = "") -> str:
         """Fill in a sentence template from answers.toml, and return it with placeholders for its named numbers."""
         known = {
             "subject": self.subject,
@@ -369,7 +369,7 @@ class Briefing:
                 return known[name]
             if name == "times":
                 return self.frequency(more)
-            return self.measured.mark(name, self.main, CASES.get(more, AGREED), FORMS.get(more, ""))
+            return self.measured.mark(name, violator or self.main, CASES.get(more, AGREED), FORMS.get(more, ""))
 
         return BLANK.sub(fill, text)
 
@@ -381,8 +381,11 @@ class Briefing:
         scale = 100 * (float(self.scenario.values[by]) if key == "verification.success" else 1.0)
         return f"{scale * value:.3g} times in 100 (range {scale * spec.low:.3g} to {scale * spec.high:.3g})"
 
-    def dependence(self, quantity: str) -> str:
-        """Return a sentence with a quantity's estimates at the other levels of Russia's incentive to attack."""
+    def dependence(self, quantity: str, mark: object = None, words: object = None) -> str:
+        """Return a sentence with a quantity's estimates at the other levels of Russia's incentive to attack.
+
+        `mark` and `words` are ignored; callers of earlier releases pass them.
+        """
         if len(self.violators) == 1:
             return f"Only the {self.measured.incentive(self.main)} was simulated."
         others = [
