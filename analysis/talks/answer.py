@@ -168,7 +168,7 @@ def assumption_notes(setting: Setting) -> list[str]:
         notes.insert(
             0,
             f"Russia's red lines rule out {format_tail_percent(float(ruled_out.mean()))} of the packages by "
-            "assumption; talks.red_lines=cost makes them negotiable.",
+            "assumption, even if Russia prefers them to war. The setting talks.red_lines=cost makes them negotiable.",
         )
     return [" ".join(notes)] if notes else []
 
