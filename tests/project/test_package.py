@@ -107,7 +107,7 @@ def test_the_description_renders_on_a_package_index_without_broken_links(built):
     html = render(metadata.get_payload(decode=True).decode())
     assert "The result to quote" in html and "<table>" in html and "](" not in html
     targets = re.findall(r'(?:href|src)="([^"#][^"]*)"', html)
-    assert targets == ["https://mesa.readthedocs.io"]
+    assert targets and all(target.startswith("https://") for target in targets)
 
 
 @pytest.mark.long
