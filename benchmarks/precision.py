@@ -1,7 +1,7 @@
 """Measure the processor time needed for an interval of a given width, with and without control variates.
 
 Both estimators use the same paired runs of the plan and of monitoring only. The control variates are described in
-`analysis.quantities`.
+`analysis.residuals`.
 """
 
 from __future__ import annotations
