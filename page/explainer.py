@@ -59,6 +59,14 @@ def options_chart(values: Stored) -> dict[str, Any]:
     left = counts["plan"]["attack"]
     change, error = values["added"][-1]
     best = f"still Russia’s best option at {left}" if left else "Russia’s best option at none"
+    columns = {
+        "value_monitoring_only": values["monitors"],
+        "value_plan": values["plan"],
+        "value_removed": values["removed"],
+        "share_best_under_plan": shares["plan"],
+        "share_best_ukraine_alone": shares["acts"],
+        "share_best_monitoring_only": shares["monitors"],
+    }
     return {
         **values,
         "title": f"With the plan, a major attack is {best} of 100 tempting moments",
@@ -70,12 +78,8 @@ def options_chart(values: Stored) -> dict[str, Any]:
             **{arm: _interval(*shares[arm][-1]) for arm in ("acts", "plan")},
         },
         "rows": [
-            ["framework", "option", "share_best", "standard_error"],
-            *(
-                [name, option, *share]
-                for arm, name in ARM_LABELS.items()
-                for option, share in zip(OPTIONS, shares[arm], strict=True)
-            ),
+            ["option", *(name + end for name in columns for end in ("", "_standard_error"))],
+            *([name, *(x for each in columns.values() for x in each[k])] for k, name in enumerate(OPTIONS)),
         ],
     }
 

@@ -84,9 +84,10 @@ def test_the_tempting_moments_match_their_title_and_data_under_each_assumption(o
         rows = csv.DictReader(
             downloaded(opened, "Data (CSV) of the chart: russia options").decode().splitlines()
         )
-        assert attacks == [
-            round(100 * float(row["share_best"])) for row in rows if row["option"] == "Major attack"
-        ]
+        (row,) = (row for row in rows if row["option"] == "Major attack")
+        cases = ("monitoring_only", "ukraine_alone", "under_plan")
+        assert attacks == [round(100 * float(row[f"share_best_{case}"])) for case in cases]
+        assert float(row["value_removed"]) > 0  # a released column
         under_plan.append(attacks[2])
     assert under_plan[1] < under_plan[0]
     picture = ElementTree.fromstring(downloaded(opened, "SVG of the chart: russia options"))
