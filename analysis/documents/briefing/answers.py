@@ -369,7 +369,9 @@ class Briefing:
                 return known[name]
             if name == "times":
                 return self.frequency(more)
-            return self.measured.mark(name, violator or self.main, CASES.get(more, AGREED), FORMS.get(more, ""))
+            return self.measured.mark(
+                name, violator or self.main, CASES.get(more, AGREED), FORMS.get(more, "")
+            )
 
         return BLANK.sub(fill, text)
 
