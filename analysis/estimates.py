@@ -5,9 +5,9 @@ each replication's influence on its error, so that shared noise cancels in diffe
 Cochran, Sampling Techniques, 3rd ed., 6.3-6.4). An `Estimate` is the result, which is printed.
 
 Most intervals are Student's t intervals corrected for skewness. Outcomes are skewed because most runs are quiet and a
-few end in war. The plain t interval then covers too rarely (DESIGN.md has the measured
-coverage), because the estimate and its error tend to be small together. Hall's transformation of the t statistic removes
-this to second order: Hall (1992), On the removal of skewness by transformation, Journal of the Royal Statistical
+few end in war. The plain t interval then covers too rarely (DESIGN.md has the measured coverage), because the estimate
+and its error tend to be small together. Hall's transformation of the t statistic removes this to second order:
+Hall (1992), On the removal of skewness by transformation, Journal of the Royal Statistical
 Society B 54: 221-228. No formula is reliable with fewer than five endings in an arm.
 
 Calibrated runs share a parameter set within a block of replications, so the block is their independent unit. Functions
