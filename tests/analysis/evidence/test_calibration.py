@@ -224,11 +224,12 @@ def test_calibrate_without_its_libraries_says_how_to_install_them(monkeypatch):
 
 @pytest.mark.verification
 def test_ranks_are_uniform_in_data_simulated_by_the_engine():
-    """Run a medium-sized calibration on the real model, which takes about ten minutes."""
+    """Run the default calibration on the real model. With half as many sets, the surrogate is overconfident."""
     found = calibrate(
-        Sizes(250, 60, 200), 5, lambda tasks: map(summaries, tasks), lambda what, total: lambda count: None
+        Sizes(500, 120, 200), 1, lambda tasks: map(summaries, tasks), lambda what, total: lambda count: None
     )
     assert all(source.verdict(0.01) for source in found.ranks)
+    print("Coverage of the surrogate's 90% intervals:", found.check.coverage.round(2))
     assert found.check.coverage.min() > 0.75
 
 

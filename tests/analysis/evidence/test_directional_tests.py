@@ -208,9 +208,9 @@ def test_the_strongest_predictions_hold_in_a_few_runs():
 
 @pytest.mark.verification
 def test_exactly_the_published_predictions_fail_at_full_size():
-    """The published table has 800 pairs. With 250, an effect must be about twice as large to be found."""
+    """Use the 800 pairs of the published table, since most of its failures are too small to find with fewer."""
     published, found = (
         table.loc[table["verdict"] == WRONG, ["name", "violator"]].fillna("").to_numpy().tolist()
-        for table in (pd.read_csv(ROOT / "docs/findings/signs.csv"), judge_signs(signs(), 250, 1, run_here))
+        for table in (pd.read_csv(ROOT / "docs/findings/signs.csv"), judge_signs(signs(), 800, 1, run_here))
     )
     assert found == published
