@@ -50,11 +50,4 @@ def object_pages(text: str) -> Iterator[Subpage]:
     """Yield a page with the docstrings of each function and class that the reference lists."""
     for name, members in public_objects(text).items():
         if found := directive(name, members):
-            yield Subpage(name, name.rpartition(".")[2], [f"```{{eval-rst}}\n{found}\n```"])
-
-
-def with_links(text: str) -> str:
-    """Return the reference with each function and class linked to its page."""
-    for page in object_pages(text):
-        text = text.replace(f"| `{page.name}` |", f"| {{py:obj}}`~{page.name}` |")
-    return text
+            yield Subpage(name, name.rpartition(".")[2], [f"```{{eval-rst}}\n{found}\n```"], key=name)

@@ -11,8 +11,8 @@ from pathlib import Path
 from sphinx.application import Sphinx
 from sphinx.util.typing import ExtensionMetadata
 
-from docs._site.api import object_pages, with_links
-from docs._site.listings import LISTINGS, command_pages, framework_pages, parameter_pages
+from docs._site.api import object_pages
+from docs._site.listings import LISTINGS, command_pages, framework_pages, links, parameter_pages
 from docs._site.subpages import FOLDER, Subpage
 
 REFERENCE = Path(__file__).parents[1] / "reference"
@@ -49,19 +49,20 @@ def with_navigation(text: str, links: Iterable[tuple[str, str]]) -> str:
 
 def expand_page(app: Sphinx, name: str, source: list[str]) -> None:
     """Convert a page from Markdown to MyST, in place."""
-    listings = LISTINGS | {"web app": lambda: [APP_LINK] if "app" in app.tags else []}
+    pages = subpages().get(name, [])
+    listings = LISTINGS | {
+        "web app": lambda: [APP_LINK] if "app" in app.tags else [],
+        "commands": lambda: links(["Command", "Purpose"], pages),
+        "parameters": lambda: ["## All parameters", *links(["Topic", "Keys"], pages)],
+    }
     text = re.sub(r"(?m)^<!-- generated: (.+) -->$", lambda mark: "\n\n".join(listings[mark[1]]()), source[0])
-    if (
-        name.endswith("/index") or name == "docs/project"
-    ):  # the pages linked in the first column of its tables
+    if name.endswith("/index") or name == "docs/project":
+        # The navigation lists the pages that are linked in the first column of its tables.
         text = with_navigation(text, re.findall(r"^\| \[(.+?)\]\((\S+?)\.md\) \|", text, re.MULTILINE))
-    elif pages := subpages().get(name):
+    elif pages:
         text = with_navigation(text, [(page.title, page.link) for page in pages])
-        if name == "docs/reference/api":
-            text = with_links(text)
-        elif name == "docs/reference/frameworks":
-            for page in pages:
-                text = text.replace(f"| `{page.title}` |", f"| [`{page.title}`]({page.link}) |")
+        for page in pages:
+            text = page.linked_in(text)
     source[0] = f"---\nno-search: true\n---\n{text}" if NOT_SEARCHED.fullmatch(name) else text
 
 

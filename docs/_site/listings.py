@@ -100,7 +100,8 @@ def parameter_pages() -> Iterator[Subpage]:
 def framework_pages() -> Iterator[Subpage]:
     """Yield a page with the clauses and sources of each built-in framework."""
     for name in frameworks.shipped():
-        yield Subpage(f"framework-{name}", name, [f"```text\n{describe(frameworks.load(name))}\n```"])
+        clauses = f"```text\n{describe(frameworks.load(name))}\n```"
+        yield Subpage(f"framework-{name}", name, [clauses], key=name)
 
 
 def framework_keys() -> Iterator[str]:
@@ -143,8 +144,6 @@ def links(headings: list[str], pages: Iterable[Subpage]) -> Iterator[str]:
 
 
 LISTINGS: dict[str, Callable[[], Iterable[str]]] = {
-    "commands": lambda: links(["Command", "Purpose"], command_pages()),
-    "parameters": lambda: ["## All parameters", *links(["Topic", "Keys"], parameter_pages())],
     "framework keys": framework_keys,
     "studies": studies,
     "quantities": quantities,
