@@ -53,7 +53,7 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
         "answer": answer_sentences(
             setting.space, negotiation, without_given_guarantee(setting, worth, negotiation)
         ),
-        "notes": assumption_notes(setting),
+        "notes": assumption_notes(setting, name_setting=False),
         "terms": terms_rows(setting.space, negotiation),
         "proposals": proposals(setting.space, negotiation, shown),
         "lines": "\n".join(course_lines(setting, worth, negotiation)).split("\n"),

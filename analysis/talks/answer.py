@@ -156,8 +156,11 @@ def troop_groups(space: Space, first: Meeting) -> tuple[Group, Group] | None:
     return ((first, troops), (first, none)) if troops.any() and none.any() else None
 
 
-def assumption_notes(setting: Setting) -> list[str]:
-    """Return one note on what is assumed rather than found, or nothing: Russia's refusals and a framework's caveat."""
+def assumption_notes(setting: Setting, name_setting: bool = True) -> list[str]:
+    """Return one note on what is assumed rather than found, or nothing: Russia's refusals and a framework's caveat.
+
+    With `name_setting`, the note also names the setting that makes Russia's red lines negotiable.
+    """
     space = setting.space
     preferences = Preferences(space, setting.values, np.empty(0))
     crossed = [line for line in red_lines() if line.party == PARTIES[RUSSIA] and space.has(line.when).any()]
@@ -165,11 +168,12 @@ def assumption_notes(setting: Setting) -> list[str]:
     notes = caveats(guarantees_on(space))
     if refused:
         ruled_out = np.any([space.has(line.when) for line in refused], axis=0)
-        notes.insert(
-            0,
+        refusal = (
             f"Russia's red lines rule out {format_tail_percent(float(ruled_out.mean()))} of the packages by "
-            "assumption, even if Russia prefers them to war. The setting talks.red_lines=cost makes them negotiable.",
+            "assumption, even if Russia prefers them to war."
         )
+        hint = ["The setting talks.red_lines=cost makes them negotiable."] if name_setting else []
+        notes = [refusal, *hint, *notes]
     return [" ".join(notes)] if notes else []
 
 

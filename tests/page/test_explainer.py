@@ -173,6 +173,8 @@ def test_both_sides_accept_a_proposal_only_when_the_talks_end_in_agreement(repli
     found = talks({"replication": replication}, lambda done, of: None)
     *earlier, last = (len(proposal["accepted"]) == 2 for proposal in found["proposals"])
     assert not any(earlier) and last == found["agreed"] == bool(found["terms"])
+    (note,) = found["notes"]
+    assert "red lines rule out" in note and "talks.red_lines" not in note
 
 
 def test_the_page_links_to_the_dashboard_or_says_how_to_start_it():
