@@ -6,7 +6,7 @@ from collections import Counter
 
 from analysis.one_run.history import TierResponse
 from environment.choice_words import reason_phrases
-from environment.formatting import listed
+from environment.formatting import counted, listed
 
 REASONS_TO_DECLINE = {
     "weak_evidence": "weak evidence",
@@ -44,7 +44,7 @@ def main_reasons_to_decline(response: TierResponse) -> str:
         reason for state in response.choosing("decline") for reason in response.chosen[state]["reasons"]
     )
     named = [
-        f"{REASONS_TO_DECLINE.get(reason, reason.replace('_', ' '))} ({number} state{'s' if number > 1 else ''})"
+        f"{REASONS_TO_DECLINE.get(reason, reason.replace('_', ' '))} ({counted(number, 'state')})"
         for reason, number in counts.most_common(2)
     ]
     reasons = "reasons for declining were" if len(named) > 1 else "reason for declining was"

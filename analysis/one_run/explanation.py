@@ -152,7 +152,7 @@ def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
         ),
         Counterfactual(
             "speed",
-            f"a typical inquiry into who fired had taken {delay / 2:g} hours, not {delay:g}",
+            f"an undisputed inquiry into who fired had taken {delay / 2:g} hours on average, not {delay:g}",
             {"verification.delay_hours": delay / 2},
             "inquiries that take half the time",
         ),
