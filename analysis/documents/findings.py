@@ -142,11 +142,16 @@ def table_rows(table: Mapping[str, Any]) -> list[list[str]]:
     ]
 
 
+def main_claims() -> list[str]:
+    """Return the names of the claims that make up the main result."""
+    main = TEXTS["main"]
+    return ["quote", *main["conditions"], *(name for names in main["depends"].values() for name in names)]
+
+
 def cited_numbers(paper: Paper) -> list[str]:
     """Return the names of the numbers that the findings page prints, without duplicates."""
     main, findings = TEXTS["main"], [each for each in TEXTS["findings"] if _lead(paper, each)]
-    claims = ["quote", *main["conditions"], *TEXTS["limits"]["claims"]]
-    claims += [name for names in main["depends"].values() for name in names]
+    claims = [*main_claims(), *TEXTS["limits"]["claims"]]
     claims += [name for each in findings for name in (*each["claims"], *each["change"])]
     texts = [paper.verdicts[name].say for name in claims if paper.verdicts[name].verdict != ABSENT]
     tables = [each["table"] for each in (main, *findings) if "table" in each]

@@ -19,7 +19,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
-from analysis.documents.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure
+from analysis.documents.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure, main_claims
 from analysis.documents.findings import TEXTS as PAGE
 from analysis.documents.paper import plan as paper_plan
 from analysis.documents.paper import working_paper
@@ -720,9 +720,7 @@ def test_every_name_in_the_text_exists(built):
 
 def test_every_claim_is_made_in_the_text_or_in_the_main_result():
     made = {name for text in TEXTS.values() for name in NAMED["claims"].findall(text)}
-    main = PAGE["main"]
-    made |= {"quote", *main["conditions"], *(name for names in main["depends"].values() for name in names)}
-    assert made == set(load_claims(SOURCES))
+    assert made | set(main_claims()) == set(load_claims(SOURCES))
 
 
 def own_sources(folder: Path, **texts: str) -> Path:
