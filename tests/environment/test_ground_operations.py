@@ -4,11 +4,21 @@ import numpy as np
 import pytest
 
 from environment.compiled_scenario import UKRAINE
-from environment.log import Event
+from environment.log import FIRST_STATE, Event
 from environment.rules.draws import HOUR
 from experiments import compiled
 from experiments.scenario import resolve, without_response
-from tests.support.scripted_runs import DENIAL, begins, ceases, escalates, hours, intervene, play, sees
+from tests.support.scripted_runs import (
+    DENIAL,
+    begins,
+    ceases,
+    escalates,
+    hours,
+    intervene,
+    play,
+    sees,
+    state_of,
+)
 
 
 def test_r03_an_incursion_gains_value_after_a_day_and_loses_it_when_partners_arrive():
@@ -104,6 +114,30 @@ def test_local_action_meets_an_attack_before_the_inquiry_ends_and_counts_once(sw
     settings = {"verification__delay_hours": 30.0, "reliability": 0.0, "halting__self_defence": switch}
     play(begins(0), *looks, ceases(71), **settings)
     assert found == pytest.approx([0.015 * switch, 0.015])
+
+
+def test_ukraine_does_not_decline_local_action_while_it_is_already_defending_itself():
+    def become_unreliable(model):
+        state_of(model)["members"]["reliability"][model.world.ukraine_state] = 1e-6
+
+    run = play(begins(0), sees(1, become_unreliable), ceases(71), verification__delay_hours=30.0)
+    actor = FIRST_STATE + run.model.world.ukraine_state
+    assert [row.x for row in run.find(Event.SELF_DEFENCE)] == [1.0]
+    assert [row.x for row in run.find(Event.RESPONSE_DECIDED, tier=1, actor=actor)] == [1.0]
+
+
+def test_forces_that_waited_for_the_lead_state_in_an_earlier_case_do_not_join_a_new_one():
+    def leave_forces_waiting(model):
+        state_of(model)["c_held"][:] = 1000.0
+
+    def fighting(*earlier):
+        found = []
+        look = sees(150, lambda model: found.append(np.array(state_of(model)["c_force"])))
+        play(*earlier, begins(1), look, ceases(151), endings__collapse_hours=300.0)
+        return found[0]
+
+    usual = fighting()
+    assert usual.any() and np.array_equal(fighting(sees(0, leave_forces_waiting)), usual)
 
 
 def test_partners_who_declined_are_asked_again_when_shelling_becomes_an_attack():
