@@ -87,41 +87,44 @@ def test_the_comparison_detects_tiny_differences_and_exceptions():
     assert len(checked(range(2), broken, broken, set()).crashed) == 2
 
 
-REDUCED = {
-    "deadline before arrival": 4,
-    "late at the deadline itself": 37,
-    "success by v": 0,
-    "no settling before an escalation": 18,
-    "fatigue keeps its date": 46,
-    "false alarms keep no case open": 56,
-    "no expanded attack is ordered": 0,
-}
-"""One fault of each kind, with a configuration that exposes it. An outdated number only slows the search."""
+REDUCED = (
+    "deadline before arrival",
+    "late at the deadline itself",
+    "success by v",
+    "no settling before an escalation",
+    "fatigue keeps its date",
+    "false alarms keep no case open",
+    "no expanded attack is ordered",
+)
+"""One fault of each kind."""
+BY_NAME = {fault.name: fault for fault in FAULTS}
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_each_planted_fault_matches_exactly_one_place_in_the_source(fault):
     compile(faults.with_fault(fault), fault.place, "exec")
-    assert ".rules." not in fault.place and {each.name for each in FAULTS} > set(REDUCED)
+    assert ".rules." not in fault.place and BY_NAME[fault.name] is fault
+
+
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(name, marks=pytest.mark.slow if name in REDUCED else pytest.mark.long) for name in BY_NAME],
+)
+def test_a_planted_fault_changes_an_event_log(name):
+    assert faults.search(BY_NAME[name]) is not None
 
 
 @pytest.mark.slow
-def test_planted_faults_of_every_kind_are_noticed():
-    chosen = [fault for fault in FAULTS if fault.name in REDUCED]
-    caught = faults.try_all(chosen, 60, REDUCED)
-    assert [item.fault.name for item in caught if item.number is None] == []
+def test_a_fault_in_a_function_that_divides_takes_effect_in_plain_python():
+    assert faults.search(BY_NAME["partners read the whole posterior"], faults.PLAIN) is not None
 
 
 @pytest.mark.long
 def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path):
-    """Compile one fault. The other tests plant faults in plain Python to avoid recompiling the model."""
-    (fault,) = [fault for fault in FAULTS if fault.name == "no expanded attack is ordered"]
+    """Compile one fault. The other faults run as plain Python first, to avoid recompiling the model."""
     calm = 4  # a configuration without opportunities, in which both models must do the same
-    first = faults.first_to_differ(fault, faults.digests(60), limit=3600.0, cache=tmp_path, first=calm)
-    assert first not in (None, calm)
-
-
-@pytest.mark.long
-def test_every_planted_fault_is_noticed():
-    caught = faults.try_all(FAULTS, faults.CONFIGURATIONS)
-    assert [item.fault.name for item in caught if item.number is None] == []
+    expected = faults.digests([calm, *range(60)])
+    assert faults.first_to_differ(BY_NAME["no expanded attack is ordered"], expected, tmp_path) not in (
+        None,
+        calm,
+    )

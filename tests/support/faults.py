@@ -1,13 +1,14 @@
 """Check that planted faults change the event logs; ``python -m tests.support.faults`` tries all of them.
 
-The fault is made in memory, as the module is imported by a process of its own; no file changes, so that what
-is compiled for the rules serves every fault. Only the standard library may be imported at the top of this file.
+A separate process applies the fault as it imports the module, so no source file changes. Only the standard
+library may be imported at the top of this file.
 """
 
 from __future__ import annotations
 
 import argparse
 import ast
+import functools
 import hashlib
 import importlib.abc
 import importlib.machinery
@@ -16,29 +17,24 @@ import json
 import os
 import subprocess
 import sys
+import tempfile
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from types import CodeType, ModuleType
-from typing import Any, NamedTuple
+from typing import Any
 
 from tests.support.planted import FAULTS, Fault
 
 ROOT = Path(__file__).resolve().parents[2]
 CONFIGURATIONS = 2000
 """The number of configurations within which every fault must be detected."""
+PLAIN = 40
+"""The number of configurations to try as plain Python, which takes about as long as compiling the model."""
+EXPOSING = Path(__file__).with_name("exposing_configurations.json")
+"""A configuration that exposes each fault; ``--remember`` updates it. An outdated number only slows the search."""
 MISTAKES = ("NameError", "UnboundLocalError", "SyntaxError", "ImportError", "TypingError", "LoweringError")
 """Errors which show that a fault was written incorrectly, rather than detected."""
-HUNG = -1
-"""The result reported instead of a configuration number if the process hung or crashed."""
-
-
-class Caught(NamedTuple):
-    """A fault, the first configuration that revealed it, and the time taken."""
-
-    fault: Fault
-    number: int | None  # of the first configuration that shows it
-    seconds: float
 
 
 def with_fault(fault: Fault) -> ast.Module:
@@ -107,7 +103,13 @@ class _Loader(importlib.machinery.SourceFileLoader):
         self._fault = fault
 
     def get_code(self, fullname: str) -> CodeType:
-        return compile(with_fault(self._fault), self.path, "exec", dont_inherit=True)
+        if os.environ.get("CEASEFIRE_PLAIN") != "1":
+            return compile(with_fault(self._fault), self.path, "exec", dont_inherit=True)
+        # Plain mode reads a function that divides from its file again, which would remove the fault.
+        self._folder = tempfile.TemporaryDirectory()
+        copy, text = Path(self._folder.name, Path(self.path).name), ast.unparse(with_fault(self._fault))
+        copy.write_text(text, encoding="utf-8")
+        return compile(text, copy, "exec", dont_inherit=True)
 
 
 class _Finder(importlib.abc.MetaPathFinder):
@@ -126,9 +128,14 @@ def plant(fault: Fault) -> None:
     sys.meta_path.insert(0, _Finder(fault))
 
 
-def digests(count: int, first: int = 0) -> list[str]:
-    """Run the configurations in ``range(first, count)`` and return a digest of each run."""
-    return [_digest(_account(number)) for number in range(first, count)]
+def digests(numbers: Iterable[int]) -> dict[int, str]:
+    """Return a digest of the run of each configuration, without any fault."""
+    return {number: _faultless_digest(number) for number in numbers}
+
+
+@functools.cache
+def _faultless_digest(number: int) -> str:
+    return _digest(_account(number))
 
 
 def _digest(account: bytes) -> str:
@@ -142,93 +149,100 @@ def _account(number: int) -> bytes:
     return agreement.guarded(agreement.run_compiled, configuration(number))
 
 
-def first_to_differ(
-    fault: Fault, expected: Sequence[str], limit: float = 900.0, cache: Path | None = None, first: int = 0
-) -> int | None:
-    """Plant a fault in a separate process and return the first configuration whose run changes.
+def first_to_differ(fault: Fault, expected: Mapping[int, str], cache: Path | None = None) -> int | None:
+    """Plant a fault in a separate process and return the first configuration whose run changes, or None.
 
     Parameters
     ----------
     fault
         The fault.
     expected
-        Digests of the first configurations without it.
-    limit
-        Seconds after which the process is stopped; that is noticed too.
+        Digests of runs without the fault, by configuration, in the order in which to try them.
     cache
-        An empty folder: the faulty model is compiled into it, which takes half a minute. Plain Python where left out.
-    first
-        The configuration to begin with; those before it are tried last.
+        An empty folder to compile the faulty model into. If omitted, the model runs as plain Python.
 
     Raises
     ------
     RuntimeError
-        The fault is none: with it the engine cannot be loaded.
+        The engine cannot be loaded with the fault.
+    subprocess.TimeoutExpired
+        The search did not finish. That is not a detection, because a slow search would count as one too.
     """
-    command = [sys.executable, "-m", "tests.support.faults", "--plant", fault.name, "--first", str(first)]
+    command = [sys.executable, "-m", "tests.support.faults", "--plant", fault.name]
     how = (
         {"CEASEFIRE_PLAIN": "1"} if cache is None else {"CEASEFIRE_PLAIN": "0", "CEASEFIRE_CACHE": str(cache)}
     )
-    try:
-        done = subprocess.run(
-            command, input=json.dumps(list(expected)), capture_output=True, text=True, cwd=ROOT, timeout=limit,
-            env={**os.environ, **how}, encoding="utf-8"
-        )  # fmt: skip
-    except subprocess.TimeoutExpired:
-        return HUNG
-    if done.returncode < 0:  # ended by the system, as a write out of bounds in compiled code may
-        return HUNG
+    done = subprocess.run(
+        command, input=json.dumps([*expected.items()]), capture_output=True, text=True, cwd=ROOT, timeout=1800,
+        env={**os.environ, **how}, encoding="utf-8"
+    )  # fmt: skip
     if done.returncode != 0:
-        raise RuntimeError(f"{fault.name}: {done.stderr[-2000:]}")
+        raise RuntimeError(f"{fault.name}: exit code {done.returncode}\n{done.stderr[-2000:]}")
     return json.loads(done.stdout.splitlines()[-1])
 
 
-def _planted(name: str, first: int) -> int | None:
+def _planted(name: str) -> int | None:
     fault = next(fault for fault in FAULTS if fault.name == name)
     expected = json.load(sys.stdin)
     plant(fault)
     from experiments.running.warmup import warm
-    from tests.support import agreement
 
-    warm(quiet=True)  # compiling takes its time, which is no fault
-    agreement.LIMIT = 60
-    for number in (*range(first, len(expected)), *range(first)):
+    warm(quiet=True)  # so that compiling does not count towards a run's time limit
+    for number, digest in expected:
         account = _account(number)
         if account.startswith(tuple(f"raised {word}".encode() for word in MISTAKES)):
             raise RuntimeError(account.decode())
-        if _digest(account) != expected[number]:
+        if _digest(account) != digest:
             return number
     return None
 
 
-def try_all(faults: Sequence[Fault], count: int, first: Mapping[str, int] | None = None) -> list[Caught]:
-    """Try each fault and print its result. `first` maps fault names to the configuration to try first."""
-    expected, found = digests(count), []
-    for fault in faults:
-        start = time.monotonic()
-        number = first_to_differ(fault, expected, first=(first or {}).get(fault.name, 0))
-        found.append(Caught(fault, number, time.monotonic() - start))
-        shown = "NOT CAUGHT" if number is None else f"configuration {number}"
-        shown = "hung or died" if number == HUNG else shown
-        print(f"{fault.place:<50} {fault.name:<45} {shown} ({found[-1].seconds:.1f} s)", flush=True)
-    return found
+def remembered() -> dict[str, int]:
+    """Return the configuration that last exposed each fault, by the fault's name."""
+    return json.loads(EXPOSING.read_text(encoding="utf-8"))
+
+
+def search(fault: Fault, count: int = CONFIGURATIONS) -> int | None:
+    """Return a configuration that exposes a fault, or None if none of the first `count` does.
+
+    The remembered configuration and the first few run as plain Python. The faulty model is compiled for the rest.
+    """
+    attempts = [[remembered().get(fault.name, 0)], range(min(PLAIN, count))]
+    for numbers in attempts:
+        if (found := first_to_differ(fault, digests(numbers))) is not None:
+            return found
+    if count <= PLAIN:
+        return None
+    with tempfile.TemporaryDirectory() as folder:
+        return first_to_differ(fault, digests(range(PLAIN, count)), Path(folder))
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description="Plant faults and see that the comparison notices them.")
-    parser.add_argument("--plant", metavar="NAME", help="(inner) try one, digests on standard input")
-    parser.add_argument("--first", type=int, default=0, help="(inner) the configuration to begin with")
+    parser = argparse.ArgumentParser(description="Plant faults and check that each changes an event log.")
+    parser.add_argument(
+        "--plant", metavar="NAME", help="(internal) try one fault, with digests on standard input"
+    )
     parser.add_argument("--count", type=int, default=CONFIGURATIONS)
+    parser.add_argument(
+        "--remember", action="store_true", help="store the configurations that expose the faults"
+    )
     parser.add_argument("names", nargs="*", help="faults, or parts of their names or places [default: all]")
     given = parser.parse_args()
     if given.plant:
-        print(json.dumps(_planted(given.plant, given.first)))
+        print(json.dumps(_planted(given.plant)))
         return
     chosen = [f for f in FAULTS if not given.names or any(n in f.name or n in f.place for n in given.names)]
-    found = try_all(chosen, given.count)
-    missed = [caught.fault.name for caught in found if caught.number is None]
-    print(f"{len(found) - len(missed)} of {len(found)} caught")
-    sys.exit(1 if missed else 0)
+    caught = 0
+    for fault in chosen:
+        start, number = time.monotonic(), search(fault, given.count)
+        caught += number is not None
+        shown = "NOT CAUGHT" if number is None else f"configuration {number}"
+        print(f"{fault.place:<50} {fault.name:<45} {shown} ({time.monotonic() - start:.1f} s)", flush=True)
+        if given.remember and number is not None:
+            stored = json.dumps(remembered() | {fault.name: number}, indent=1, sort_keys=True)
+            EXPOSING.write_text(stored + "\n", encoding="utf-8", newline="\n")
+    print(f"{caught} of {len(chosen)} caught")
+    sys.exit(0 if caught == len(chosen) else 1)
 
 
 if __name__ == "__main__":

@@ -69,7 +69,7 @@ def main() -> None:
     if indices:
         plain._Divisions, builtins.watched_index = Watching, watched_index
     with functions_reached.listening(reached := set()):
-        digests = [faults.digests(n + 1, n)[0] for n in map(int, numbers.split(","))]
+        digests = [*faults.digests(map(int, numbers.split(","))).values()]
     unreached = sorted(set(functions_reached.functions().values()) - reached)
     print(json.dumps({"digests": digests, "unreached": unreached} | (other_indices() if indices else {})))
 

@@ -60,7 +60,7 @@ def compare_with_compiled(numbers: Sequence[int], *options: str) -> dict[str, li
     """Assert that configurations give identical plain and compiled runs; return the report of `watched_runs`."""
     found = json.loads(run_plainly("-m", "tests.support.watched_runs", ",".join(map(str, numbers)), *options))
     plain = dict(zip(numbers, found["digests"], strict=True))
-    assert plain == {number: faults.digests(number + 1, number)[0] for number in numbers}
+    assert plain == faults.digests(numbers)
     return found
 
 
