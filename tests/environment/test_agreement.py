@@ -104,12 +104,17 @@ BY_NAME = {fault.name: fault for fault in FAULTS}
 def test_each_planted_fault_matches_exactly_one_place_in_the_source(fault):
     compile(faults.with_fault(fault), fault.place, "exec")
     assert ".rules." not in fault.place and BY_NAME[fault.name] is fault
+    assert BY_NAME.keys() > set(REDUCED)
 
 
-@pytest.mark.parametrize(
-    "name",
-    [pytest.param(name, marks=pytest.mark.slow if name in REDUCED else pytest.mark.long) for name in BY_NAME],
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("name", REDUCED)
+def test_a_planted_fault_of_each_kind_is_noticed_within_60_configurations(name):
+    assert faults.search(BY_NAME[name], 60) is not None
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", [name for name in BY_NAME if name not in REDUCED])
 def test_a_planted_fault_changes_an_event_log(name):
     assert faults.search(BY_NAME[name]) is not None
 
