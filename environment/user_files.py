@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from itertools import count
 from pathlib import Path
 
 from environment.errors import BadInput
@@ -30,6 +31,12 @@ class _Files:
 
 _TRACKED: ContextVar[_Files] = ContextVar("files")
 STANDARD_OUTPUT = 1
+FORMATS = {
+    ".csv", ".tsv", ".xlsx", ".xls", ".ods", ".dta", ".rds", ".parquet", ".feather", ".json", ".yaml", ".yml", ".xml",
+    ".docx", ".doc", ".odt", ".rtf", ".pptx", ".pdf", ".html", ".htm", ".tex", ".png", ".jpg", ".jpeg", ".svg",
+    ".zip", ".gz", ".tgz", ".bz2", ".xz", ".tar", ".7z",
+}  # fmt: skip
+"""Suffixes from which people and programs infer a file's format. Others, such as ``.txt``, promise nothing."""
 
 
 @contextmanager
@@ -102,6 +109,15 @@ def output_file(given: object, argument: str = "path") -> Path:
     return path
 
 
+def check_suffix(given: object, argument: str, *suffixes: str) -> Path:
+    """Return the path of an output whose format has one of `suffixes`; raise `BadInput` if it names another format."""
+    path = user_path(given, argument)
+    if path.suffix.lower() in FORMATS.difference(suffixes):
+        allowed = f"a file name that ends in {' or '.join(suffixes)} ({path.suffix} is another format)"
+        raise BadInput(argument, str(path), allowed)
+    return path
+
+
 def output_folder(given: object, argument: str = "folder", names: Iterable[str] = ()) -> Path:
     """Check that a folder can be written to, reserve it for `argument`, and return its path. Nothing is created.
 
@@ -136,6 +152,38 @@ def write_file(given: object, content: str | bytes, argument: str = "path") -> P
     except OSError as error:
         raise BadInput(argument, str(path), f"a file that can be written ({error.strerror})") from None
     return path
+
+
+def write_new_file(name: str, content: str | bytes, argument: str = "path") -> Path:
+    """Write a file under a default name and return its path. An existing file is never replaced.
+
+    If ``memo.docx`` is taken, the file is called ``memo-2.docx``, then ``memo-3.docx``, and so on.
+    """
+    path = claim_file(numbered(Path(name).stem, Path(name).suffix, Path(name).parent), argument)
+    try:
+        return write_file(path, content, argument)
+    except BaseException:
+        path.unlink(missing_ok=True)
+        raise
+
+
+def numbered(stem: str, suffix: str = "", folder: Path = Path()) -> Iterator[Path]:
+    """Yield a default path and then its alternatives, numbered from 2."""
+    yield folder / f"{stem}{suffix}"
+    for number in count(2):
+        yield folder / f"{stem}-{number}{suffix}"
+
+
+def claim_file(paths: Iterable[Path], argument: str = "path") -> Path:
+    """Create an empty file at the first unused path and return it. Simultaneous calls get different paths."""
+    for path in paths:
+        if os.path.lexists(path):
+            continue
+        output_file(path, argument)
+        with suppress(FileExistsError):
+            path.touch(exist_ok=False)
+            return path
+    raise BadInput(argument, "nothing", "a file name, because all default names are taken")
 
 
 def write_files(given: object, files: Mapping[str, str | bytes], argument: str = "folder") -> Path:
