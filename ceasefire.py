@@ -95,7 +95,7 @@ __all__ = [
     "sweep",
     "talks",
     "validate",
-]  # fmt: skip
+]
 
 _PLACES = {
     "between": "experiments.ranges",

@@ -74,12 +74,20 @@ def acled(tally: Tally, start: date = START) -> pd.DataFrame:
     kinds = np.array(SUBTYPES, object)[tally.kind[rows]]
     known = {
         "event_id_cnty": [f"VRN{number}" for number in range(len(rows), 0, -1)],
-        "event_date": day.strftime("%d %B %Y"), "year": day.year, "time_precision": 1,
-        "disorder_type": "Political violence", "event_type": kinds[:, 0], "sub_event_type": kinds[:, 1],
-        "country": "Varnia", "admin1": [f"Region {place}" for place in tally.place[rows]],
-        "latitude": 40.25, "longitude": tally.place[rows] * 0.5 - 34.75, "notes": NOTE, "fatalities": 0,
+        "event_date": day.strftime("%d %B %Y"),
+        "year": day.year,
+        "time_precision": 1,
+        "disorder_type": "Political violence",
+        "event_type": kinds[:, 0],
+        "sub_event_type": kinds[:, 1],
+        "country": "Varnia",
+        "admin1": [f"Region {place}" for place in tally.place[rows]],
+        "latitude": 40.25,
+        "longitude": tally.place[rows] * 0.5 - 34.75,
+        "notes": NOTE,
+        "fatalities": 0,
         "timestamp": 1752364800,
-    }  # fmt: skip
+    }
     return pd.DataFrame(known, index=range(len(rows))).reindex(columns=ACLED)
 
 
@@ -241,10 +249,13 @@ def benchmark(
     warm()
     inside, held = itself(cases, runs, after)
     found = {
-        "cases": cases, "after": after, "inside": inside, "held": held,
+        "cases": cases,
+        "after": after,
+        "inside": inside,
+        "held": held,
         "sizes": [size(number) for number in (events // 10, events)],
         "truces": truces(export, runs) if export else [],
-    }  # fmt: skip
+    }
     sections = {CHECKS: report(found)}
     if export:
         sections[REAL] = compared(found["truces"])

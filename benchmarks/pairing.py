@@ -122,16 +122,22 @@ def endings(a: Columns, b: Columns) -> Figures:
     early, later = (np.asarray(arm != "survived", float) for arm in (before, after))
     crossed = [np.mean(apart & (before == "survived")), np.mean(apart & (after == "survived"))]
     return {
-        "both_survive": {"pairs": inside.pairs, "ratio": inside.ratio.value,
-                         "correlation": inside.correlation.value},
-        "ended_early": {"shares": [float(early.mean()), float(later.mean())],
-                        "ratio": pairing(early, later).ratio.value, "ceiling": ceiling(early, later)},
+        "both_survive": {
+            "pairs": inside.pairs,
+            "ratio": inside.ratio.value,
+            "correlation": inside.correlation.value,
+        },
+        "ended_early": {
+            "shares": [float(early.mean()), float(later.mean())],
+            "ratio": pairing(early, later).ratio.value,
+            "ceiling": ceiling(early, later),
+        },
         "end_apart": shares["apart"][0],
         "survived_first_only": float(crossed[0]),
         "survived_second_only": float(crossed[1]),
         "variance_from_endings_apart": shares["apart"][1],
         "end_apart_pairs": crossing(before, after),
-    }  # fmt: skip
+    }
 
 
 def crossing(before: NDArray[Any], after: NDArray[Any]) -> dict[str, int]:

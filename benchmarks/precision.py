@@ -90,10 +90,13 @@ def benchmark(
         resting = {which: float(deciding_pairs(each[:, None])[0]) for which, each in by_estimator.items()}
         ratio = needed["plain"].value / needed["ours"].value
         found |= {
-            f"seconds_{name}": needed["ours"].value * pair, f"seconds_{name}_plain": needed["plain"].value * pair,
-            f"pairs_{name}": needed["ours"].value, f"pairs_{name}_plain": needed["plain"].value,
-            f"time_ratio_{name}": ratio, f"time_ratio_{name}_split": ratio * split / pair,
-        }  # fmt: skip
+            f"seconds_{name}": needed["ours"].value * pair,
+            f"seconds_{name}_plain": needed["plain"].value * pair,
+            f"pairs_{name}": needed["ours"].value,
+            f"pairs_{name}_plain": needed["plain"].value,
+            f"time_ratio_{name}": ratio,
+            f"time_ratio_{name}_split": ratio * split / pair,
+        }
         print(
             f"{name}, interval {WIDTHS[name]:g} wide: {needed['ours'].value:,.0f} pairs "
             f"[{needed['ours'].low:,.0f}, {needed['ours'].high:,.0f}], plain {needed['plain'].value:,.0f} "

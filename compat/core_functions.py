@@ -31,14 +31,44 @@ state_tires, state_mood_changes = State.tires.compiled, State.mood_changes.compi
 
 
 def work(
-    task: int, worlds: Any, states: Any, raw: Any, blank: Any, heap: Any, later: Any, days: Any, log: Any,
-    low: int, high: int, todo: Any, where: Any, out: Any, until: int, order: int,
-) -> int:  # fmt: skip
+    task: int,
+    worlds: Any,
+    states: Any,
+    raw: Any,
+    blank: Any,
+    heap: Any,
+    later: Any,
+    days: Any,
+    log: Any,
+    low: int,
+    high: int,
+    todo: Any,
+    where: Any,
+    out: Any,
+    until: int,
+    order: int,
+) -> int:
     """Call `environment.loop.run_task` for a scenario without scheduled changes, and return its status code."""
     steps = NO_CHANGES[np.newaxis]
     return loop.run_task(
-        task, worlds, states, raw, blank, heap, later, days, steps, log, low, high, todo, where, out, until, order
-    )  # fmt: skip
+        task,
+        worlds,
+        states,
+        raw,
+        blank,
+        heap,
+        later,
+        days,
+        steps,
+        log,
+        low,
+        high,
+        todo,
+        where,
+        out,
+        until,
+        order,
+    )
 
 
 def outlook(state: Any, case: int, k: int) -> int:

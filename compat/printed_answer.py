@@ -350,10 +350,13 @@ class Summary:
         rows += [([label], numbers) for label, numbers in more]
         outcome = VIOLENCE if self.is_guessed else self.study.outcomes[0]
         heads = {
-            HOLDS: f"holds\n{self._until}", HOLDS + ALONE: "monitors\nalone", ADDED: "partners\nadd",
-            ATTACKS: "attacks\na year", WAR: "direct war\na year",
+            HOLDS: f"holds\n{self._until}",
+            HOLDS + ALONE: "monitors\nalone",
+            ADDED: "partners\nadd",
+            ATTACKS: "attacks\na year",
+            WAR: "direct war\na year",
             PREVENTED: f"{describe_key(outcome)}\n{change_word(outcome)}",
-        }  # fmt: skip
+        }
         body = [
             [
                 *labels,

@@ -49,9 +49,11 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     ]
     shown, left_out = strongest_and_weakest(table, MOST_POINTS_SHOWN, "design points")
     heads = [
-        wording.first_heading, f"{describe_key(name)}\n{change_word(name)}", f"lasts\n{wording.period}",
+        wording.first_heading,
+        f"{describe_key(name)}\n{change_word(name)}",
+        f"lasts\n{wording.period}",
         "risk of direct war\nper year",
-    ]  # fmt: skip
+    ]
     rows = [
         [
             wording.label(point),

@@ -143,9 +143,14 @@ def typeset(
             path.write_bytes(data)
         try:
             made: Any = typst.compile(
-                str(Path(place, main)), root=place, format=form, ppi=ppi, ignore_system_fonts=True,
-                pdf_standards=standards if form == "pdf" else [], timestamp=0,
-            )  # fmt: skip
+                str(Path(place, main)),
+                root=place,
+                format=form,
+                ppi=ppi,
+                ignore_system_fonts=True,
+                pdf_standards=standards if form == "pdf" else [],
+                timestamp=0,
+            )
         except typst.TypstError as error:
             reasons = "\n".join(filter(None, (str(error), *map(str, getattr(error, "hints", ())))))
             raise RunFailed(f"Typst cannot compile {main}: {reasons}".replace(place, "")) from None

@@ -209,10 +209,17 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
     if selector.file == CHANGE_FILE:
         sweep = number.replay[0]
     return Traced(
-        number, macros(read_numbers(report / JSON))[number.name], _function(stored, selector), _cell(report, selector),
-        shards, scenarios, sweep, describe_model_version(stored.provenance),
-        is_reproducible(stored.provenance), _recalculate(inputs, number) if inputs else None,
-    )  # fmt: skip
+        number,
+        macros(read_numbers(report / JSON))[number.name],
+        _function(stored, selector),
+        _cell(report, selector),
+        shards,
+        scenarios,
+        sweep,
+        describe_model_version(stored.provenance),
+        is_reproducible(stored.provenance),
+        _recalculate(inputs, number) if inputs else None,
+    )
 
 
 def _point(stored: ResultsFolder, selector: Selector) -> int | None:
@@ -395,9 +402,17 @@ def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
     if not any(shard.fault for shard in shards):
         again = registry(_study_numbers(results, study) if swept else other_numbers(results)).get(number.name)
     return Traced(
-        number, macro, CALCULATIONS["paper"]["other"] if swept else READ, _paper_cell(stored, number.source), shards,
-        {}, command, describe_model_version(provenance), is_reproducible(provenance) if provenance else True, again,
-    )  # fmt: skip
+        number,
+        macro,
+        CALCULATIONS["paper"]["other"] if swept else READ,
+        _paper_cell(stored, number.source),
+        shards,
+        {},
+        command,
+        describe_model_version(provenance),
+        is_reproducible(provenance) if provenance else True,
+        again,
+    )
 
 
 def _study_numbers(results: PaperResults, name: str) -> Iterator[NamedEstimate]:

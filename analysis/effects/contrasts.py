@@ -100,15 +100,23 @@ def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
     joint = simultaneous_intervals(effect)
     return pd.DataFrame(
         {
-            "first": [table.labels[a] for a in first], "second": names["second"],
-            "point": [table.points[a] for a in first], "other": names["other"],
-            "outcome": outcome, "pairs": table.size, "deciding": effect.deciding,
+            "first": [table.labels[a] for a in first],
+            "second": names["second"],
+            "point": [table.points[a] for a in first],
+            "other": names["other"],
+            "outcome": outcome,
+            "pairs": table.size,
+            "deciding": effect.deciding,
             **scales["difference"].columns("difference"),
             **{name: np.exp(ends) for name, ends in scales["log_ratio"].columns("ratio").items()},
-            **effect.columns("effect"), "error": effect.error, "all_low": joint.low, "all_high": joint.high,
-            **p_values(effect), "p_all": joint.p,
+            **effect.columns("effect"),
+            "error": effect.error,
+            "all_low": joint.low,
+            "all_high": joint.high,
+            **p_values(effect),
+            "p_all": joint.p,
         }
-    )  # fmt: skip
+    )
 
 
 def p_values(each: Paired) -> dict[str, Floats]:

@@ -60,12 +60,20 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
     ]
     return pd.DataFrame(
         {
-            "point": table.points, "label": table.labels, "effect": effect.value, "low": low, "high": high,
-            "risk": risk, "risk_low": [each.low for each in risks], "risk_high": [each.high for each in risks],
-            "on_front": known & ~dominates(improvement_sign(outcome) * effect.value[None], risk[None])[0].any(axis=0),
-            "chance": np.where(known, often, np.nan), "beaten_by": beaten,
+            "point": table.points,
+            "label": table.labels,
+            "effect": effect.value,
+            "low": low,
+            "high": high,
+            "risk": risk,
+            "risk_low": [each.low for each in risks],
+            "risk_high": [each.high for each in risks],
+            "on_front": known
+            & ~dominates(improvement_sign(outcome) * effect.value[None], risk[None])[0].any(axis=0),
+            "chance": np.where(known, often, np.nan),
+            "beaten_by": beaten,
         }
-    )  # fmt: skip
+    )
 
 
 def dominates(effect: Floats, risk: Floats) -> NDArray[np.bool_]:

@@ -153,10 +153,15 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
         rest = joint_test("", effect, _orthogonal(design), groups, design @ (solve @ effect.value))
         rows.append(
             {
-                "parameter": name, "values": len(np.unique(column)), "slope": slope.value[0], "low": low[0],
-                "high": high[0], "p_same": within.p, "p_line": rest.p,
+                "parameter": name,
+                "values": len(np.unique(column)),
+                "slope": slope.value[0],
+                "low": low[0],
+                "high": high[0],
+                "p_same": within.p,
+                "p_line": rest.p,
             }
-        )  # fmt: skip
+        )
     return pd.DataFrame(rows, columns=["parameter", "values", "slope", "low", "high", "p_same", "p_line"])
 
 

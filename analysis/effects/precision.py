@@ -114,9 +114,13 @@ def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
     steps = np.diff(effect.influence).T
     undefined, block = [math.nan], table.size / max(1, len(effect.influence))
     columns = {
-        "point": table.points, "label": table.labels, "pairs": table.size, "effect": effect.value,
-        "width": high - low, "wanted": width,
-    }  # fmt: skip
+        "point": table.points,
+        "label": table.labels,
+        "pairs": table.size,
+        "effect": effect.value,
+        "width": high - low,
+        "wanted": width,
+    }
     needed = pd.DataFrame([runs_needed(each, width, block).columns("needed") for each in effect.influence.T])
     return (
         pd.DataFrame(columns)

@@ -72,9 +72,17 @@ def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
         with path.open("rb") as file:
             return _read(file, where)
     except (
-        OSError, EOFError, ValueError, RuntimeError, csv.Error, struct.error, zipfile.BadZipFile, zlib.error,
-        ArrowException, CalamineError,
-    ) as fault:  # fmt: skip
+        OSError,
+        EOFError,
+        ValueError,
+        RuntimeError,
+        csv.Error,
+        struct.error,
+        zipfile.BadZipFile,
+        zlib.error,
+        ArrowException,
+        CalamineError,
+    ) as fault:
         reason = getattr(fault, "strerror", None) or str(fault).strip().partition("\n")[0]
         raise BadInput("file", path.name, f"a table that can be read ({reason})", where=where) from None
 
@@ -165,9 +173,15 @@ def _read_csv(text: IO[str], sample: str, decode: Decode, where: str) -> pd.Data
         return select_columns(part, columns)
 
     with pd.read_csv(
-        text, sep=separator, names=places, dtype=kinds, na_filter=False, skipinitialspace=True, chunksize=CHUNK,
+        text,
+        sep=separator,
+        names=places,
+        dtype=kinds,
+        na_filter=False,
+        skipinitialspace=True,
+        chunksize=CHUNK,
         low_memory=False,
-    ) as parts:  # fmt: skip
+    ) as parts:
         return join_parts(map(checked, parts), where, decode)
 
 

@@ -201,8 +201,11 @@ class PatternValidation(Result):
             The data that ``ceasefire validate`` prints with ``--format json``.
         """
         tables = {
-            "patterns": self.patterns, "others": self.others, "P5": self.effects, "P5_partners": self.partner_effects,
-        }  # fmt: skip
+            "patterns": self.patterns,
+            "others": self.others,
+            "P5": self.effects,
+            "P5_partners": self.partner_effects,
+        }
         return self._sizes() | {name: json_rows(table) for name, table in tables.items()}
 
     def save(self, folder: str | Path) -> None:

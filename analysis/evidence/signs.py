@@ -57,8 +57,13 @@ FIELDS = {"framework", *SIDES, "outcome", "expected", "reason", "source", "dispu
 FORM = "a table [NAME] for each prediction, with framework, from, to, outcome and expected"
 
 RIGHT, WRONG, UNCLEAR, DIVIDED, NOTHING, ABSENT = (
-    "as expected", "WRONG", "no clear effect", "no sign expected", "nothing to test", "unknown setting",
-)  # fmt: skip
+    "as expected",
+    "WRONG",
+    "no clear effect",
+    "no sign expected",
+    "nothing to test",
+    "unknown setting",
+)
 """Possible verdicts of a directional test, as stored in ``signs.csv``."""
 
 
@@ -398,11 +403,22 @@ def _row(
     sign: Sign, violator: str, difference: Estimate, pairs: int, deciding: float, verdict: str
 ) -> dict[str, Any]:
     return {
-        "name": sign.name, "change": sign.change, "framework": sign.before[0], "outcome": sign.outcome,
-        "expected": DIRECTION_WORDS[sign.expected], "violator": violator, "difference": difference.value,
-        "low": difference.low, "high": difference.high, "pairs": pairs, "deciding": deciding, "verdict": verdict,
-        "reason": sign.reason, "source": sign.source, "disputed": sign.disputed,
-    }  # fmt: skip
+        "name": sign.name,
+        "change": sign.change,
+        "framework": sign.before[0],
+        "outcome": sign.outcome,
+        "expected": DIRECTION_WORDS[sign.expected],
+        "violator": violator,
+        "difference": difference.value,
+        "low": difference.low,
+        "high": difference.high,
+        "pairs": pairs,
+        "deciding": deciding,
+        "verdict": verdict,
+        "reason": sign.reason,
+        "source": sign.source,
+        "disputed": sign.disputed,
+    }
 
 
 def opposite_p(gap: Floats, expected: int) -> float:

@@ -159,9 +159,15 @@ def label_ends(axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: f
         over = 0 if number == 0 else places[number - 1] + least - places[number]
     for (x, _, name, colour), y in zip(order, places, strict=True):
         axes.annotate(
-            plain(name), (x, y), (5, 0), textcoords="offset points", va="center", color=colour, fontsize=8,
+            plain(name),
+            (x, y),
+            (5, 0),
+            textcoords="offset points",
+            va="center",
+            color=colour,
+            fontsize=8,
             annotation_clip=False,
-        )  # fmt: skip
+        )
 
 
 def plain(text: str) -> str:

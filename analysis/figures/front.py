@@ -125,6 +125,14 @@ def _key(figure: Figure, table: pd.DataFrame, names: str) -> None:
     ]
     head = textwrap.fill(f"{names}, probability of being on the front".lstrip(", "), 34)
     figure.legend(
-        handles, labels, loc="outside right upper", frameon=False, title=head, handlelength=0, handletextpad=0,
-        fontsize=7, title_fontsize=7, alignment="left",
-    )  # fmt: skip
+        handles,
+        labels,
+        loc="outside right upper",
+        frameon=False,
+        title=head,
+        handlelength=0,
+        handletextpad=0,
+        fontsize=7,
+        title_fontsize=7,
+        alignment="left",
+    )

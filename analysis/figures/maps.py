@@ -312,9 +312,14 @@ def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:
         dark = scale(value) < 0.5
         ink = LIGHT if dark else DARK
         cell = Rectangle(
-            (across - 0.5, up - 0.5), 1, 1, facecolor=shades(scale(value)), edgecolor=ink, lw=0,
+            (across - 0.5, up - 0.5),
+            1,
+            1,
+            facecolor=shades(scale(value)),
+            edgecolor=ink,
+            lw=0,
             hatch="///" if unsure[up, across] and not small else None,
-        )  # fmt: skip
+        )
         axes.add_patch(cell)
         if small and unsure[up, across]:  # a strip above the number, which hatching would strike through
             strip = (across - 0.5, up + 0.5 - STRIP), 1, STRIP

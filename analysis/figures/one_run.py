@@ -28,9 +28,14 @@ def plot_violations(ax: Axes, ceasefire: CeasefireHistory, title: str) -> Axes:
         ax.hlines(levels, starts, [min(violation.end, ceasefire.end) / 24 for violation in own], colour)
         ax.plot(starts, levels, marker, color=colour, markersize=3.5, label=side, clip_on=False)
         ax.annotate(
-            f"{side} ({len(own):,})", (1, 1 + offset), (6, 0), xycoords=("axes fraction", "data"),
-            textcoords="offset points", color=colour, va="center",
-        )  # fmt: skip
+            f"{side} ({len(own):,})",
+            (1, 1 + offset),
+            (6, 0),
+            xycoords=("axes fraction", "data"),
+            textcoords="offset points",
+            color=colour,
+            va="center",
+        )
     if ceasefire.ending != "survived":
         ax.axvspan(ceasefire.days, horizon, color=GREY, alpha=0.12, linewidth=0)
     ax.set_yticks(range(1, len(VIOLATION_NAMES) + 1), VIOLATION_NAMES)

@@ -212,9 +212,17 @@ def _band(
     middle, low, high = (table[key].to_numpy(float) for key in (name, f"{name}_low", f"{name}_high"))
     reach = np.abs(np.vstack([middle - low, high - middle]))
     axes.errorbar(
-        x, middle, yerr=np.nan_to_num(reach), color=colour, marker=marker, markersize=4.5, linewidth=1.4, capsize=2,
-        linestyle=dashes if joined else "", label=label,
-    )  # fmt: skip
+        x,
+        middle,
+        yerr=np.nan_to_num(reach),
+        color=colour,
+        marker=marker,
+        markersize=4.5,
+        linewidth=1.4,
+        capsize=2,
+        linestyle=dashes if joined else "",
+        label=label,
+    )
 
 
 def _mark(axes: Axes, marks: Sequence[Line], named: bool) -> None:
@@ -223,9 +231,16 @@ def _mark(axes: Axes, marks: Sequence[Line], named: bool) -> None:
         if named:
             box = {"facecolor": "white", "edgecolor": "none", "pad": 0.6, "alpha": 0.8}
             axes.text(
-                mark.value, 0.015, mark.label.partition(" (")[0], rotation=90, fontsize=6.5, color=GREY, ha="center",
-                va="bottom", bbox=box,
-            )  # fmt: skip
+                mark.value,
+                0.015,
+                mark.label.partition(" (")[0],
+                rotation=90,
+                fontsize=6.5,
+                color=GREY,
+                ha="center",
+                va="bottom",
+                bbox=box,
+            )
 
 
 def _wrapped(values: Sequence[str]) -> str:

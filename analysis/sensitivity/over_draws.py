@@ -105,9 +105,18 @@ def spread(pseudo: Floats) -> Spread:
     raw = np.quantile(means, [tails[0], tails[2]])
     noise = min(1.0, error / total) if total > 0 else math.nan
     return Spread(
-        low, median, high, min(low, outer[0]), max(high, outer[1]), math.sqrt(max(0.0, total - error)),
-        float(raw[0]), float(raw[1]), noise, mean_estimate(means), len(known),
-    )  # fmt: skip
+        low,
+        median,
+        high,
+        min(low, outer[0]),
+        max(high, outer[1]),
+        math.sqrt(max(0.0, total - error)),
+        float(raw[0]),
+        float(raw[1]),
+        noise,
+        mean_estimate(means),
+        len(known),
+    )
 
 
 def _outer_ends(means: Floats, errors: Floats, tails: Sequence[float]) -> tuple[float, float]:

@@ -175,9 +175,12 @@ def _fit(data: SurvivalRecords, arms: Sequence[int]) -> dict[int, dict[str, floa
     rows = {}
     for number, (k, log, error) in enumerate(zip(arms, result.params, errors, strict=True)):
         rows[k] = {
-            "ratio": math.exp(log), "low": math.exp(log - z * error), "high": math.exp(log + z * error),
-            "p": float(2 * distribution.sf(abs(log / error))), "p_proportional": drift[number],
-        }  # fmt: skip
+            "ratio": math.exp(log),
+            "low": math.exp(log - z * error),
+            "high": math.exp(log + z * error),
+            "p": float(2 * distribution.sf(abs(log / error))),
+            "p_proportional": drift[number],
+        }
     return rows
 
 

@@ -125,11 +125,18 @@ def annex_studies(
         return {}
     return {
         key: study_of(
-            key, f"{loaded.title}: {WORDS['annex'][key]['title']}", framework, cases(loaded), settings,
-            max(20, round(share * runs)), seed, ("strongly",), fixed_parameters,
+            key,
+            f"{loaded.title}: {WORDS['annex'][key]['title']}",
+            framework,
+            cases(loaded),
+            settings,
+            max(20, round(share * runs)),
+            seed,
+            ("strongly",),
+            fixed_parameters,
         )
         for key, (cases, share) in ANNEXES.items()
-    }  # fmt: skip
+    }
 
 
 def annex_table(key: str, measured: Selection) -> NumberTable:

@@ -319,10 +319,15 @@ class Briefing:
         if "without" in question and not self.partners and not exposed:
             return self._answer_without_partners(question)
         return AnsweredQuestion(
-            key, text, self._verdict(question), [fact for name in question["facts"] for fact in self.facts(name)],
-            self.dependence(quantity), self.filled(question["condition"]),
-            self.largest_changes(quantity), tuple(question["rows"]),
-        )  # fmt: skip
+            key,
+            text,
+            self._verdict(question),
+            [fact for name in question["facts"] for fact in self.facts(name)],
+            self.dependence(quantity),
+            self.filled(question["condition"]),
+            self.largest_changes(quantity),
+            tuple(question["rows"]),
+        )
 
     def _verdict(self, question: Mapping[str, Any]) -> str:
         """Return the sentences that answer a question. The first gives the estimate and its interval."""

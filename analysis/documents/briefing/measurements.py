@@ -209,11 +209,18 @@ class Selection:
         what += "at fixed parameters" if self.study.fixed_parameters else "over calibrated parameter sets"
         replay = self.replays.get((violator, case))
         return number(
-            name_of(self.study.name, prefix + quantity, violator, case), value, low=low, high=high,
-            digits=_digits(quantity, row), unit=unit if percent else "", seed=self.seed, runs=self.study.runs,
+            name_of(self.study.name, prefix + quantity, violator, case),
+            value,
+            low=low,
+            high=high,
+            digits=_digits(quantity, row),
+            unit=unit if percent else "",
+            seed=self.seed,
+            runs=self.study.runs,
             what=what + ", with the 90% interval over the sets" * bool(prefix),
-            source=str(Selector(f"report/{FILE}", place, "value")), replay=(replay,) if replay else (),
-        )  # fmt: skip
+            source=str(Selector(f"report/{FILE}", place, "value")),
+            replay=(replay,) if replay else (),
+        )
 
 
 def _digits(quantity: str, row: Estimate) -> int:

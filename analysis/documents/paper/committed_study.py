@@ -281,8 +281,10 @@ def _read_points(described: list[dict[str, Any]]) -> dict[int, PointArms]:
     }
     return {
         at["point"]: PointArms(
-            at["framework"], at["values"], at["baseline"],
+            at["framework"],
+            at["values"],
+            at["baseline"],
             {name: Arm(runs[case["scenario"]], at["days"]) for name, case in at["cases"].items()},
         )
         for at in described
-    }  # fmt: skip
+    }

@@ -14,8 +14,13 @@ from environment.formatting import between, typeset
 EARLIER = "earlier"
 FILE = ROOT / "paper" / "earlier.toml"
 STANDS, SMALLER, LARGER, UNCLEAR, REVERSED, DEPENDS = (
-    "stands", "stands, smaller", "stands, larger", "no longer shown", "reversed", "turns on an assumption",
-)  # fmt: skip
+    "stands",
+    "stands, smaller",
+    "stands, larger",
+    "no longer shown",
+    "reversed",
+    "turns on an assumption",
+)
 COUNTED = {
     "stand": (STANDS, SMALLER, LARGER), "smaller": (SMALLER,), "larger": (LARGER,), "unclear": (UNCLEAR,),
     "reversed": (REVERSED,), "depend": (DEPENDS,),

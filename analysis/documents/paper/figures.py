@@ -312,14 +312,30 @@ FIGURES = (
     PaperFigure(
         "reliability", "reliability", "Survival and major attacks against reliability", _reliability, 2
     ),
-    PaperFigure("displacement", "frameworks", "Each kind of violation per year", _displacement, len(KINDS), 2.2),
     PaperFigure(
-        "deadlines", "deadlines", "Deadlines missed", _deadlines, 2, 2.4, "share of deadlines missed", same_y=True
+        "displacement", "frameworks", "Each kind of violation per year", _displacement, len(KINDS), 2.2
+    ),
+    PaperFigure(
+        "deadlines",
+        "deadlines",
+        "Deadlines missed",
+        _deadlines,
+        2,
+        2.4,
+        "share of deadlines missed",
+        same_y=True,
     ),
     PaperFigure("assumptions", "assumptions", GAINED, _assumptions, 2, 4.0, POINTS),
     PaperFigure(
-        "frameworks", "frameworks", "One-year survival and the risk of direct war", _frameworks,
-        len(VIOLATORS), below="one-year survival", same_y=True,
+        "frameworks",
+        "frameworks",
+        "One-year survival and the risk of direct war",
+        _frameworks,
+        len(VIOLATORS),
+        below="one-year survival",
+        same_y=True,
     ),
-    PaperFigure("commitment", TALKS, "Packages preferred to war, and talks that agree", _talks, 2, one_legend=False),
-)  # fmt: skip
+    PaperFigure(
+        "commitment", TALKS, "Packages preferred to war, and talks that agree", _talks, 2, one_legend=False
+    ),
+)

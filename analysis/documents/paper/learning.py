@@ -85,10 +85,15 @@ def _stored_numbers(result: LearningResult) -> Iterator[NamedEstimate]:
         what = f"{quantity} with {ARMS[arm]} and {POLICY_WORDS[russia]}"
         for key, place in names:
             yield number(
-                name_of(LEARNING, key, russia, place), row["estimate"], low=row["low"], high=row["high"],
-                digits=DIGITS.get(key, 2), runs=row["runs"], what=f"{what}, against {baseline}" if baseline else what,
+                name_of(LEARNING, key, russia, place),
+                row["estimate"],
+                low=row["low"],
+                high=row["high"],
+                digits=DIGITS.get(key, 2),
+                runs=row["runs"],
+                what=f"{what}, against {baseline}" if baseline else what,
                 source=f"{ESTIMATES}: quantity={quantity}, russia={russia}, arm={arm}, baseline={baseline}",
-            )  # fmt: skip
+            )
     runs = {"runs": result.row(HOLDS, BUILT_IN).runs, "search-runs": result.policies["search_runs"].max()}
     for key, count in runs.items():
         source = ESTIMATES if key == "runs" else POLICIES

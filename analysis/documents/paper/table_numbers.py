@@ -146,19 +146,26 @@ def _all_assumptions(file: Path) -> Iterator[NamedEstimate]:
     )
     for ending, row in endings.to_dict("index").items():
         yield number(
-            name_of(ALL_ASSUMPTIONS, "ending", ending), row["difference"], low=row["low"], high=row["high"],
+            name_of(ALL_ASSUMPTIONS, "ending", ending),
+            row["difference"],
+            low=row["low"],
+            high=row["high"],
             what=f"change in the share of cease-fires that {WORDING['endings'][str(ending)]}, where partners do harm",
             source=f"harm-endings.csv: ending={ending}",
-        )  # fmt: skip
+        )
     yield number(
-        f"{ALL_ASSUMPTIONS}.renounced-day", endings["median_day"][RENOUNCED], digits=0,
+        f"{ALL_ASSUMPTIONS}.renounced-day",
+        endings["median_day"][RENOUNCED],
+        digits=0,
         what="median day on which Russia renounces the cease-fire, where partners do harm",
         source=f"harm-endings.csv: ending={RENOUNCED}",
-    )  # fmt: skip
+    )
     yield number(
-        f"{ALL_ASSUMPTIONS}.half-deployed", load(PLAN).deployment.half_life_days.value, digits=0,
+        f"{ALL_ASSUMPTIONS}.half-deployed",
+        load(PLAN).deployment.half_life_days.value,
+        digits=0,
         what="day on which half of the plan's force is deployed",
-    )  # fmt: skip
+    )
 
 
 class Drivers(NamedTuple):

@@ -49,10 +49,16 @@ def main_tables(data: ReportContext) -> list[Table]:
     notes = " ".join(answer.notes)
     return [
         Table(
-            heads, tuple(rows), "l".ljust(len(heads), "r"), ESTIMATES, capital(wording.finding()),
-            notes, joined(pd.DataFrame(records)), tuple(numbers),
+            heads,
+            tuple(rows),
+            "l".ljust(len(heads), "r"),
+            ESTIMATES,
+            capital(wording.finding()),
+            notes,
+            joined(pd.DataFrame(records)),
+            tuple(numbers),
         )
-    ]  # fmt: skip
+    ]
 
 
 def recalculate(results: Results, number: NamedEstimate) -> NamedEstimate:
@@ -97,9 +103,14 @@ def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: i
         groups[baseline] = groups_of(data, 0)[1:]
     low, high = wording.interval(row)
     return data.number(
-        [f"estimate-{name}", *([] if shared else naming.place(record))], row.value,
+        [f"estimate-{name}", *([] if shared else naming.place(record))],
+        row.value,
         Selector(ESTIMATES_FILE, tuple((key, str(record[key])) for key in KEY), "estimate"),
-        low=low, high=high, digits=digits, in_percent=QUANTITIES[quantity].percent, runs=row.runs,
+        low=low,
+        high=high,
+        digits=digits,
+        in_percent=QUANTITIES[quantity].percent,
+        runs=row.runs,
         what=f"{what}; runs {wording.basis_words}, with the {wording.interval_name}",
         replay=data.commands.single_runs((groups[baseline] if baseline else []) + groups[arm]),
-    )  # fmt: skip
+    )

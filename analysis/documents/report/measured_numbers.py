@@ -159,9 +159,16 @@ def _headline_column(measure: Quantity, side: str, year: str) -> Column:
     head = DECLARED["headline"][measure.key].format(year=year, arm=SIDES[side])
     digits = max(measure.digits, 1 if measure.key == "war" else 0) + (2 if measure.percent else 0)
     return Column(
-        key, head, what, digits, UNITS.get(measure.key, ""), (f"{key}_low", f"{key}_high"),
-        percent=measure.percent, group=measure.key, typed=True,
-    )  # fmt: skip
+        key,
+        head,
+        what,
+        digits,
+        UNITS.get(measure.key, ""),
+        (f"{key}_low", f"{key}_high"),
+        percent=measure.percent,
+        group=measure.key,
+        typed=True,
+    )
 
 
 def stored_text(value: Any) -> str:
@@ -208,10 +215,13 @@ class Naming:
         for key, value in values.items():
             source, exact = Selector(f"{OWN}design.csv", (("name", key),), "value"), key != "threshold"
             own = self.number(
-                ("simulated" if key == "runs" else key,), value, source, digits=0 if exact else 3,
+                ("simulated" if key == "runs" else key,),
+                value,
+                source,
+                digits=0 if exact else 3,
                 what=DECLARED["design"][key][1].format(unit=unit),
                 former=(name_of(self.name, key),) if key == "runs" else (),
-            )  # fmt: skip
+            )
             numbers[key] = replace(own, value=value) if exact else own
         return numbers
 
@@ -270,12 +280,21 @@ class Naming:
                     at.append(self.incentive(row["violator"]))
                     former = tuple(name_of(self.name, further, *self.place(each)) for each in own)
                 yield self.number(
-                    parts, row[column.key],
-                    Selector(file if column.stored else f"{OWN}{table}.csv", tuple(source.items()), column.key),
-                    low=low, high=high, digits=column.digits, unit=column.unit, runs=int(row[column.runs]),
-                    what=column.what.format(at="; ".join(at), **words), in_percent=column.percent, replay=replay,
+                    parts,
+                    row[column.key],
+                    Selector(
+                        file if column.stored else f"{OWN}{table}.csv", tuple(source.items()), column.key
+                    ),
+                    low=low,
+                    high=high,
+                    digits=column.digits,
+                    unit=column.unit,
+                    runs=int(row[column.runs]),
+                    what=column.what.format(at="; ".join(at), **words),
+                    in_percent=column.percent,
+                    replay=replay,
                     former=former,
-                )  # fmt: skip
+                )
 
         numbers = [[*numbers_of(row)] for row in rows]
         return [

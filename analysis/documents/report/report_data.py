@@ -117,9 +117,14 @@ class ReportContext:
             sum(each["arm"] == OBSERVE_ONLY for each in self.stored.groups),
         )
         return Naming(
-            self.study.name, self.study, self.stored.seed, len(self.runs), (sweep,) if sweep else (), baselines == 1,
+            self.study.name,
+            self.study,
+            self.stored.seed,
+            len(self.runs),
+            (sweep,) if sweep else (),
+            baselines == 1,
             lambda point, violator: self.commands.single_runs(groups_of(self, point, violator)),
-        )  # fmt: skip
+        )
 
     @cached_property
     def talks(self) -> pd.DataFrame | None:

@@ -164,10 +164,13 @@ def measured_table(
         [*map(describe_key, data.study.varied()), *(column.head for column in shown)],
         [data.naming.titled(row).values() for row in first.to_dict("records")],
         [[None if math.isnan(each.value) else each for each in row] for row in numbers],
-        frame[[*dict.fromkeys(keys)]], measured=len(shown),
-        intervals=[intervals and not column.bare for column in shown], likely=any(column.likely for column in shown),
-        groups=[column.group or column.key for column in shown], **about,
-    )  # fmt: skip
+        frame[[*dict.fromkeys(keys)]],
+        measured=len(shown),
+        intervals=[intervals and not column.bare for column in shown],
+        likely=any(column.likely for column in shown),
+        groups=[column.group or column.key for column in shown],
+        **about,
+    )
 
 
 def place_words(data: ReportContext, row: Mapping[Any, Any]) -> str:
@@ -264,9 +267,15 @@ def _gain_table(data: ReportContext, name: str, frame: pd.DataFrame, about: Mapp
         if each.key in frame and (name == GUESSED or each.key != "war")
     ]
     table = measured_table(
-        data, frame, columns, prefix=f"{name}-", single_runs=False, name=name,
-        title=about["title"].format(period=period), caption=about["caption"],
-    )  # fmt: skip
+        data,
+        frame,
+        columns,
+        prefix=f"{name}-",
+        single_runs=False,
+        name=name,
+        title=about["title"].format(period=period),
+        caption=about["caption"],
+    )
     shared = all(frame[key].notna().all() and frame[key].nunique() == 1 for key in REFERENCES)
     if not shared or len(frame) > MOST_ROWS:
         return table
@@ -300,9 +309,14 @@ def headline_tables(data: ReportContext) -> Iterator[Table]:
         columns = [column for column in each.columns if column.key != f"war{BEFORE}"]  # 0 by construction
         incentive = data.naming.incentive(each.violator)
         yield measured_table(
-            data, each.frame, columns, name=each.table, title=f"Outcomes: {incentive}",
-            caption=data.caption(NOTE), violator=each.further,
-        )  # fmt: skip
+            data,
+            each.frame,
+            columns,
+            name=each.table,
+            title=f"Outcomes: {incentive}",
+            caption=data.caption(NOTE),
+            violator=each.further,
+        )
 
 
 def effect_tables(data: ReportContext) -> list[Table]:
@@ -320,16 +334,26 @@ def effect_tables(data: ReportContext) -> list[Table]:
     )
     return [
         measured_table(
-            data, primary, columns_of("effect"), name="effect", title="Deterrence effect and its parts",
-            caption=data.caption(f"{effect.strip()} {missing_interval_note(primary, data.calibrated)}".strip()),
+            data,
+            primary,
+            columns_of("effect"),
+            name="effect",
+            title="Deterrence effect and its parts",
+            caption=data.caption(
+                f"{effect.strip()} {missing_interval_note(primary, data.calibrated)}".strip()
+            ),
         ),
         measured_table(
-            data, primary, columns_of("cost"), name="cost", title="Time gained and the added risk of direct war",
+            data,
+            primary,
+            columns_of("cost"),
+            name="cost",
+            title="Time gained and the added risk of direct war",
             caption=data.caption(days),
         ),
         endings_table(data),
         *_other_effects(data, outcomes[1:]),
-    ]  # fmt: skip
+    ]
 
 
 def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Table]:
@@ -346,10 +370,14 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
             turned = "Sign reversed, so that an increase is positive: "
             columns = [replace(each, stored=False, what=turned + each.what) for each in columns]
         yield measured_table(
-            data, rows, columns, name=f"effect-{outcome.replace('_', '-')}", title=f"Effect on {describe_key(outcome)}",
+            data,
+            rows,
+            columns,
+            name=f"effect-{outcome.replace('_', '-')}",
+            title=f"Effect on {describe_key(outcome)}",
             caption=data.caption(f"A positive effect is a {change} compared with {control}."),
             prefix=f"{outcome}-",
-        )  # fmt: skip
+        )
 
 
 def endings_table(data: ReportContext) -> Table:
@@ -369,9 +397,14 @@ def endings_table(data: ReportContext) -> Table:
         "Shares of the completed runs at the horizon; their intervals are in endings.csv and numbers.json."
     )
     return measured_table(
-        data, _shares_of_endings(data), columns, name="endings", title="How cease-fires end",
-        caption=data.caption(caption), intervals=False,
-    )  # fmt: skip
+        data,
+        _shares_of_endings(data),
+        columns,
+        name="endings",
+        title="How cease-fires end",
+        caption=data.caption(caption),
+        intervals=False,
+    )
 
 
 def _shares_of_endings(data: ReportContext) -> pd.DataFrame:
@@ -424,9 +457,15 @@ def design_table(data: ReportContext) -> Table:
         {"name": [*numbers], "what": heads, "value": [each.value for each in numbers.values()]}
     )
     return number_table(
-        ("what", "value"), [(head,) for head in heads], [[number] for number in numbers.values()], frame, measured=1,
-        name="design", title="Size of the study", caption=data.caption(),
-    )  # fmt: skip
+        ("what", "value"),
+        [(head,) for head in heads],
+        [[number] for number in numbers.values()],
+        frame,
+        measured=1,
+        name="design",
+        title="Size of the study",
+        caption=data.caption(),
+    )
 
 
 def single_runs_table(data: ReportContext) -> Table | None:
@@ -443,9 +482,13 @@ def single_runs_table(data: ReportContext) -> Table | None:
         replay = f"{command} --replication {run.replication}" if command else "-"
         rows.append((str(number), run.words, str(run.replication), fixed(run.value, 2), replay))
     return text_table(
-        ("run", "why", "replication", describe_key(outcome), "replay"), "lllll", rows, name="single-runs",
-        title="Typical and extreme runs", caption=data.caption(f"At {place_words(data, arms.row)}."),
-    )  # fmt: skip
+        ("run", "why", "replication", describe_key(outcome), "replay"),
+        "lllll",
+        rows,
+        name="single-runs",
+        title="Typical and extreme runs",
+        caption=data.caption(f"At {place_words(data, arms.row)}."),
+    )
 
 
 def failures_table(data: ReportContext) -> Table | None:
@@ -508,11 +551,15 @@ def csv_table(data: ReportContext, name: str, text: str) -> Table:
             return None
         low, high = (float(row.get(column + end) or "nan") for end in ENDS[1:])
         return data.number(
-            (f"{stem}-{column}", *filter(None, place)), float(cell),
+            (f"{stem}-{column}", *filter(None, place)),
+            float(cell),
             Selector(name, tuple((label, row[label]) for label in labels), column),
-            low=low, high=high, digits=0 if float(cell).is_integer() and "." not in cell else DIGITS,
-            what=f"{column} of {', '.join(place)} in {name}", runs=data.pairs[0],
-        )  # fmt: skip
+            low=low,
+            high=high,
+            digits=0 if float(cell).is_integer() and "." not in cell else DIGITS,
+            what=f"{column} of {', '.join(place)} in {name}",
+            runs=data.pairs[0],
+        )
 
     shown = rows[:MOST_ROWS]
     where = [[row[label] for label in labels] or [str(place)] for place, row in enumerate(shown, 1)]
@@ -520,6 +567,12 @@ def csv_table(data: ReportContext, name: str, text: str) -> Table:
         [number(row, column, place) for column in values] for row, place in zip(shown, where, strict=True)
     ]
     return number_table(
-        [*(labels or ["row"]), *values], where, numbers, pd.DataFrame(rows, columns=every), measured=len(values),
-        name=stem, title=f"From {name}", caption=data.caption(f"Read from {name} in the results folder."),
-    )  # fmt: skip
+        [*(labels or ["row"]), *values],
+        where,
+        numbers,
+        pd.DataFrame(rows, columns=every),
+        measured=len(values),
+        name=stem,
+        title=f"From {name}",
+        caption=data.caption(f"Read from {name} in the results folder."),
+    )

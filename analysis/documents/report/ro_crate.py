@@ -114,9 +114,15 @@ def crate_json(data: ReportContext, text: Content, files: Mapping[str, bytes]) -
         result=[{"@id": STORED}, origin],
     )
     _add(
-        crate, REPORT_ACTION, "CreateAction", name="The report", description=data.command, instrument={"@id": SOFTWARE},
-        object=[{"@id": STORED}, study, origin], result=[{"@id": name} for name in sorted(files)],
-    )  # fmt: skip
+        crate,
+        REPORT_ACTION,
+        "CreateAction",
+        name="The report",
+        description=data.command,
+        instrument={"@id": SOFTWARE},
+        object=[{"@id": STORED}, study, origin],
+        result=[{"@id": name} for name in sorted(files)],
+    )
     return (json.dumps(crate.metadata.generate(), indent=1, ensure_ascii=False) + "\n").encode()
 
 
@@ -142,12 +148,16 @@ def _add_software(crate: Any, provenance: Mapping[str, Any]) -> None:
         "git commit": git.get("commit"),
     }
     _add(
-        crate, SOFTWARE, "SoftwareApplication",
-        name="Ceasefire", softwareVersion=versions.get("ceasefire"), license={"@id": SPDX + "MIT"},
+        crate,
+        SOFTWARE,
+        "SoftwareApplication",
+        name="Ceasefire",
+        softwareVersion=versions.get("ceasefire"),
+        license={"@id": SPDX + "MIT"},
         identifier=[f"{what}: {value}" for what, value in sources.items() if value],
         description="The code had uncommitted changes." if git.get("dirty") else None,
         softwareRequirements=[{"@id": f"#{name}"} for name in libraries],
-    )  # fmt: skip
+    )
     for name, version in libraries.items():
         _add(crate, f"#{name}", "SoftwareApplication", name=name, softwareVersion=version)
 

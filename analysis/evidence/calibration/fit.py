@@ -117,7 +117,13 @@ def calibrate(
     sampled = sample_posterior(surrogate, goal, spread, start, sampling, seed, progress("steps", steps))
     again = sampled.draws[:: max(1, sizes.draws // table["predictive"]["draws"])]
     return Fit(
-        sizes, seed, cube, fitted, surrogate, check_surrogate(surrogate, unseen, fresh), sampled,
+        sizes,
+        seed,
+        cube,
+        fitted,
+        surrogate,
+        check_surrogate(surrogate, unseen, fresh),
+        sampled,
         (
             by_surrogate(points, surrogate, spread, table["ranks"]["replicates"], seed),
             by_engine(points, surrogate, spread, unseen, fresh, seed),
@@ -125,7 +131,7 @@ def calibrate(
         weights @ points.cube,
         simulated(again, "posterior predictive", AGAIN),
         posterior_median(sampled.draws),
-    )  # fmt: skip
+    )
 
 
 def posterior_median(draws: Floats) -> Floats:

@@ -52,9 +52,14 @@ def log_likelihood(means: Floats, variances: Floats, goal: Floats, spread: Float
 
 
 def sample_posterior(
-    surrogate: Surrogate, goal: Floats, spread: Floats, start: Floats, sizes: dict[str, int], seed: int,
+    surrogate: Surrogate,
+    goal: Floats,
+    spread: Floats,
+    start: Floats,
+    sizes: dict[str, int],
+    seed: int,
     progress: Callable[[int], Any],
-) -> Sampled:  # fmt: skip
+) -> Sampled:
     """Sample the posterior with an affine-invariant ensemble sampler (Goodman and Weare 2010).
 
     The walkers move on the probit scale, where the prior is standard normal and has no boundaries.

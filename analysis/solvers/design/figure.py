@@ -102,9 +102,17 @@ def _scatter(
     across, up = _places(entries).T
     axes.scatter(
         across,
-        up, s=area, c=cost, cmap=SHADES, norm=scale, marker=mark, edgecolors=edge, linewidths=1.0,
-        zorder=4 if mark == "*" else 3 if mark == "s" else 2, label=label,
-    )  # fmt: skip
+        up,
+        s=area,
+        c=cost,
+        cmap=SHADES,
+        norm=scale,
+        marker=mark,
+        edgecolors=edge,
+        linewidths=1.0,
+        zorder=4 if mark == "*" else 3 if mark == "s" else 2,
+        label=label,
+    )
 
 
 def _without(entries: Sequence[Evaluation], others: Sequence[Evaluation]) -> list[Evaluation]:

@@ -105,9 +105,17 @@ def _written(
         drawn["relpos"] = _end((right, up))
     side = "left" if right > 1 else "right" if right < -1 else "center"
     label = axes.annotate(
-        name, (place[0], place[1]), (right, up), textcoords="offset points", fontsize=FONT, ha=side, va="center",
-        arrowprops=drawn, zorder=6, path_effects=[withStroke(linewidth=2.0, foreground="white")],
-    )  # fmt: skip
+        name,
+        (place[0], place[1]),
+        (right, up),
+        textcoords="offset points",
+        fontsize=FONT,
+        ha=side,
+        va="center",
+        arrowprops=drawn,
+        zorder=6,
+        path_effects=[withStroke(linewidth=2.0, foreground="white")],
+    )
     label.set_in_layout(False)
     label.set_gid(f"{NAMED}{name}")
     return label

@@ -183,9 +183,13 @@ class Unit:
         """Return the daily probability of an opportunity to violate in sector `i` (R02)."""
         world, place = self.world, self.places[i]
         rate = opportunity_rate(
-            world.p.opportunities_russia_per_day, world.salience[place], world.force[RUSSIA][place], readiness,
-            world.p.opportunities_floor, RUSSIA_MAJORANT,
-        )  # fmt: skip
+            world.p.opportunities_russia_per_day,
+            world.salience[place],
+            world.force[RUSSIA][place],
+            readiness,
+            world.p.opportunities_floor,
+            RUSSIA_MAJORANT,
+        )
         return float(-math.expm1(-RUSSIA_MAJORANT * TICK_HOURS / 24.0) * rate / RUSSIA_MAJORANT)
 
     def violence(self, state: UnitState) -> float:
@@ -226,9 +230,19 @@ class Unit:
         key = 0
         for s in state.sectors:
             key = sector_key(
-                key, s.level, s.attack, s.breach, s.status, s.active, s.left, s.known, self.material(s.level),
-                world.clock_from_breach, case is not None, self.cap,
-            )  # fmt: skip
+                key,
+                s.level,
+                s.attack,
+                s.breach,
+                s.status,
+                s.active,
+                s.left,
+                s.known,
+                self.material(s.level),
+                world.clock_from_breach,
+                case is not None,
+                self.cap,
+            )
         if case is not None:
             awaited = 0
             for k, tier in enumerate(case.tiers):

@@ -113,9 +113,15 @@ def _answer_weights(reader: PolicyReader, value: int) -> dict[tuple[str, int], d
 def _panel(axes: Axes, evidence: str, table: NDArray[np.int64], labels: Sequence[str]) -> None:
     order = list(COLOURS)
     axes.pcolormesh(
-        np.arange(DAYS + 1), np.arange(len(labels) + 1), np.vectorize(order.index)(table),
-        cmap=ListedColormap(list(COLOURS.values())), vmin=-0.5, vmax=len(order) - 0.5, edgecolors="white", lw=1.5,
-    )  # fmt: skip
+        np.arange(DAYS + 1),
+        np.arange(len(labels) + 1),
+        np.vectorize(order.index)(table),
+        cmap=ListedColormap(list(COLOURS.values())),
+        vmin=-0.5,
+        vmax=len(order) - 0.5,
+        edgecolors="white",
+        lw=1.5,
+    )
     axes.set_title(f"{evidence}, or no breach" if evidence == UNSEEN else evidence, fontsize=9)
     axes.set_xticks(np.arange(DAYS) + 0.5, [str(24 * (day + 1)) for day in range(DAYS)])
     axes.set_yticks(np.arange(len(labels)) + 0.5, labels, fontsize=7.5)

@@ -91,9 +91,19 @@ def step(joint: Joint, old: Values, new: Values, policy: Policy, component: int,
     begins = [(side.begins[0][component], side.begins[1], side.begins[2]) for side in sides]
     taken: Any = kernels.opportunities  # Numba's stubs do not know how it is called
     taken(
-        joint.rows[2], joint.opportunity_sides, joint.opportunity_sectors, joint.odds, *begins,
-        joint.index, flipped, *old.places, old.neither, old.before, policy.orders, follow,
-    )  # fmt: skip
+        joint.rows[2],
+        joint.opportunity_sides,
+        joint.opportunity_sectors,
+        joint.odds,
+        *begins,
+        joint.index,
+        flipped,
+        *old.places,
+        old.neither,
+        old.before,
+        policy.orders,
+        follow,
+    )
     for i in (0, 1):
         own, other = sides[i], sides[1 - i]
         index = joint.index if i == 0 else flipped
@@ -101,19 +111,53 @@ def step(joint: Joint, old: Values, new: Values, policy: Policy, component: int,
             continue
         b = own.answers
         kernels.review(
-            joint.reviews[i], b.pointer, b.to, b.after, b.survives, b.reward[component], joint.combos,
-            own.collapse[component], own.violates, index, index, old.places[i], old.before, old.reviews[i],
-            policy.answers[i], follow,
-        )  # fmt: skip
+            joint.reviews[i],
+            b.pointer,
+            b.to,
+            b.after,
+            b.survives,
+            b.reward[component],
+            joint.combos,
+            own.collapse[component],
+            own.violates,
+            index,
+            index,
+            old.places[i],
+            old.before,
+            old.reviews[i],
+            policy.answers[i],
+            follow,
+        )
         kernels.tick_active(
-            joint.rows[i], own.ticks.of(component), other.ticks.of(component), joint.combos, slow.wear, slow.day_to,
-            slow.day_chance, own.levels, own.flows[component], joint.gamma, joint.seen[i], old.reviews[i], index,
-            old.before, new.places[i],
-        )  # fmt: skip
+            joint.rows[i],
+            own.ticks.of(component),
+            other.ticks.of(component),
+            joint.combos,
+            slow.wear,
+            slow.day_to,
+            slow.day_chance,
+            own.levels,
+            own.flows[component],
+            joint.gamma,
+            joint.seen[i],
+            old.reviews[i],
+            index,
+            old.before,
+            new.places[i],
+        )
     kernels.tick_quiet(
-        joint.rows[2], sides[0].ticks.of(component), sides[1].ticks.of(component), joint.combos, slow.wear,
-        slow.day_to, slow.day_chance, joint.gamma, joint.index, old.before, new.neither,
-    )  # fmt: skip
+        joint.rows[2],
+        sides[0].ticks.of(component),
+        sides[1].ticks.of(component),
+        joint.combos,
+        slow.wear,
+        slow.day_to,
+        slow.day_chance,
+        joint.gamma,
+        joint.index,
+        old.before,
+        new.neither,
+    )
 
 
 def iterate(

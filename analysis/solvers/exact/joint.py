@@ -46,9 +46,15 @@ class Ticks(NamedTuple):
     def of(self, component: int) -> tuple[Any, ...]:
         """Return the transition arrays with one reward component, in the order that the kernels expect."""
         return (
-            self.pointer, self.chance, self.before, self.wears, self.after, self.reward[component], self.survives,
+            self.pointer,
+            self.chance,
+            self.before,
+            self.wears,
+            self.after,
+            self.reward[component],
+            self.survives,
             self.to,
-        )  # fmt: skip
+        )
 
 
 @dataclass(frozen=True)

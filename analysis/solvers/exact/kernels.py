@@ -31,9 +31,23 @@ TINY = 1e-12
 
 @parallel
 def review(
-    rows: Any, pointer: Any, to: Any, calls: Any, survives: Any, reward: Any, combos: Any, collapse: Any,
-    where: Any, active: Any, other: Any, place: Any, neither: Any, out: Any, answers: Any, follow: bool,
-) -> None:  # fmt: skip
+    rows: Any,
+    pointer: Any,
+    to: Any,
+    calls: Any,
+    survives: Any,
+    reward: Any,
+    combos: Any,
+    collapse: Any,
+    where: Any,
+    active: Any,
+    other: Any,
+    place: Any,
+    neither: Any,
+    out: Any,
+    answers: Any,
+    follow: bool,
+) -> None:
     """Compute the value of each stop-continue-escalate decision, under the best action or a given policy.
 
     Parameters
@@ -106,9 +120,22 @@ def _times(factor: Any, combos: Any, one: int, two: int) -> None:
 
 @parallel
 def tick_active(
-    rows: Any, mine: Any, theirs: Any, combos: Any, wears: Any, day_to: Any, day_chance: Any, levels: Any, flows: Any,
-    gamma: float, seen: Any, reviews: Any, other: Any, neither: Any, out: Any,
-) -> None:  # fmt: skip
+    rows: Any,
+    mine: Any,
+    theirs: Any,
+    combos: Any,
+    wears: Any,
+    day_to: Any,
+    day_chance: Any,
+    levels: Any,
+    flows: Any,
+    gamma: float,
+    seen: Any,
+    reviews: Any,
+    other: Any,
+    neither: Any,
+    out: Any,
+) -> None:
     """Compute the one-day Bellman update for the states in which one sector has a violation.
 
     Parameters
@@ -182,9 +209,18 @@ def tick_active(
 
 @parallel
 def tick_quiet(
-    rows: Any, mine: Any, theirs: Any, combos: Any, wears: Any, day_to: Any, day_chance: Any, gamma: float, other: Any,
-    neither: Any, out: Any,
-) -> None:  # fmt: skip
+    rows: Any,
+    mine: Any,
+    theirs: Any,
+    combos: Any,
+    wears: Any,
+    day_to: Any,
+    day_chance: Any,
+    gamma: float,
+    other: Any,
+    neither: Any,
+    out: Any,
+) -> None:
     """Compute the one-day Bellman update for the states without a violation; see `tick_active` for the arguments."""
     size = out.shape[1]
     pointer, chance, before, wearing, after, reward, _, to = mine
@@ -216,9 +252,21 @@ def tick_quiet(
 
 @parallel
 def opportunities(
-    rows: Any, sides: Any, sectors: Any, odds: Any, begin_a: Any, begin_b: Any, active_a: Any, active_b: Any,
-    place_a: Any, place_b: Any, after: Any, out: Any, orders: Any, follow: bool,
-) -> None:  # fmt: skip
+    rows: Any,
+    sides: Any,
+    sectors: Any,
+    odds: Any,
+    begin_a: Any,
+    begin_b: Any,
+    active_a: Any,
+    active_b: Any,
+    place_a: Any,
+    place_b: Any,
+    after: Any,
+    out: Any,
+    orders: Any,
+    follow: bool,
+) -> None:
     """Compute the value of each quiet state before the day's opportunities, and the level to order at each.
 
     Parameters

@@ -120,9 +120,14 @@ class SolveResult(Result):
             ("monitoring_only", "monitoring only", GREY, -15),
         ):
             axes.annotate(
-                label, (table[column][0], 0), (0, rise), textcoords="offset points", ha="center", color=colour,
+                label,
+                (table[column][0], 0),
+                (0, rise),
+                textcoords="offset points",
+                ha="center",
+                color=colour,
                 fontsize=9,
-            )  # fmt: skip
+            )
         for row, each in enumerate(self.solved):
             label_row(
                 axes, row, f"{fixed(each.solution.exploitability, 1)} ({_reduction(each)} less)", Colour.PLAN

@@ -84,9 +84,14 @@ def slow_states(world: World, deliveries: int) -> SlowStates:
     reachable = _reachable(every.max(axis=0) + worn.max(axis=0), first)
     inner = np.ix_(range(len(every)), reachable, reachable)
     return SlowStates(
-        stances, fatigues, readinesses, reachable, reachable.index(first), *_sparse(every[inner]),
+        stances,
+        fatigues,
+        readinesses,
+        reachable,
+        reachable.index(first),
+        *_sparse(every[inner]),
         worn[np.ix_(range(len(worn)), reachable, reachable)],
-    )  # fmt: skip
+    )
 
 
 def _reachable(steps: Floats, first: int) -> list[int]:
