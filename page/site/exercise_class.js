@@ -1,7 +1,8 @@
-// The teacher's pages: role cards, and the results of pasted links. A link is only read as text, never opened.
+// The teacher's pages: role cards, and the results of pasted links.
 
 import { $, files, make } from "./dom.js";
 import { POINTS, box, gainsChart, note, scatter, stacked, text } from "./exercise_charts.js";
+import { findLinks } from "./exercise_links.js";
 import { capital, linkTo, load, opening, part, promiseOf, read, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
@@ -37,15 +38,36 @@ export async function showCards() {
   $("#role-cards").replaceChildren(...made);
 }
 
-/** Return the game of a pasted line, with the name before its link or else the name of its table. */
-async function pasted(line) {
-  const words = line.trim().split(/\s+/);
-  const links = words.filter((word) => /#.*=/.test(word));
-  if (links.length !== 1) throw new Error(links.length ? "It has several links. Put each on a line of its own." : "It has no link to a game.");
-  const game = await load(read(links[0].slice(links[0].indexOf("#") + 1).replace(/[>).,;]+$/, "")));
+/** Return a game with the names before its links, or else the name of its table. */
+function named({ game, names }) {
   const { table, doctrine } = game.play;
-  const name = words.slice(0, words.indexOf(links[0])).join(" ").replace(/:$/, "") || (/^\d+$/.test(table) ? `Table ${table}` : table);
+  const name = [...names].join(" / ") || (/^\d+$/.test(table) ? `Table ${table}` : table);
   return { ...game, name, estimates: game.treaty?.doctrines[doctrine] };
+}
+
+/** Return the `games` of pasted text, each once however often it was sent, and `messages` on what was left out. */
+async function pastedGames(pasted) {
+  const lines = findLinks(pasted);
+  const byPlay = new Map();
+  const messages = [];
+  async function add({ name, address, isWhole }) {
+    if (!isWhole) throw new Error("Its link is cut short, or its game has not begun. The link of a finished game ends in “at=debrief”.");
+    const play = read(address);
+    const key = JSON.stringify(play);
+    if (!byPlay.has(key)) {
+      if (byPlay.size === MOST_LINKS) throw new Error(`At most ${MOST_LINKS} links are plotted.`);
+      byPlay.set(key, { game: await load(play), names: new Set() });
+    }
+    if (name) byPlay.get(key).names.add(name);
+  }
+  for (const { number, links } of lines) {
+    const subject = links.length > 1 ? `Part of line ${number}` : `Line ${number}`;
+    for (const link of links) await add(link).catch((error) => messages.push(`${subject} is left out. ${error.message}`));
+  }
+  const withoutLink = lines.filter(({ links }) => !links.length).map(({ number }) => String(number));
+  if (withoutLink.length === 1) messages.push(`Line ${withoutLink[0]} is left out. It has no link to a game.`);
+  if (withoutLink.length > 1) messages.push(`Lines ${new Intl.ListFormat("en-GB").format(withoutLink)} are left out. They have no link to a game.`);
+  return { games: [...byPlay.values()].map(named), messages: [...new Set(messages)] };
 }
 
 function conduct({ orders, doctrine }) {
@@ -85,23 +107,14 @@ function concessions(games) {
   })), note(`Each dot is a draft that both sides would have signed, and rings are the tables’ treaties. A dot above and to the right of a ring was better for both. ${POINTS}`));
 }
 
-export async function showResults(links) {
-  const [games, unread] = [[], []];
-  for (const [k, line] of links.split("\n").entries()) {
-    try {
-      if (!line.trim()) continue;
-      if (games.length === MOST_LINKS) throw new Error(`At most ${MOST_LINKS} links are plotted.`);
-      games.push(await pasted(line));
-    } catch (error) {
-      unread.push(make("li", {}, `Line ${k + 1} is left out. ${error.message}`));
-    }
-  }
+export async function showResults(pasted) {
+  const { games, messages } = await pastedGames(pasted);
   const areNumbered = new Set(games.map(({ play }) => play.table).filter((table) => /^\d{1,2}$/.test(table))).size === games.length;
   games.forEach((game, k) => { game.label = areNumbered ? game.play.table : String(k + 1); });
   games.sort((a, b) => a.label - b.label);
   const [signed, guaranteed] = [games.filter((each) => each.treaty), games.filter((each) => each.story)];
   const heads = ["Table", "Treaty", "Doctrine", "Lasts three years", "Risk of direct war", "Cost per year", "Orders in crises", "Ending"];
-  $("#unread").replaceChildren(...unread);
+  $("#unread").replaceChildren(...messages.map((message) => make("li", {}, message)));
   $("#plotted").replaceChildren(guaranteed.length ? outlook(guaranteed) : "",
     games.length ? make("section", {}, make("h2", {}, "Who kept their word, and who was lucky?"), stacked(heads, games.map(summary))) : "",
     signed.length ? concessions(signed) : "");

@@ -1,0 +1,123 @@
+"""The exercise's file as a class uses it: links as students send them, and a preview that runs no scripts."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+from urllib.parse import quote
+
+import pytest
+
+from experiments.identity import SEMANTICS
+from game.exercise import precomputed
+from game.exercise.parts import Exercise
+from page.document import exercise_page
+from tests.support.browsers import hosted, open_page
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser, BrowserContext, Page
+
+PLOT = """async (text) => {
+  document.querySelector("#links").value = text;
+  document.querySelector("#plot").click();
+  while (!("ready" in document.documentElement.dataset)) await new Promise((done) => setTimeout(done));
+  const texts = (query) => [...document.querySelectorAll(query)].map((each) => each.textContent);
+  return {names: texts("#plotted tbody b"), rows: texts("#plotted tbody tr"), messages: texts("#unread li")};
+}"""
+
+
+@pytest.fixture(scope="module")
+def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """Host the exercise's file, and yield its address."""
+    folder = tmp_path_factory.mktemp("class")
+    (folder / "exercise.html").write_bytes(exercise_page(files=True).encode())
+    with hosted(folder) as host:
+        yield f"{host}exercise.html"
+
+
+@pytest.fixture(scope="module")
+def link(address: str) -> str:
+    """Return the link of table 1 after it has signed a treaty and chosen a doctrine."""
+    seed = precomputed.stakes()[0]
+    replies = Exercise(precomputed.known()).part(f"talks/flexible/{seed}")["rounds"][1]["replies"]
+    draft = next(draft for draft, reply in replies.items() if reply["agreed"])
+    return (
+        f"{address}#model={SEMANTICS}&seed={seed}&table=1&drafts=0000.{draft}&doctrine=12&guess=70&at=story"
+    )
+
+
+@pytest.fixture
+def results(context: BrowserContext, address: str) -> Page:
+    return open_page(context.new_page(), f"{address}#results")
+
+
+def scanned(link: str) -> str:
+    """Return a link as a mail program's link scanner rewrites it."""
+    return f"http://127.0.0.1/scan?url={quote(link, safe='')}&data=05"
+
+
+def wrapped(text: str, width: int, indent: str = "") -> str:
+    return textwrap.indent("\n".join(textwrap.wrap(text, width, break_on_hyphens=False)), indent)
+
+
+def test_a_link_gives_one_row_however_it_was_sent(results: Page, link: str) -> None:
+    requests: list[str] = []
+    results.on("request", lambda request: requests.append(request.url))
+    plain = results.evaluate(PLOT, link)
+    assert plain["names"] == ["Table 1"] and "Guessed 70%" in plain["rows"][0]
+    for text in (
+        scanned(link),
+        scanned(scanned(link)),
+        f"http://127.0.0.1/v3/__{link.replace('#', '*')}__;Iw!!a1$",
+        link.replace("&", "&amp;"),
+        f"{link}<{link}>",
+        f"<{link}|{link}>",
+        f"[{link}]({link})",
+        f"({link}).",
+        f"{link}\n\n{scanned(link)}",
+        wrapped(f"{link}<{link}>", 72),
+        wrapped(scanned(link).removesuffix("&data=05"), 72),
+        *(wrapped(link, width, "> ") for width in range(20, len(link), 7)),
+    ):
+        assert results.evaluate(PLOT, text) == plain, text
+    assert not requests
+
+
+def test_each_game_has_the_names_that_were_sent_with_it(results: Page, link: str) -> None:
+    second = link.replace("table=1", "table=2")
+    for text, names in {
+        f"Team A: {link}": ["1. Team A"],
+        f"Team A,{link},late": ["1. Team A"],
+        f"Team A\t{link}": ["1. Team A"],
+        f'"Monday";"Team A";"{link}"': ["1. Monday, Team A"],
+        f"[Команда А]({link})": ["1. Команда А"],
+        f"Team A {link}, Team B {second}": ["1. Team A", "2. Team B"],
+        f"Russia {link}\nUkraine {link}\n{link}": ["1. Russia / Ukraine"],
+        scanned(link.replace("table=1", "table=A%26B+%231")): ["1. A&B #1"],
+    }.items():
+        found = results.evaluate(PLOT, text)
+        assert (found["names"], found["messages"]) == (names, []), text
+
+
+def test_a_cut_link_is_named_and_the_next_one_is_still_read(results: Page, link: str) -> None:
+    for end in ("&drafts", ".", "&doctrine", "&at", "ory"):
+        cut = link[: link.rindex(end)]
+        found = results.evaluate(PLOT, f"Hello,\n{cut}\n{link.replace('table=1', 'table=2')}\n\nThanks")
+        assert found["names"] == ["Table 2"]
+        assert found["messages"][0].startswith("Line 2 is left out. Its link is cut short")
+        assert found["messages"][1:] == ["Lines 1 and 5 are left out. They have no link to a game."]
+
+
+def test_a_preview_without_scripts_says_that_phones_need_a_web_address(
+    browser: Browser, context: BrowserContext, address: str, exported: str
+) -> None:
+    with browser.new_context(java_script_enabled=False) as preview:
+        page = preview.new_page()
+        for each in (address, exported):
+            page.goto(each)
+            assert "Phones need a web address" in page.inner_text("body")
+    page = open_page(context.new_page(), address)
+    assert "Phones need a web address" not in page.inner_text("body")
+    page.get_by_role("link", name="For teachers").click()
+    page.wait_for_selector("#guide:visible:has-text('Phones need a web address')")
