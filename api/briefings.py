@@ -19,6 +19,7 @@ from analysis.effects.deterrence import effect_csv, effect_rows
 from analysis.estimate_table import CALIBRATED
 from analysis.likely import estimates_by_set
 from analysis.results_folder import open_unchecked, run_columns
+from analysis.without_effect import announce_unused_settings
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
@@ -118,8 +119,10 @@ def briefing_studies(
     if Path(framework).is_dir():
         raise BadInput("FRAMEWORK", framework, "a framework; `ceasefire report` reads a results folder")
     study = brief_study(framework, settings, runs, seed, fixed_parameters)
-    for key, rule in custom_parties(scenario_of(study).values).items():
+    scenario = scenario_of(study)
+    for key, rule in custom_parties(scenario.values).items():
         raise BadInput(key, rule, "a built-in decision rule, since a briefing runs on the compiled engine")
+    announce_unused_settings(scenario)
     return study, annex_studies(framework, settings, runs, seed, fixed_parameters) if full else {}
 
 

@@ -92,6 +92,7 @@ def learn(
     from analysis.setting_words import describe_setup
     from analysis.solvers.learning.pipeline import train_and_evaluate
     from analysis.solvers.learning.result import LearningResult
+    from analysis.without_effect import announce_unused_settings
 
     check_installed(*NEEDS)
     generations, runs = whole_number("generations", generations), whole_number("runs", runs, least=2)
@@ -99,6 +100,7 @@ def learn(
     values = merged_settings(settings, keywords)
     resolved = resolve(framework_source(framework), name_or_path("scenario", scenario), values)
     _check(resolved)
+    announce_unused_settings(resolved)
     warm()
     with worker_map(workers) as mapped:
         estimates, policies = train_and_evaluate(resolved, generations, runs, seed, mapped)

@@ -18,6 +18,7 @@ from analysis.one_run.summary import (
     outcome_lines,
     why_sentences,
 )
+from analysis.without_effect import announce_unused_settings
 from api.errors import names_arguments
 from environment.errors import BadInput, nearest
 from environment.framework_names import PLAN
@@ -262,6 +263,7 @@ def run(
         raise BadInput("engine", engine, "mesa, which runs agent classes written in Python")
     resolved = (resolve if fixed_parameters else resolve_with_ranges)(framework, scenario, given, days)
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
+    announce_unused_settings(resolved)
     if not fixed_parameters:
         resolved = replication_scenario(resolved, seed, replication)
     simulate = partial(run_engine, engine=engine, classes=classes)
@@ -311,6 +313,7 @@ def build(
 
     given, classes = split_keywords(with_keywords(settings, keywords), days)
     resolved = (resolve if fixed_parameters else resolve_with_ranges)(framework, scenario, given, days)
+    announce_unused_settings(resolved)
     composition = Composition(resolved, classes, not fixed_parameters)
     return CeasefireModel(composition, "", whole_number("seed", seed, 64), replication)
 

@@ -86,6 +86,7 @@ def solve(
     from analysis.setting_words import describe_setup
     from analysis.solvers.exact.pipeline import simulated_check, solve_framework, with_game
     from analysis.solvers.exact.result import SolveResult
+    from analysis.without_effect import announce_unused_settings
 
     runs, seed = whole_number("runs", runs), whole_number("seed", seed, 64)
     if runs == 1:
@@ -94,6 +95,7 @@ def solve(
         raise BadInput("--tolerance", tolerance, "a finite number of at least 1e-06")
     values = merged_settings(settings, keywords)
     scenarios = _scenarios(framework if isinstance(framework, list | tuple) else [framework], values)
+    announce_unused_settings(*(full for full, _ in scenarios))
     if runs:
         warm()
     results = []
