@@ -22,6 +22,7 @@ FORMULA = re.compile(r"(?:[\t\r]|[\s\u200b\ufeff]*[=+\-@\uff1d\uff0b\uff0d\uff20
 """Matches the start of text that a spreadsheet would read as a formula, including full-width signs."""
 DIGITS = 10
 """Number of significant digits in CSV files: more than any estimate needs, and few enough to be reproducible."""
+TABLE_SUFFIXES = (".csv", ".xlsx", ".dta")
 JOIN = ";"
 """Separator between several parameters, or their values, in the columns ``parameter`` and ``value``."""
 
@@ -59,7 +60,14 @@ def spreadsheet_text(value: Any) -> Any:
 
 def exported(frame: pd.DataFrame) -> dict[str, bytes]:
     """Return the contents of a table's CSV, Excel and Stata files, by file extension."""
-    return {".csv": csv_text(frame).encode(), ".xlsx": workbook({"Sheet1": frame}), ".dta": _stata(frame)}
+    return {suffix: table_file(frame, suffix) for suffix in TABLE_SUFFIXES}
+
+
+def table_file(frame: pd.DataFrame, suffix: str) -> bytes:
+    """Return a table as an Excel or a Stata file if the suffix names one, and otherwise as CSV."""
+    if suffix.lower() == ".xlsx":
+        return workbook({"Sheet1": frame})
+    return _stata(frame) if suffix.lower() == ".dta" else csv_text(frame).encode()
 
 
 def with_copies(files: Mapping[str, str | bytes]) -> dict[str, str | bytes]:

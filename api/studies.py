@@ -12,7 +12,7 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.plain_values import plain
-from environment.user_files import refuse_overwriting, user_path, write_file
+from environment.user_files import check_suffix, refuse_overwriting, write_file
 from experiments import study_model
 from experiments.study import load_study, parse_study
 from experiments.study_checks import check_names, horizon_key
@@ -122,7 +122,8 @@ class Study(study_model.Study):
         Raises
         ------
         BadInput
-            If the file cannot be written, or is a framework, scenario or agent file of this study.
+            If the file cannot be written, has the suffix of another format, or is a framework, scenario or agent file
+            of this study.
 
         Examples
         --------
@@ -132,7 +133,7 @@ class Study(study_model.Study):
         """
         from experiments.toml_text import study_toml
 
-        target = user_path(path)
+        target = check_suffix(path, "path", ".toml")
         refuse_overwriting(target, "path", files_of(self))
         return write_file(target, study_toml(self))
 

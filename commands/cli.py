@@ -581,17 +581,18 @@ def brief(**options: Any) -> None:
 @option("--out", help="Folder for the report. [default: report/ in the results folder]", metavar="DIR")
 @option(
     "--memo",
-    help="Write a one-page Word memo instead of the report. [default FILE: memo.docx]",
+    help="Write a one-page Word memo instead of the report. [default FILE: memo.docx, numbered if it exists]",
     metavar="[FILE]",
     is_flag=False,
-    flag_value="memo.docx",
+    flag_value="",
 )
 @option(
     "--tidy",
-    help="Write the estimates as a tidy CSV table instead of the report. [default FILE: tidy.csv]",
+    help="Write the estimates as a tidy table (.csv, .xlsx or .dta) instead of the report. "
+    "[default FILE: tidy.csv, numbered if it exists]",
     metavar="[FILE]",
     is_flag=False,
-    flag_value="tidy.csv",
+    flag_value="",
 )
 @option("--partial", help="Report an unfinished sweep from the runs available.", is_flag=True)
 @option(

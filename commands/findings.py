@@ -37,7 +37,7 @@ from commands.stopping import FAILED, stoppable
 from commands.workers import announce
 from environment.errors import BadInput, CeasefireError
 from environment.extras import how_to_install
-from environment.user_files import output_file, write_file, write_files
+from environment.user_files import check_suffix, output_file, write_file, write_files
 from experiments.model_record import recorded
 from experiments.running.progress import say
 from experiments.running.warmup import warm
@@ -213,7 +213,7 @@ def _page_files(paper: Paper, estimates: CommittedEstimates, command: str, page:
 def _page(out: str | None) -> Path | None:
     if out is None:
         return None
-    page = Path(out)
+    page = check_suffix(out, "--out", ".md")
     if page.is_dir():
         raise BadInput("--out", out, f"a file, for instance {page / 'findings.md'}")
     check_out(str(page.parent), names=(page.name, FIGURE, PAPER, f"{_subfolder(page)}/numbers.csv"))

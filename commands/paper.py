@@ -20,7 +20,7 @@ from commands.workers import format_cores, format_duration, slowness
 from environment.errors import BadInput, RunFailed
 from environment.platforms import shell_split
 from environment.sources import ROOT
-from environment.user_files import output_file
+from environment.user_files import check_suffix, output_file
 from experiments.running.warmup import warm
 from experiments.running.workers import processors
 from packaging_support.names import PACKAGE, PREFIX
@@ -44,6 +44,7 @@ def paper_command(
     check_out(str(folder))
     check_paper_folder(folder)
     if archive:
+        check_suffix(archive, "--archive", ".zip")
         if Path(archive).parent.is_dir():  # otherwise it is created
             output_file(archive, "--archive")
         check_archive(Path(archive))

@@ -38,13 +38,15 @@ SWEEP_GRACE = 20.0
 
 
 def _check_files(options: Mapping[str, Any]) -> None:
-    """Check the log file and parse the TOML files among the options, to reject bad ones before slow imports."""
+    """Check the output files and parse the TOML files among the options, to reject bad ones before slow imports."""
     from environment.toml_files import is_toml, read_toml
-    from environment.user_files import output_file
+    from environment.user_files import check_suffix, output_file
     from experiments.study_toml import read_study_toml
 
     if options.get("log_file"):
-        output_file(options["log_file"], "--log")
+        output_file(check_suffix(options["log_file"], "--log", ".jsonl", ".json"), "--log")
+    if options.get("save") and options["save"] != options.get("resume"):
+        check_suffix(options["save"], "--save", ".json")
     for name in FILES & options.keys():
         for value in options[name] if isinstance(options[name], tuple) else (options[name],):
             if isinstance(value, str) and is_toml(value) and Path(value).is_file():

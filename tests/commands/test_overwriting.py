@@ -99,7 +99,6 @@ def test_the_log_may_not_be_a_module_that_an_agent_imports(tmp_path, monkeypatch
     [
         "play --seat usa --days 60 --save new.json --log ./new.json",
         "play --seat usa --days 60 --log game-usa-1.json",
-        "talks --log space.svg --out .",
         "talks --log figure --out figure",
     ],
 )
