@@ -66,6 +66,7 @@ class DeferredResults(Results):
             with suppress(BadInput):  # the folder has come to hold another sweep
                 whole = Sweep(self.study, replace(self._execution, out=folder, resume=True)).run()
         if whole is None:
-            whole = Sweep(self.study, self._execution).run()
+            with self._execution.with_folder(self.study) as placed:
+                whole = Sweep(self.study, placed).run()
         vars(self).update(vars(whole), _main=whole)
         check_complete(whole.folder, whole.failed)

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
 from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -40,6 +41,14 @@ class Execution:
     resume: bool = False
     recheck: bool = False
     progress: bool = True
+
+    @contextmanager
+    def with_folder(self, study: Study) -> Iterator[Execution]:
+        """Yield these options with the results folder in `out`; see `experiments.sweep.claimed_folder`."""
+        from experiments.sweep import claimed_folder
+
+        with claimed_folder(self.out, study, self.resume or self.recheck) as folder:
+            yield replace(self, out=folder)
 
 
 def configured(

@@ -204,13 +204,14 @@ def sweep(
         typed=given,
     )  # fmt: skip
     execution = Execution(out, _count("workers", workers), engine, cluster, resume, progress=progress)
-    with blamed(loaded, study if isinstance(study, str) else "study", given | replaced):
+    source = study if isinstance(study, str) else "study"
+    with blamed(loaded, source, given | replaced), execution.with_folder(loaded) as execution:
         if loaded.kind == "talks":
             from api.talks import sweep_talks
 
             results: Any = sweep_talks(
                 loaded,
-                out=out,
+                out=execution.out,
                 workers=execution.workers,
                 resume=resume,
                 cluster=cluster,
@@ -245,7 +246,8 @@ def _compared(study: Study, execution: Execution, limited: bool) -> Results:
     """Run a comparison: all of it if the caller wants its files, and otherwise only what its answer needs."""
     is_whole = bool(execution.out or execution.resume or execution.cluster or study.precision)
     first = study if is_whole else study.model_copy(update={"violators": ()})
-    results = Sweep(first, execution, limited).run(figures=is_whole)
+    with execution.with_folder(study) as placed:
+        results = Sweep(first, placed, limited).run(figures=is_whole)
     check_complete(results.folder, results.failed)
     if is_whole:
         return results

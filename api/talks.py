@@ -145,26 +145,27 @@ def sweep_talks(
     """
     from analysis.talks.conclusion import conclude_talks
     from experiments.design import build_design
-    from experiments.sweep import run_sweep
+    from experiments.sweep import claimed_folder, run_sweep
 
     simulate = ENGINES[_checked_engine(engine)]
     _check_study(study)
     design = build_design(study, resolve_talks)  # type: ignore[arg-type]
-    folder = results_folder(out, study, resume)  # before package values are simulated, which can take minutes
-    warm()
-    _simulate_package_values([point.scenario for point in design.points], progress)  # type: ignore[misc]
-    concluded: list[tuple[Study, pd.DataFrame, int]] = []
-    run_sweep(
-        study,
-        folder,
-        workers=workers,
-        progress=progress,
-        resume=resume,
-        finish=lambda held: concluded.append(conclude_talks(held)),
-        simulate=simulate,
-        resolve=resolve_talks,  # type: ignore[arg-type]
-        cluster=cluster,
-    )
+    with claimed_folder(out, study, resume) as folder:
+        results_folder(folder, study, resume)  # refuse it before simulating package values for minutes
+        warm()
+        _simulate_package_values([point.scenario for point in design.points], progress)  # type: ignore[misc]
+        concluded: list[tuple[Study, pd.DataFrame, int]] = []
+        run_sweep(
+            study,
+            folder,
+            workers=workers,
+            progress=progress,
+            resume=resume,
+            finish=lambda held: concluded.append(conclude_talks(held)),
+            simulate=simulate,
+            resolve=resolve_talks,  # type: ignore[arg-type]
+            cluster=cluster,
+        )
     return TalksResults(folder, concluded[0])
 
 

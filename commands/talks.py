@@ -127,10 +127,9 @@ def _explained(word: str) -> str:
 def run_talks(study: Study, options: Options) -> Path:
     """Run a study of talks with the options of ``ceasefire sweep``, print it, and return its results folder."""
     from api.sweeps import check_complete
-    from experiments.sweep import default_folder
+    from experiments.sweep import claimed_folder
 
-    folder = Path(options.out) if options.out else default_folder(study, options.resume)
-    with resumable(folder):
+    with claimed_folder(options.out, study, options.resume) as folder, resumable(folder):
         results = sweep_talks(
             study, out=folder, workers=options.workers, resume=options.resume, cluster=options.cluster,
             engine=options.engine,

@@ -9,12 +9,13 @@ import re
 import shutil
 import uuid
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, FolderInUse
 from environment.platforms import flush_folder, move
+from environment.user_files import numbered, output_folder
 from experiments.identity import is_reproducible
 from experiments.storage.checksums import (
     append_entry,
@@ -46,6 +47,26 @@ def free_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
     return next(path for path in _names(study, seed, root) if not os.path.lexists(path))
 
 
+@contextmanager
+def new_folder(study: Study, seed: int, root: Path = Path("results")) -> Iterator[Path]:
+    """Create the first unused default folder and yield it. Simultaneous calls get different folders.
+
+    A folder that is still empty at the end is removed, and so is a `root` that was created for it.
+    """
+    had_root = output_folder(root, "--out").exists()
+    for folder in _names(study, seed, root):
+        with suppress(FileExistsError):
+            folder.mkdir(parents=True)
+            break
+    try:
+        yield folder
+    finally:
+        with suppress(OSError):
+            folder.rmdir()
+            if not had_root:
+                root.rmdir()
+
+
 def last_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
     """Return the latest existing default folder for a study and seed, or the first name if none exists."""
     last = None
@@ -57,10 +78,7 @@ def last_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
 
 
 def _names(study: Study, seed: int, root: Path) -> Iterator[Path]:
-    base = f"{study.name}-seed{seed}"
-    yield root / base
-    for number in range(2, 1_000_000):
-        yield root / f"{base}-{number}"
+    return numbered(f"{study.name}-seed{seed}", folder=root)
 
 
 def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None:

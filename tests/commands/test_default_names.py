@@ -1,13 +1,25 @@
-"""A default name never replaces a file, and a file has the format that its suffix says."""
+"""A default name never replaces a file or shares a folder, and a file has the format that its suffix says."""
 
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from zipfile import ZipFile
 
+import pandas as pd
 import pytest
 
+from api.talks import sweep_talks
+from ceasefire import Results, Study, compare, sweep
+from commands.options import Options
+from commands.sweep import compare_command
+from commands.talks import run_talks
 from environment import user_files
 from environment.errors import BadInput
 from environment.user_files import write_new_file
+from experiments.storage.folder import new_folder
+from experiments.sweep import compare_study, run_sweep
+from tests.support.command_line import ceasefire, printed
+
+SMALL = {"runs": 4, "days": 2, "workers": 1, "progress": False}
 
 
 @pytest.fixture(autouse=True)
@@ -36,4 +48,72 @@ def test_a_failed_write_under_a_default_name_leaves_no_file(monkeypatch):
     monkeypatch.setattr(user_files, "move", full_disk)
     with pytest.raises(BadInput, match="No space left"):
         write_new_file("memo.docx", b"new")
+    assert not list(Path().iterdir())
+
+
+@pytest.mark.parametrize(("option", "first", "second"), [("--tidy", "tidy.csv", "tidy-2.csv")])
+def test_a_second_extract_leaves_the_first_alone(option, first, second, stored_sweep):
+    Path(first).write_bytes(b"edited")
+    assert f"Wrote {second}." in printed("report", str(stored_sweep), option)
+    assert Path(first).read_bytes() == b"edited"
+
+
+def test_a_tidy_table_has_the_format_of_its_suffix(stored_sweep):
+    for name in ("table.XLSX", "table.dta", "table.txt"):
+        printed("report", str(stored_sweep), "--tidy", name)
+    expected = Results(stored_sweep).tidy()["estimate"].tolist()
+    for table in (pd.read_stata("table.dta"), pd.read_csv("table.txt")):
+        assert table["estimate"].tolist() == pytest.approx(expected, nan_ok=True)
+    assert "xl/workbook.xml" in ZipFile("table.XLSX").namelist()
+
+
+@pytest.mark.parametrize(
+    ("command", "suffix"),
+    [
+        ("report . --tidy table.parquet", ".csv or .xlsx or .dta"),
+        ("run --log events.csv", ".jsonl"),
+        ("talks --log events.jsonl.gz", ".jsonl"),
+        ("play --seat usa --save game.docx", ".json"),
+        pytest.param("findings --stored --out findings.html", ".md", marks=pytest.mark.slow),
+        ("paper --archive results.tar", ".zip"),
+    ],
+)
+def test_the_suffix_of_another_format_is_refused(command, suffix):
+    done = ceasefire(*command.split())
+    assert done.exit_code == 2 and f"ends in {suffix}" in " ".join(done.stderr.split())
+    assert not list(Path().iterdir())
+
+
+def test_a_study_is_not_saved_under_the_suffix_of_another_format():
+    with pytest.raises(BadInput, match=r"ends in \.toml"):
+        Study(parameters={"reliability": [0.5]}).save("study.json")
+
+
+def test_calls_that_overlap_get_a_folder_each():
+    study = compare_study(["multi-tier"])
+    with new_folder(study, 1) as first, new_folder(study, 1) as second:
+        assert (first.name, second.name) == ("compare-seed1", "compare-seed1-2")
+    assert not list(Path().iterdir())
+
+
+TALKS = Study(kind="talks", parameters={"talks.protocol": ["alternating"]})
+ROUTES = {
+    "compare": lambda: compare(**SMALL),
+    "sweep": lambda: sweep({"reliability": [0.5]}, **SMALL),
+    "talks": lambda: sweep_talks(TALKS),
+    "runner": lambda: run_sweep(compare_study(["multi-tier"]), runs=4, workers=1),
+    "command": lambda: compare_command(["multi-tier"], runs=4, workers=1),
+    "command for talks": lambda: run_talks(TALKS, Options()),
+}
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_a_default_folder_is_claimed_before_it_is_locked_and_goes_if_it_stays_empty(route, monkeypatch):
+    def refuse(folder):
+        raise BadInput("claimed", folder.is_dir(), "")
+
+    monkeypatch.setattr("experiments.sweep.FolderLock", refuse)
+    monkeypatch.setattr("api.talks._simulate_package_values", lambda *_: None)
+    with pytest.raises(BadInput, match="claimed: got True"):
+        ROUTES[route]()
     assert not list(Path().iterdir())
