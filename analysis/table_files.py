@@ -20,6 +20,8 @@ LONGEST_SHEET = 31  # Excel's limit on sheet names
 LONGEST_NAME, LONGEST_LABEL = 32, 80  # Stata's limits on variable names and labels
 FORMULA = re.compile(r"(?:[\t\r]|[\s\u200b\ufeff]*[=+\-@\uff1d\uff0b\uff0d\uff20]).", re.DOTALL)
 """Matches the start of text that a spreadsheet would read as a formula, including full-width signs."""
+NEEDS_QUOTES = re.compile(r'["\n]|,(?![ \d])')
+"""Matches a quotation mark, a line break, or a comma that is neither punctuation nor part of a number."""
 DIGITS = 10
 """Number of significant digits in CSV files: more than any estimate needs, and few enough to be reproducible."""
 TABLE_SUFFIXES = (".csv", ".xlsx", ".dta")
@@ -29,22 +31,32 @@ JOIN = ";"
 
 def csv_text(frame: pd.DataFrame) -> str:
     """Return a data frame as CSV text, with `DIGITS` significant digits, empty cells for NaN and formulas escaped."""
-    lines = [",".join(cell(spreadsheet_text(str(name))) for name in frame.columns)]
-    lines += [
-        ",".join(cell(spreadsheet_text(value)) for value in row) for row in frame.itertuples(index=False)
-    ]
+    lines = [",".join(_csv_cell(str(name)) for name in frame.columns)]
+    lines += [",".join(map(_csv_cell, row)) for row in frame.itertuples(index=False)]
     return "\n".join(lines) + "\n"
 
 
+def _csv_cell(value: object) -> str:
+    text = cell(spreadsheet_text(value))
+    return _quoted(text) if "," in text and not text.startswith('"') else text
+
+
 def cell(value: object) -> str:
-    """Format one value as a CSV cell: empty for NaN, and quoted if necessary."""
+    """Format one value as it appears in a table, and as it identifies a design point there; empty for NaN.
+
+    A list such as ``GBR,FRA`` is quoted, so that it reads as one value. The commas of a label are left alone.
+    """
     if isinstance(value, bool | np.bool_):
         return "true" if value else "false"
     if isinstance(value, float | np.floating):
         number = float(value)
         return "" if math.isnan(number) else format(number + 0.0, f".{DIGITS}g")  # + 0.0: no -0
     text = str(value)
-    return '"' + text.replace('"', '""') + '"' if any(mark in text for mark in ',"\n') else text
+    return _quoted(text) if NEEDS_QUOTES.search(text) else text
+
+
+def _quoted(text: str) -> str:
+    return '"' + text.replace('"', '""') + '"'
 
 
 def spreadsheet_text(value: Any) -> Any:

@@ -19,7 +19,7 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.frameworks import TIER_KEYS
 from environment.plain_values import plain_arguments, whole_number
-from experiments.running.progress import stage
+from experiments.running.progress import showing_progress, stage
 from experiments.running.warmup import warm
 from experiments.scenario import resolve
 
@@ -46,6 +46,7 @@ def design(
     scenario: str | os.PathLike[str] = "baseline",
     seed: int = 1,
     workers: Workers = None,
+    progress: bool = True,
     settings: Mapping[str, Any] | None = None,
     **keywords: Any,
 ) -> DesignResult:
@@ -75,6 +76,8 @@ def design(
         Seed of the search and of the simulations.
     workers : int or map-like callable, optional
         Number of processes, by default one per core. A callable is used as ``workers(function, tasks)``.
+    progress : bool, default True
+        Whether to show progress on standard error.
     settings : mapping, optional
         Parameter values by dotted key.
     **keywords
@@ -121,7 +124,7 @@ def design(
     )
     resolve(PLAN, scenario, values)  # rejects bad settings before any work
     evaluation: SimulatedEvaluation | ExactEvaluation
-    with worker_map(workers) as mapped:
+    with worker_map(workers) as mapped, showing_progress(progress):
         if simulated:
             evaluation = SimulatedEvaluation(runs, question.seed, scenario, values)
             warm()

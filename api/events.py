@@ -14,6 +14,7 @@ from api.errors import names_arguments
 from api.inputs import FrameworkLike, framework_source, merged_settings, name_or_path
 from api.pool import Map, Workers, worker_map
 from environment.errors import BadInput
+from experiments.running.progress import showing_progress
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -36,6 +37,7 @@ def compare_events(
     seed: int = 1,
     workers: Workers = 1,
     mapped: Map = map,
+    progress: bool = True,
     **keywords: Any,
 ) -> Comparison:
     """Compare a real cease-fire with simulated ones that were still in force on its last day.
@@ -64,6 +66,8 @@ def compare_events(
         Number of processes; None for one per core. A callable is used as ``workers(function, tasks)``.
     mapped : callable
         Another name for a callable `workers`.
+    progress : bool, default True
+        Whether to show progress on standard error.
     **keywords
         Parameter values as keywords, such as ``reliability=0.9``.
 
@@ -93,7 +97,7 @@ def compare_events(
         merged_settings(settings, keywords),
     )
     try:
-        with worker_map(workers if mapped is map else mapped) as apply:
+        with worker_map(workers if mapped is map else mapped) as apply, showing_progress(progress):
             return comparison.compare_events(
                 frame,
                 start,

@@ -14,6 +14,7 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import custom_parties
+from experiments.running.progress import showing_progress
 from experiments.running.warmup import warm
 from experiments.scenario import Scenario, partner_tiers, resolve
 
@@ -33,6 +34,7 @@ def learn(
     scenario: str | os.PathLike[str] = "baseline",
     seed: int = 1,
     workers: Workers = None,
+    progress: bool = True,
     settings: Mapping[str, Any] | None = None,
     **keywords: Any,
 ) -> LearningResult:
@@ -63,6 +65,8 @@ def learn(
         Seed of the evaluation, as in `compare`. The search uses another seed that is derived from it.
     workers : int or map-like callable, optional
         Number of processes, by default one per core. A callable is used as ``workers(function, tasks)``.
+    progress : bool, default True
+        Whether to show progress on standard error.
     settings : mapping, optional
         Parameter values by dotted key.
     **keywords
@@ -102,7 +106,7 @@ def learn(
     _check(resolved)
     announce_unused_settings(resolved)
     warm()
-    with worker_map(workers) as mapped:
+    with worker_map(workers) as mapped, showing_progress(progress):
         estimates, policies = train_and_evaluate(resolved, generations, runs, seed, mapped)
     if words := describe_setup(values, resolved.name):
         policies = policies.assign(settings=words)  # saved with the result

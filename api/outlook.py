@@ -42,6 +42,7 @@ def outlook(
     runs: int | None = None,
     seed: int = 1,
     workers: Workers = None,
+    progress: bool = True,
     settings: Mapping[str, Any] | None = None,
     **keywords: Any,
 ) -> OutlookResults:
@@ -64,7 +65,7 @@ def outlook(
         A built-in name or a TOML file.
     runs : int, optional
         The number of histories. The default is 2,000, or up to 40,000 so that about 1,000 match.
-    seed, workers, settings, **keywords
+    seed, workers, progress, settings, **keywords
         As for `sweep`. Settings apply from day 0, and may be ranges.
 
     Returns
@@ -98,6 +99,7 @@ def outlook(
     )
     from experiments.engines import custom_parties
     from experiments.histories import batches
+    from experiments.running.progress import showing_progress
     from experiments.running.warmup import warm
     from experiments.scenario import resolve_with_ranges
 
@@ -116,7 +118,7 @@ def outlook(
     for key, rule in custom_parties(new.values).items():
         raise BadInput(key, rule, "a built-in decision rule, because the outlook uses the compiled engine")
     warm()
-    with worker_map(workers) as mapped:
+    with worker_map(workers) as mapped, showing_progress(progress):
         in_force = matches = _simulated(mapped, batches(continued, seed, first, day))
         if attacks is not None and len(in_force):
             matches = in_force[in_force["major_attacks"] == attacks]
@@ -148,8 +150,13 @@ def _simulated(mapped: Map, tasks: list[Batch]) -> pd.DataFrame:
     import pandas as pd
 
     from experiments.histories import futures
+    from experiments.running.progress import SOON, bar
 
-    rows = [row for batch in mapped(futures, tasks) for row in batch]
+    rows = []
+    with bar(len(tasks), "simulating histories", "batch", quiet=SOON) as progress:
+        for batch in mapped(futures, tasks):
+            rows += batch
+            progress.update(1)
     rows.sort(key=lambda row: row["replication"])
     return pd.DataFrame(rows)
 

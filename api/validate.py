@@ -17,7 +17,7 @@ from environment.errors import BadInput, nearest
 from environment.plain_values import plain_arguments, whole_number
 from experiments.posterior import draws as posterior_draws
 from experiments.posterior import spaced_draws
-from experiments.running.progress import bar, counted
+from experiments.running.progress import bar, counted, showing_progress
 from experiments.running.warmup import warm
 
 CHECKS = ("patterns", "directions")
@@ -56,6 +56,7 @@ def validate(
     draws: int | None = None,
     seed: int = 1,
     workers: Workers = None,
+    progress: bool = True,
 ) -> PatternValidation | DirectionValidation:
     """Compare the model with evidence or with theory, and return a verdict for each comparison.
 
@@ -74,6 +75,8 @@ def validate(
         Seed of the simulations.
     workers : int or map-like callable, optional
         Number of processes, by default one per core. A callable is used as ``workers(function, tasks)``.
+    progress : bool, default True
+        Whether to show progress on standard error.
 
     Returns
     -------
@@ -113,13 +116,13 @@ def validate(
         if file is not None:
             raise BadInput("file", file, 'a file of predictions only with check="directions"')
         draws = PATTERN_DRAWS if draws is None else whole_number("draws", draws)
-        with worker_map(workers) as mapped:
+        with worker_map(workers) as mapped, showing_progress(progress):
             return _patterns(runs or PATTERN_RUNS, draws, seed, mapped)
     if draws is not None:
         raise BadInput("draws", draws, 'posterior draws only with check="patterns"')
     if file is not None and not isinstance(file, str | os.PathLike):
         raise BadInput("file", file, "the path of a TOML file")
-    with worker_map(workers, ARMS_AT_ONCE) as mapped:
+    with worker_map(workers, ARMS_AT_ONCE) as mapped, showing_progress(progress):
         return _directions(os.fspath(file) if file else None, runs or PAIRS, seed, mapped)
 
 

@@ -31,6 +31,11 @@ END_SCORE = NormalDist().inv_cdf(0.95)
 """The standard normal score of a range's high end."""
 NUMBER = r"\s*([-+]?(?:\d+(?:\.\d+)?|\.\d+)(?:[eE][-+]?\d+)?)\s*"
 RANGE = re.compile(rf"{NUMBER}\.\.(?!\.){NUMBER}")
+LOOSE_END = r"(-?(?:\d+(?:[.,]\d+)?|\.\d+))\s*(%?)"
+LOOSE_RANGE = re.compile(
+    rf"(?:between|from)?[\s(\[]*{LOOSE_END}\s*(?:to|and|, |\.\.+|[-:;\u2010-\u2015\u2212\u2026])\s*{LOOSE_END}[\s)\]]*"
+)
+"""Matches other ways of writing a range: ``0.15-0.6``, ``15 to 60%``, ``[0.15, 0.6]``."""
 WIDEST = 1e9
 """Takes the place of a bound that a setting lacks."""
 
@@ -122,6 +127,19 @@ def refuse_ranges(settings: Mapping[str, Any], where: str) -> None:
             "except with fixed parameters, in a sampled study or in talks"
         )
         raise BadInput(key, text, allowed, where=where)
+
+
+def refuse_misspelt_ranges(settings: Mapping[str, Any], where: str) -> None:
+    """Raise `BadInput`, suggesting the form LOW..HIGH, if a numeric setting is a range in another notation."""
+    for key, value in settings.items():
+        if key == DAYS or not isinstance(value, str | list | tuple) or ends_of(value):
+            continue
+        match = LOOSE_RANGE.fullmatch(" ".join(str(value).lower().split()))
+        if match and _bounds(key):
+            scale = 100 if match[2] or match[4] else 1
+            low, high = sorted(float(end.replace(",", ".")) / scale for end in (match[1], match[3]))
+            allowed = "one number, or a 90% range LOW..HIGH of two plain numbers"
+            raise BadInput(key, value, allowed, where=where, nearest=f"{low:.10g}..{high:.10g}")
 
 
 def with_values(settings: Mapping[str, Any], where: str, scores: Mapping[str, float]) -> dict[str, Any]:

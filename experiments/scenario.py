@@ -33,7 +33,7 @@ from experiments import earlier_versions, what_ifs
 from experiments.earlier_versions import earlier_version, selected_version, version_defaults
 from experiments.keys import nearest_key, patched, refuse_two_names
 from experiments.plain_names import INCENTIVE, VIOLATOR, stored_framework, stored_settings
-from experiments.ranges import SCORES, ranges_in, refuse_ranges, with_values
+from experiments.ranges import SCORES, ranges_in, refuse_misspelt_ranges, refuse_ranges, with_values
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -216,6 +216,8 @@ def resolve_with_ranges(
     Run the result only through `experiments.parameter_sets.replication_scenario`. An engine would use the medians.
     """
     (name, patch, where), changes = read_patch(scenario), plain_settings(settings)
+    refuse_misspelt_ranges(patch, where)
+    refuse_misspelt_ranges(changes, "--set")
     if not (ranges_in(patch) or ranges_in(changes)):
         return resolve(framework, scenario, changes, days)
     source = {"name": name, "set": with_values(patch, where, {})} if ranges_in(patch) else scenario

@@ -65,11 +65,11 @@ Setting = Annotated[Any, BeforeValidator(_setting)]
 Values = Annotated[tuple[Scalar, ...], Field(min_length=1)]
 Name = Annotated[str, StringConstraints(pattern=r"^[a-z0-9][a-z0-9-]{0,63}$")]
 Label = Annotated[str, StringConstraints(pattern=r"^[a-z][a-z_]{0,31}$")]
-ValueName = Annotated[str, StringConstraints(pattern=r"^[^\s,;\"][^,;\"\x00-\x1f]{0,63}$")]
+ValueName = Annotated[str, StringConstraints(pattern=r"^[^\s;\"][^;\"\x00-\x1f]{0,63}$")]
 PATTERNS = {
     "^[a-z0-9": f"{NAME}, at most 64",
     "^[a-z]": "lower-case letters and underscores, at most 32",
-    "^[^": "a text without commas, semicolons and quotes, at most 64 characters",
+    "^[^": "a text without semicolons and quotes, at most 64 characters",
 }
 """Descriptions of the allowed texts, by the beginning of their pattern."""
 Text = Annotated[str, StringConstraints(strict=True, min_length=1, max_length=4000)]

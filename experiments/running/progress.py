@@ -5,7 +5,8 @@ from __future__ import annotations
 import sys
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextvars import ContextVar
 from typing import Any, Self
 
 from tqdm import tqdm
@@ -13,6 +14,17 @@ from tqdm import tqdm
 EVERY = 30.0  # seconds between two lines
 SOON = 3.0  # seconds after which a usually short task starts to show progress
 MANY = 200  # tasks with fewer items never show progress
+_IS_SHOWN = ContextVar("is_shown", default=True)
+
+
+@contextmanager
+def showing_progress(is_shown: bool) -> Iterator[None]:
+    """Show or hide every progress bar that is started within the block."""
+    token = _IS_SHOWN.set(is_shown)
+    try:
+        yield
+    finally:
+        _IS_SHOWN.reset(token)
 
 
 def above_bars() -> AbstractContextManager[None]:
@@ -92,6 +104,8 @@ def bar(
     quiet
         Seconds before anything is shown.
     """
+    if not _IS_SHOWN.get():
+        return tqdm(total=total, disable=True)
     if not sys.stderr.isatty():
         return Lines(total, initial, what, unit, quiet)
     return tqdm(

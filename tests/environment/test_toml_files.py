@@ -163,7 +163,7 @@ def test_the_error_for_an_oversized_number_gives_the_allowed_range(tmp_path):
 @pytest.mark.parametrize(
     ("text", "fault"),
     [
-        ('named.one."a, b" = {}', "named.one.a, b: got 'a, b'; allowed: a text without commas"),
+        ('named.one."a; b" = {}', "named.one.a; b: got 'a; b'; allowed: a text without semicolons"),
         ('named.One."a" = {}', "named.One: got 'One'; allowed: lower-case letters and underscores"),
         ('name = "My study"\nparameters.reliability = [0.2]', "name: got 'My study'; allowed: lower-case letters"),
     ],
