@@ -8,11 +8,36 @@ from dataclasses import dataclass, replace
 from html import escape
 from typing import TYPE_CHECKING
 
-from environment.formatting import aligned, filled
+from environment.formatting import aligned, filled, listed
 
 if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
+
+MOST_CLAUSES = 5
+"""The number of settings that one sentence can state. More are shown as a list."""
+
+
+class Clauses(str):
+    """Settings in words: a text that fits after "if", with its separate clauses as `items`."""
+
+    items: Sequence[str] = ()
+
+    @classmethod
+    def of(cls, items: Sequence[str]) -> Clauses:
+        """Join clauses with commas or, if any has a comma of its own, with semicolons."""
+        if len(items) > 1 and any(", " in item or " and " in item for item in items):
+            mark = ";" if any(", " in item for item in items) else ","
+            clauses = cls(f"{mark} ".join([*items[:-1], f"and {items[-1]}"]))
+        else:
+            clauses = cls(listed(items) if items else "")
+        clauses.items = tuple(items)
+        return clauses
+
+
+def long_list(settings: str) -> Sequence[str]:
+    """Return the clauses of settings that are too many for one sentence; otherwise nothing."""
+    return settings.items if isinstance(settings, Clauses) and len(settings.items) > MOST_CLAUSES else ()
 
 
 @dataclass(frozen=True)
@@ -45,12 +70,20 @@ class Answer:
         """The sentences of the answer, followed by the user's settings."""
         return " ".join([*self.sentences, *assuming(self.settings)])
 
+    @property
+    def lead(self) -> str:
+        """The `paragraph` or, if the settings need a list, its sentences and the words that introduce that list."""
+        if long_list(self.settings):
+            return " ".join([*self.sentences, "This assumes that:"])
+        return self.paragraph
+
     def text(self) -> str:
         """Return the answer as plain text."""
+        items = [filled(item, first="- ", rest="  ") for item in long_list(self.settings)]
         table = aligned(self.heads, self.rows) if self.rows else ""
         parts = [
             filled(self.question),
-            filled(self.paragraph),
+            "\n".join([filled(self.lead), *items]),
             table,
             "\n".join(map(filled, self.notes)),
         ]
@@ -65,12 +98,21 @@ class Answer:
         )
         table = f"<table><thead><tr>{heads}</tr></thead><tbody>{body}</tbody></table>" if self.rows else ""
         notes = f"<p><small>{'<br>'.join(map(escape, self.notes))}</small></p>" if self.notes else ""
-        return f"<p><strong>{escape(self.question)}</strong></p><p>{escape(self.paragraph)}</p>{table}{notes}"
+        items = "".join(f"<li>{escape(item)}</li>" for item in long_list(self.settings))
+        lead = f"<p>{escape(self.lead)}</p><ul>{items}</ul>" if items else f"<p>{escape(self.lead)}</p>"
+        return f"<p><strong>{escape(self.question)}</strong></p>{lead}{table}{notes}"
 
 
 def assuming(settings: str) -> list[str]:
     """Return the sentence that states a user's settings, in a list that is empty if there are none."""
     return [f"This assumes that {settings}."] if settings else []
+
+
+def assuming_briefly(settings: str) -> list[str]:
+    """Return the sentence of `assuming` for a chart, which has no room for a long list."""
+    if items := long_list(settings):
+        return [f"This assumes {len(items)} settings, which are listed with the answer."]
+    return assuming(settings)
 
 
 class Result(ABC):

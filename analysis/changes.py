@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.answer import Answer, Result, assuming, axes_or_new
+from analysis.answer import Answer, Clauses, Result, assuming_briefly, axes_or_new, long_list
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import (
     ATTACKS,
@@ -38,6 +38,7 @@ from analysis.figures.frame import house_style, rendered
 from analysis.quantities import HOLDS, LASTS, QUANTITIES, UNMEANT, Arm
 from analysis.released_keys import CONTRIBUTION_KEY, LIKELY_ROWS
 from analysis.results import Results
+from analysis.results_folder import open_results
 from analysis.setting_words import describe_settings, value_words
 from analysis.stored_tables import first_failure
 from analysis.study_answer import CLEAR, Line, capital, format_value
@@ -45,6 +46,7 @@ from analysis.tidy import MAIN, Selection, selections, tidy_frame
 from environment.errors import BadInput, RunFailed, notice
 from environment.formatting import format_percent, format_points, told_apart
 from environment.parameters import expanded
+from environment.user_files import user_path
 from experiments.keys import setting_of
 from experiments.parameter_sets import BLOCK
 from experiments.plain_names import CALIBRATED, INCENTIVE, VIOLATOR, stored_settings
@@ -131,7 +133,7 @@ class ChangeResults(Result):
         BadInput
             If the folder holds no what-if.
         """
-        if changed := stored_changes(Results(folder)):
+        if isinstance(changed := open_answer(folder), ChangeResults):
             return changed
         raise BadInput(
             "folder", str(folder), "the results of a comparison with changes; Results opens any other"
@@ -168,13 +170,13 @@ class ChangeResults(Result):
                     for case, row in zip(CASES, self._cases(selection, point, change), strict=True):
                         yield {"framework": own.framework, **named, "case": case}, name, row
 
-    def memo(self, path: str | Path = "memo.docx") -> Path:
+    def memo(self, path: str | Path | None = None) -> Path:
         """Write a one-page Word memo of the what-if, as `Results.memo` does.
 
         Parameters
         ----------
-        path : str or Path, default "memo.docx"
-            The file to write. An existing file is overwritten.
+        path : str or Path, optional
+            The file to write or replace. The default is ``memo.docx`` or, if that exists, ``memo-2.docx`` and so on.
 
         Returns
         -------
@@ -182,10 +184,15 @@ class ChangeResults(Result):
             The path of the file.
         """
         from analysis.memo import write_memo
+        from analysis.reproduction import Reproduction
 
         answer = self._single(titled=True) if self._is_single else self._ranking()
         answer = replace(answer, notes=[*answer.notes, *self.results.failure_notes()])
-        return write_memo(path, answer, self.plot, self.results.source, self.command)
+        if self._is_single:
+            reproduction = Reproduction.of_folder(self.results.source, self.changes[0])
+        else:
+            reproduction = Reproduction.of_folder(self.results.source, options=["--assumptions"])
+        return write_memo(path, answer, self.plot, reproduction)
 
     @property
     def command(self) -> str:
@@ -227,7 +234,7 @@ class ChangeResults(Result):
         (self._plot_single if self._is_single else self._plot_ranking)(axes)
         notes = [self._difference_sentence()] if self._is_single else []
         notes += [
-            *assuming(self._settings),
+            *assuming_briefly(self._settings),
             self.basis_note().replace("Brackets", "Bars"),
             *wording.study.caveats(),
         ]
@@ -252,7 +259,10 @@ class ChangeResults(Result):
         ]
 
     def _size(self) -> tuple[float, float]:
-        heading = len(self.finding()) // TITLE_LETTERS + len(self._settings) // NOTE_LETTERS
+        heading = (
+            len(self.finding()) // TITLE_LETTERS
+            + len("".join(assuming_briefly(self._settings))) // NOTE_LETTERS
+        )
         return WIDTH, height_for([*map(wrapped_label, self._labels())]) + 0.2 * heading
 
     def _plot_single(self, axes: Axes) -> None:
@@ -372,6 +382,10 @@ class ChangeResults(Result):
             {*map(setting_of, (*each, *expanded(stored_settings(each))))}
             for each in (self.results.study.settings, self.changes[0])
         )
+        changed = long_list(describe_settings(self.changes[0]))
+        if changed or (long_list(words) and own & new):
+            before = [f"before the change, {clause}" for clause in words.items]
+            return Clauses.of([*before, *(f"after the change, {clause}" for clause in changed)])
         return f"{words} before the change" if words and self._is_single and own & new else words
 
     def _cases(
@@ -394,7 +408,10 @@ class ChangeResults(Result):
         return self._cases(Selection(self._survival), self._answer_arms[1][0])
 
     def _condition(self, change: int = 0) -> str:
-        return describe_settings(self.changes[change]) or "nothing changes"
+        words = describe_settings(self.changes[change])
+        if clauses := long_list(words):
+            return f"{len(clauses)} settings change"
+        return words or "nothing changes"
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
@@ -464,6 +481,7 @@ class ChangeResults(Result):
             * bool(error >= 0),
             f"The {CONTRIBUTION} is the gain over {UKRAINE_ALONE}. "
             + ("This is not a forecast." if UNMEANT in self.changes[0] else wording.assumption_note()),
+            *wording.early_period_notes(),
             *self.results.study.caveats(),
         ]
         return Answer(f"What if {self._condition()}?", sentences, heads, rows, notes, self._settings)
@@ -507,6 +525,7 @@ class ChangeResults(Result):
         notes = [
             f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
             self.basis_note(),
+            *wording.early_period_notes(),
             *self.results.study.caveats(),
         ]
         heads = ["assumption", "key", "change at one value", "at the other"]
@@ -519,6 +538,15 @@ class ChangeResults(Result):
         return f"{format_value(key, value)}: {self._signed(change)}" + f" ± {format_points(error, 1)}" * (
             error >= 0
         )
+
+
+def open_answer(folder: str | Path) -> Results | ChangeResults:
+    """Open the results that a folder was made for: its what-if if it has one, and otherwise its comparison or sweep."""
+    place = user_path(folder, "folder")
+    if not has_changes(place):
+        return Results(folder)
+    results = Results.from_folder(open_results(place, runs_alone=True))
+    return stored_changes(results) or results
 
 
 def stored_changes(results: Results, partial: bool = False) -> ChangeResults | None:

@@ -121,9 +121,17 @@ def format_parameter(key: str, value: float, percent: str = ".3g", plain: str = 
 
 
 def framework_title(framework: str, study: Study | None = None) -> str:
-    """Return the title of a built-in framework or of a study's framework file, or else the name itself."""
+    """Return the title of a built-in framework or of a study's framework file, or else the name itself.
+
+    Files of one study that share a title are told apart by their names or, if those are equal too, by a number.
+    """
     from environment import frameworks
 
     if study and framework in study.files:
-        return str(study.files[framework].get("title") or framework)
+        title, name = (study.files[framework].get(key) or framework for key in ("title", "name"))
+        same_title = [file for file, content in study.files.items() if content.get("title") == title]
+        same_name = [file for file in same_title if study.files[file].get("name") == name]
+        if len(same_name) > 1:
+            return f"{title} ({name}, no. {same_name.index(framework) + 1})"
+        return f"{title} ({name})" if len(same_title) > 1 else str(title)
     return frameworks.load(framework).title if framework in frameworks.shipped() else str(framework)

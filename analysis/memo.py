@@ -19,15 +19,14 @@ from docx.shared import Pt, RGBColor
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 
-from analysis.answer import Answer
-from analysis.figures.estimates import WIDTH, height_for
+from analysis.answer import Answer, long_list
+from analysis.figures.estimates import NOTES, WIDTH, height_for
 from analysis.figures.frame import house_style, printable
-from analysis.results_folder import ResultsFolder
+from analysis.reproduction import Reproduction
 from analysis.study_answer import capital
 from environment.errors import BadInput
-from environment.user_files import user_path, write_file
-from experiments.identity import describe_other_version, is_reproducible
-from experiments.study_commands import FROM_FILE
+from environment.user_files import user_path, write_file, write_new_file
+from experiments.identity import is_reproducible
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -46,8 +45,13 @@ AUTHORS, TITLE = (
 PAGE_WIDTH, PAGE_HEIGHT, MARGIN = 595, 842, 48
 """An A4 page. All lengths are in points."""
 TEXT_WIDTH = PAGE_WIDTH - 2 * MARGIN
-SIZES = {"Heading 1": 13, "Normal": 10, "Body Text 3": 8, "Body Text 2": 7}
-HEADING, BODY, SMALL, DENSE = SIZES
+SIZES = {"Heading 1": 13, "Normal": 10, "Body Text 3": 8, "Body Text 2": 7, "List Bullet": 8, "macro": 8}
+HEADING, BODY, SMALL, DENSE, ITEM, CODE = SIZES
+DEFAULT_NAME = "memo.docx"
+ANNEX = "Annex: the files that reproduce these results"
+LANGUAGE = "en-GB"
+WORD_VERSION = "15"
+"""The version of the file format that Word 2013 and later open without Compatibility Mode."""
 LEADING, GAP, CELL_MARGINS = 1.2, 4, 12
 LETTER = 0.54
 """The mean width of a letter as a share of the font size. It allows for a wider substitute for Arial."""
@@ -63,38 +67,45 @@ def write_memo(
     path: object,
     answer: Answer,
     plot: Callable[[Axes], object],
-    stored: ResultsFolder | Mapping[str, Any],
-    command: str,
+    reproduction: Reproduction,
     spacing: float = 0.26,
 ) -> Path:
     """Write a memo and return its path.
 
     Parameters
     ----------
+    path
+        The file to write or replace. If it is None, a new file is written in the working directory.
     answer, plot
         The printed answer of a result, and the method that plots it.
-    stored, command
-        Its results folder (or the provenance of runs that were not stored), and the command that repeats its runs.
+    reproduction
+        How to repeat its runs. Any files that this takes follow the first page, as an annex.
     spacing
         The least distance in inches between the lines of its chart.
     """
-    target = memo_path(path)
+    target = None if path is None else memo_path(path)
     page = _Page(answer.question)
     page.add_text(answer.question, HEADING)
-    page.add_text(answer.paragraph, BODY)
+    page.add_text(answer.lead, BODY)
+    for item in long_list(answer.settings):
+        page.add_text(item, ITEM)
     if answer.rows:
         page.add_table([answer.heads, *answer.rows])
     page.add_text(" ".join(answer.notes))
     place = page.document.add_paragraph()
+    for differences in reproduction.frameworks:
+        page.add_text(differences, label="Framework")
     page.add_text(LIMITS, label="Limits")
-    page.add_text(_citation(stored if isinstance(stored, Mapping) else stored.provenance), label="Cite as")
-    page.add_text(
-        command if isinstance(stored, Mapping) else _reproduction(stored, command), label="To reproduce"
-    )
+    page.add_text(_citation(reproduction.provenance), label="Cite as")
+    page.add_text(reproduction.instructions(), label="To reproduce")
     if answer.rows:
         page.add_chart(place, plot, spacing)
+    if reproduction.files and is_reproducible(reproduction.provenance):
+        page.add_annex(reproduction.files)
     content = io.BytesIO()
     page.document.save(content)
+    if target is None:
+        return write_new_file(DEFAULT_NAME, content.getvalue())
     return write_file(target, content.getvalue())
 
 
@@ -108,19 +119,10 @@ def memo_path(path: object, argument: str = "path") -> Path:
 
 def _citation(provenance: Mapping[str, Any]) -> str:
     release = (provenance.get("versions") or {}).get("ceasefire", "unknown")
-    day = str(provenance.get("created", ""))[:10]
-    return (
-        f"{AUTHORS}. {TITLE}. Software release {release}, model version {provenance['semantics']}."
-        + f" Simulated on {day}." * bool(day)
-    )
-
-
-def _reproduction(stored: ResultsFolder, command: str) -> str:
-    if not is_reproducible(stored.provenance):
-        return describe_other_version(stored.provenance)
-    if command == FROM_FILE:
-        return f"Take study.toml from the results folder “{stored.folder.absolute().name}” and run: {command}"
-    return command
+    citation = f"{AUTHORS}. {TITLE}. Software release {release}, model version {provenance['semantics']}."
+    if day := str(provenance.get("created", ""))[:10]:
+        return f"{citation} Simulated on {day}."
+    return citation
 
 
 class _Page:
@@ -134,16 +136,20 @@ class _Page:
         section.left_margin = section.right_margin = section.top_margin = section.bottom_margin = Pt(MARGIN)
         about.title, about.author, about.comments = printable(title)[:255], "", ""
         about.created = about.modified = datetime.now(UTC)
+        about.language, about.last_modified_by = LANGUAGE, ""
+        settings, styles = self.document.settings.element, self.document.styles.element
+        for mode in settings.xpath(".//w:compatSetting[@w:name='compatibilityMode']"):
+            mode.set(qn("w:val"), WORD_VERSION)
+        for language in (*styles.xpath(".//w:lang"), *settings.xpath(".//w:themeFontLang")):
+            language.set(qn("w:val"), LANGUAGE)
         for name, size in SIZES.items():
             style = self.document.styles[name]
             style.element.get_or_add_rPr().get_or_add_rFonts().attrib.clear()  # a theme's font would take precedence
-            style.font.name, style.font.size, style.font.color.rgb = "Arial", Pt(size), RGBColor(0, 0, 0)
+            style.font.name = "Courier New" if name == CODE else "Arial"
+            style.font.size, style.font.color.rgb = Pt(size), RGBColor(0, 0, 0)
             spacing = style.paragraph_format
-            spacing.space_before, spacing.space_after, spacing.line_spacing = (
-                Pt(GAP),
-                Pt(GAP * (name == BODY)),
-                1.0,
-            )
+            spacing.space_before, spacing.line_spacing = Pt(GAP), 1.0
+            spacing.space_after = Pt(GAP if name in (BODY, ITEM) else 0)
 
     def add_text(self, text: str, style: str = SMALL, label: str = "") -> None:
         """Add a paragraph, which may begin with a bold label."""
@@ -151,7 +157,15 @@ class _Page:
         if label:
             paragraph.add_run(f"{label}: ").bold = True
         paragraph.add_run(printable(text) if label else _typeset(text))
-        self.room -= _height(paragraph.text, SIZES[style], TEXT_WIDTH) + GAP
+        self.room -= _height(paragraph.text, SIZES[style], TEXT_WIDTH) + (0 if style == ITEM else GAP)
+
+    def add_annex(self, files: Mapping[str, str]) -> None:
+        """Add the text of some files on a new page, unchanged, so that it can be copied."""
+        heading = self.document.add_paragraph(ANNEX, HEADING)
+        heading.paragraph_format.page_break_before = True
+        for name, text in files.items():
+            self.document.add_paragraph(style=BODY).add_run(printable(name)).bold = True
+            self.document.add_paragraph(text.strip(), CODE)
 
     def add_table(self, rows: Sequence[Sequence[str]]) -> None:
         """Add a table whose first row is its head. The first column gets the width that the others leave."""
@@ -195,14 +209,21 @@ class _Page:
                     labels = [textwrap.fill(label, 64) for label in labels]
                     axes.set_yticks(axes.get_yticks(), labels)
                 spare = min(3.1 + 0.2 * len(labels), self.room / TEXT_WIDTH * width)
-                figure.set_figheight(max(height_for(labels, spacing), spare))
+                figure.set_figheight(max(height_for(labels, spacing) + _long_heading(axes), spare))
                 if 0.9 * (full := TEXT_WIDTH * figure.get_figheight() / width) <= self.room:
                     break
             FigureCanvasAgg(figure).print_figure(image, format="png", dpi=200)
         room = self.room if self.room >= SMALLEST_SCALE * full else PAGE_HEIGHT - 5 * MARGIN
         picture = paragraph.add_run().add_picture(image, height=Pt(min(full, room)))
         picture._inline.attrib.update({"distL": "0", "distR": "0"})
-        picture._inline.docPr.set("descr", printable(axes.get_title("left")))
+        picture._inline.docPr.set("descr", printable(axes.get_title("left")).replace(r"\$", "$"))
+
+
+def _long_heading(axes: Axes) -> float:
+    """Return the height in inches by which a chart's title and notes exceed the usual six lines."""
+    notes = [text.get_text() for text in axes.texts if text.get_gid() == NOTES]
+    lines = sum(text.count("\n") + 1 for text in (axes.get_title("left"), *notes))
+    return 0.17 * max(0, lines - 6)
 
 
 def _typeset(text: str) -> str:

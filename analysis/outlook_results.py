@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -11,22 +11,22 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from analysis.answer import Answer, Result, assuming, axes_or_new
+from analysis.answer import Answer, Result, assuming_briefly, axes_or_new
 from analysis.estimates import Estimate, Paired
 from analysis.estimators import FEWEST_SETS, conditional_level
 from analysis.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
+from analysis.reproduction import Reproduction
 from analysis.residuals import adjusted_survival
 from analysis.setting_words import describe_setup
-from analysis.study_answer import CLEAR, capital
+from analysis.study_answer import CLEAR, capital, early_period_notes
 from analysis.tables import json_rows
-from analysis.tidy import tidy_frame
+from analysis.tidy import chosen_quantities, tidy_frame
 from environment.errors import CeasefireError
 from environment.formatting import BARE, between, counted, format_percent, format_points
 from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from experiments.identity import version_provenance
 from experiments.parameter_sets import COLUMN
-from packaging_support.names import VERSION
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -105,7 +105,7 @@ class OutlookResults(Result):
     seed: int
     histories: int
     futures: Mapping[str, pd.DataFrame]
-    _command: str = "ceasefire outlook"
+    _reproduction: Reproduction = field(default_factory=Reproduction.of_new_runs)
 
     @cached_property
     def _odds(self) -> dict[str, Odds]:
@@ -149,8 +149,13 @@ class OutlookResults(Result):
             rows, pd.Index([*self._odds], name="case"), ["survival", "p05", "p95", "war", "runs"]
         )
 
-    def tidy(self) -> pd.DataFrame:
+    def tidy(self, *quantities: str) -> pd.DataFrame:
         """Return ``survival`` and ``war_risk`` over the period ahead, with one row per case and quantity.
+
+        Parameters
+        ----------
+        *quantities : str
+            The quantities to list. The default is both.
 
         Returns
         -------
@@ -163,9 +168,9 @@ class OutlookResults(Result):
         ['framework', 'case', 'quantity', 'estimate', 'p05', 'p95', 'mc_error']
         """
         return tidy_frame(
-            ({"framework": self.scenario.framework.name, "case": case}, quantity, estimate)
+            ({"framework": self.scenario.framework.name, "case": case}, quantity, getattr(odds, quantity))
             for case, odds in self._odds.items()
-            for quantity, estimate in odds._asdict().items()
+            for quantity in chosen_quantities(quantities, Odds._fields) or Odds._fields
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
@@ -188,7 +193,7 @@ class OutlookResults(Result):
         """
         from analysis.figures.beliefs import plot_outlook, rows_size
 
-        notes = [*assuming(self._setup), *self._notes()]
+        notes = [*assuming_briefly(self._setup), *self._notes()]
         axes = axes_or_new(ax, rows_size([*self._odds], notes))
         return plot_outlook(
             axes,
@@ -198,13 +203,13 @@ class OutlookResults(Result):
             [note.replace("Brackets", "Bars") for note in notes],
         )
 
-    def memo(self, path: str | Path = "memo.docx") -> Path:
+    def memo(self, path: str | Path | None = None) -> Path:
         """Write a one-page Word memo of this answer, as `Results.memo` does.
 
         Parameters
         ----------
-        path : str or Path, default "memo.docx"
-            The file to write. An existing file is overwritten.
+        path : str or Path, optional
+            The file to write or replace. The default is ``memo.docx`` or, if that exists, ``memo-2.docx`` and so on.
 
         Returns
         -------
@@ -213,8 +218,7 @@ class OutlookResults(Result):
         """
         from analysis.memo import write_memo
 
-        provenance = {**version_provenance(self.scenario.model_version), "versions": {"ceasefire": VERSION}}
-        return write_memo(path, self.answer(), self.plot, provenance, self._command)
+        return write_memo(path, self.answer(), self.plot, self._reproduction)
 
     def figure_files(self) -> dict[str, bytes]:
         """Render the chart, and return its SVG, PNG and PDF files by name."""
@@ -225,7 +229,8 @@ class OutlookResults(Result):
 
         with house_style():
             figure = Figure(
-                rows_size([*self._odds], [*assuming(self._setup), *self._notes()]), layout="constrained"
+                rows_size([*self._odds], [*assuming_briefly(self._setup), *self._notes()]),
+                layout="constrained",
             )
             self.plot(figure.subplots())
             return rendered(figure, NAME, capital(self._finding), self.answer().paragraph)
@@ -318,6 +323,7 @@ class OutlookResults(Result):
             f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed}). "
             f"Monte Carlo standard error of survival: up to {error} points.",
             f"No major attack is under way on day {self.news.day:,}. {faith}This is not a forecast.",
+            *early_period_notes(self.days, self.scenario.values),
             *caveats([self.scenario.framework.name]),
         ]
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answer import Answer, Result, assuming, axes_or_new
+from analysis.answer import Answer, Result, assuming_briefly, axes_or_new
 from analysis.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, WITHOUT_RESPONSE
 from analysis.quantities import UNMEANT, VALUES_PEACE, WAR
 from analysis.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
@@ -21,7 +21,6 @@ from environment.errors import BadInput, nearest
 from environment.formatting import BARE, between, format_percent, format_points, told_apart
 from environment.plain_values import whole_number
 from experiments.ranges import RUNS, ends_of
-from experiments.study_commands import compare_again
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -117,7 +116,7 @@ class RangeResults(Result):
         faith = (
             "" if settings.get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT)) else f"{VALUES_PEACE} "
         )
-        notes = [*self.notes(), f"{faith}This is not a forecast."]
+        notes = [*self.notes(), *self.wording.early_period_notes(), f"{faith}This is not a forecast."]
         if not self.effects[0].is_clear or self._rivals():
             notes[-1] += f" More runs may decide: try {max(RUNS, 4 * self._runs):,}."
         return Answer(question, self.sentences(), heads, rows, notes, self.settings)
@@ -169,17 +168,17 @@ class RangeResults(Result):
              each.is_clear)
             for each in self.effects
         ]  # fmt: skip
-        notes = [*self.notes(), *assuming(self._fixed_settings)]
+        notes = [*self.notes(), *assuming_briefly(self._fixed_settings)]
         axes = axes_or_new(ax, rows_size([bar[0] for bar in bars], notes))
         return plot_tornado(axes, bars, self.finding(), self._noun, notes, self.quantity)
 
-    def memo(self, path: str | Path = "memo.docx") -> Path:
+    def memo(self, path: str | Path | None = None) -> Path:
         """Write a one-page Word memo of this answer, as `Results.memo` does.
 
         Parameters
         ----------
-        path : str or Path, default "memo.docx"
-            The file to write. An existing file is overwritten.
+        path : str or Path, optional
+            The file to write or replace. The default is ``memo.docx`` or, if that exists, ``memo-2.docx`` and so on.
 
         Returns
         -------
@@ -187,10 +186,14 @@ class RangeResults(Result):
             The path of the file.
         """
         from analysis.memo import write_memo
+        from analysis.reproduction import Reproduction
 
         assert self._source is not None
-        stored = self._source()
-        return write_memo(path, self.answer(), self.plot, stored, compare_again(stored.study))
+        reproduction = Reproduction.of_folder(self._source())
+        reproduction.remark = (
+            f"The command writes this table to {NAME}.csv (point {self.point}, quantity {self.quantity})."
+        )
+        return write_memo(path, self.answer(), self.plot, reproduction)
 
     def figure_files(self) -> dict[str, bytes]:
         """Render the chart, and return its SVG, PNG and PDF files by name."""
@@ -201,7 +204,7 @@ class RangeResults(Result):
 
         with house_style():
             size = rows_size(
-                [*map(self.label, self.effects)], [*self.notes(), *assuming(self._fixed_settings)]
+                [*map(self.label, self.effects)], [*self.notes(), *assuming_briefly(self._fixed_settings)]
             )
             figure = Figure(size, layout="constrained")
             self.plot(figure.subplots())

@@ -9,9 +9,10 @@ import re
 import tomllib
 from collections.abc import Iterator, Mapping
 from functools import cache
-from pathlib import Path
+from pathlib import Path, PureWindowsPath
 from typing import Any, NamedTuple
 
+from analysis.answer import Clauses
 from environment import framework_text, frameworks, tables
 from environment.formatting import counted, listed, significant, who
 from environment.parameters import PARTNERS, Spec, read_specs, schema
@@ -19,7 +20,7 @@ from environment.plain_values import plain
 from environment.spellings import as_kind
 from environment.what_ifs import SCHEDULE
 from experiments import what_ifs
-from experiments.keys import DAYS, TALKS_DAYS
+from experiments.keys import DAYS, TALKS_DAYS, rule_file
 from experiments.plain_names import INCENTIVE_KEYS, PLAIN_LEVELS
 from experiments.ranges import ends_of
 from experiments.study import Study, load_study, shipped_studies
@@ -39,7 +40,7 @@ class _Setting(NamedTuple):
     unit: str
 
 
-def describe_settings(settings: Mapping[str, Any]) -> str:
+def describe_settings(settings: Mapping[str, Any]) -> Clauses:
     """Return settings as clauses that fit after "What if" or "if"; empty if there are none.
 
     Examples
@@ -47,14 +48,10 @@ def describe_settings(settings: Mapping[str, Any]) -> str:
     >>> describe_settings({"state.DEU.takes_part": 0, "state.USA.withdrawal_day": 180})
     'Germany stays out and the United States withdraws on day 180'
     """
-    clauses = [*_clauses(settings)]
-    if len(clauses) > 1 and any(", " in clause or " and " in clause for clause in clauses):
-        mark = ";" if any(", " in clause for clause in clauses) else ","
-        return f"{mark} ".join([*clauses[:-1], f"and {clauses[-1]}"])
-    return listed(clauses) if clauses else ""
+    return Clauses.of([*_clauses(settings)])
 
 
-def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> str:
+def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> Clauses:
     """Return a result's scenario and settings as clauses, without the horizon, which results state anyway.
 
     Examples
@@ -62,19 +59,25 @@ def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> s
     >>> describe_setup({"scenario.days": 30, "incentive": "high"}, "minsk")
     "the scenario is “minsk” and Russia's incentive to attack is high"
     """
-    named = {} if scenario == "baseline" else {"scenario": f"“{Path(scenario).name.removesuffix('.toml')}”"}
+    name = without_folder(scenario).removesuffix(".toml")
+    named = {} if scenario == "baseline" else {"scenario": f"“{name}”"}
     return describe_settings(
         named | {key: value for key, value in settings.items() if key not in (DAYS, TALKS_DAYS)}
     )
 
 
-def describe_study(study: Study) -> str:
+def describe_study(study: Study) -> Clauses:
     """Return a study's scenario and settings as clauses, without those that define a built-in study of talks."""
     is_built_in = study.kind == "talks" and study.name in shipped_studies()
     usual = load_study(study.name).settings if is_built_in else {}
     return describe_setup(
         {key: x for key, x in study.settings.items() if usual.get(key) != x}, study.scenario
     )
+
+
+def without_folder(path: str) -> str:
+    """Return the last part of a path from any operating system, which tells a reader nothing about its author."""
+    return PureWindowsPath(path).name
 
 
 def setting_name(key: str) -> str:
@@ -112,6 +115,8 @@ def value_words(key: str, value: object) -> str:
     ('60%', '6 hours', 'low')
     """
     setting, value = _setting(key), plain(value)
+    if rule_file(value):
+        return without_folder(str(value))
     if setting.unit and (ends := ends_of(value)):
         low, high = (value_words(key, end) for end in ends)
         number_only, _, unit = low.partition(" ")

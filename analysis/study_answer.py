@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
@@ -10,7 +11,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answer import Answer
+from analysis.answer import Answer, Clauses
 from analysis.estimate_table import (
     CALIBRATED,
     CONTRIBUTION,
@@ -102,7 +103,7 @@ class StudyAnswer:
         return f"How does cease-fire survival depend on {listed([*map(self._noun, keys)])}?"
 
     @property
-    def settings(self) -> str:
+    def settings(self) -> Clauses:
         """The scenario and the settings that apply at every design point, in words."""
         return describe_study(self.study)
 
@@ -199,12 +200,7 @@ class StudyAnswer:
         if line.arm:
             return line.label
         framework = self.subject(line.point).removeprefix("“").removesuffix("”")
-        namesakes = {
-            self.table.points[each.point].framework
-            for each in self.lines
-            if self.subject(each.point) == f"“{framework}”"
-        }
-        if len(namesakes) > 1 or framework in (capital(MONITORING_ONLY), UKRAINE_ALONE):
+        if framework in (capital(MONITORING_ONLY), UKRAINE_ALONE):
             framework += f" ({self.table.points[line.point].framework})"
         values = self.table.points[line.point].values
         return (
@@ -455,7 +451,15 @@ class StudyAnswer:
     def notes(self) -> list[str]:
         """Return the notes below the table: intervals, Monte Carlo error, assumptions and framework caveats."""
         notes = (self.basis_note(), self._error_note(), self.assumption_note())
-        return [*filter(None, notes), *self.study.caveats()]
+        return [*filter(None, notes), *self.early_period_notes(), *self.study.caveats()]
+
+    def early_period_notes(self) -> list[str]:
+        """Return the notes of the design points that end before a side can renounce the cease-fire."""
+        notes = []
+        for number, point in self.table.points.items():
+            values = {**(self.defaults or {}), **self.study.settings_at(self._grid[number])[1]}
+            notes += early_period_notes(point.days, values)
+        return notes[:1]
 
     def basis_note(self) -> str:
         """Return a sentence on the kind and the number of runs, and on what the brackets mean."""
@@ -517,6 +521,17 @@ class StudyAnswer:
         return f"{faith} This is not a forecast."
 
 
+def early_period_notes(last_day: float, values: Mapping[str, Any]) -> list[str]:
+    """Return a note that the model allows no renunciation in a period, in a list that is empty if it allows one.
+
+    `values` are the parameters of the runs, which last until `last_day`.
+    """
+    first_review, bad_faith = values.get("endings.review_days"), values.get(UNMEANT)
+    if not isinstance(first_review, int | float) or last_day > first_review or bad_faith not in (None, 0):
+        return []
+    return [f"The model rules out a renunciation until day {first_review:g}, so later periods look riskier."]
+
+
 def format_value(key: str, value: object) -> str:
     """Return the value of a swept parameter as text, with reliabilities in per cent."""
     if pd.api.types.is_bool(value):
@@ -529,5 +544,7 @@ def format_value(key: str, value: object) -> str:
 
 
 def capital(text: str) -> str:
-    """Return a text with its first letter in upper case."""
+    """Return a text with its first letter in upper case, unless its first word has capitals of its own (eFP)."""
+    if any(letter.isupper() for letter in re.split(r"[\s-]", text)[0]):
+        return text
     return text[:1].upper() + text[1:]

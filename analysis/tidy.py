@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
@@ -66,17 +66,23 @@ def selections(names: Sequence[Any], survival: str, ranked: bool = False) -> dic
     }
     if ranked:
         known["survival_change"] = Selection(survival, FIRST_CASE)
+    usual = [*USUAL]
+    if survival == LASTS:
+        usual.append("one_year_survival")
+    if ranked:
+        usual.append("survival_change")
+    allowed = f"{', '.join(USUAL)}, or another quantity that help(Results.tidy) describes"
+    return {name: known[name] for name in chosen_quantities(names, known, allowed) or usual}
+
+
+def chosen_quantities(names: Sequence[Any], known: Collection[str], allowed: str = "") -> list[str]:
+    """Return the quantities that were asked for, one by one or in a list; raise `BadInput` for an unknown one."""
     if len(names) == 1 and isinstance(names[0], list | tuple):
         names = names[0]
     for name in names:
         if not isinstance(name, str) or name not in known:
-            allowed = f"{', '.join(USUAL)}, or another quantity that help(Results.tidy) describes"
-            raise BadInput("quantity", name, allowed, nearest=nearest(str(name), known))
-    return {
-        name: known[name]
-        for name in names
-        or (*USUAL, *["one_year_survival"] * (survival == LASTS), *["survival_change"] * ranked)
-    }
+            raise BadInput("quantity", name, allowed or ", ".join(known), nearest=nearest(str(name), known))
+    return [*names]
 
 
 def factors(study: Study, table: EstimateTable) -> dict[int, dict[str, Any]]:

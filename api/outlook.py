@@ -13,10 +13,8 @@ from api.pool import Map, Workers, worker_map
 from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
-from environment.platforms import shell_join
 from environment.spellings import as_kind
 from experiments.keys import DAYS
-from experiments.study_commands import as_options
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -97,6 +95,7 @@ def outlook(
         OutlookResults,
         check_matches,
     )
+    from analysis.reproduction import Reproduction
     from experiments.engines import custom_parties
     from experiments.histories import batches
     from experiments.running.progress import showing_progress
@@ -134,15 +133,18 @@ def outlook(
         check_matches(news, matches, histories)
         cases = {START: _simulated(mapped, batches(new, seed, first, 0)), IN_FORCE: in_force}
     cases |= {} if attacks is None else {MATCHING: matches}
+    reproduction = Reproduction.of_new_runs(new.model_version)
     options = {
-        "day": day, "major-attacks": attacks, "days": days, "runs": runs and len(first), "seed": seed,
-        "framework": sources[0] if isinstance(sources[0], str) else "YOUR-FRAMEWORK.toml", "scenario": sources[1],
-    }  # fmt: skip
-    words = [
-        word for name, value in options.items() if value is not None for word in (f"--{name}", str(value))
-    ]
-    command = shell_join(["ceasefire", "outlook", *words, *as_options("--set", given)])
-    return OutlookResults(news, days, continued, given, seed, histories, cases, command)
+        "day": day,
+        "major-attacks": attacks,
+        "days": days,
+        "runs": runs and len(first),
+        "seed": seed,
+        "framework": reproduction.framework(sources[0]),
+        "scenario": reproduction.scenario(sources[1]),
+    }
+    reproduction.set_command("outlook", options, given)
+    return OutlookResults(news, days, continued, given, seed, histories, cases, reproduction)
 
 
 def _simulated(mapped: Map, tasks: list[Batch]) -> pd.DataFrame:

@@ -35,6 +35,8 @@ def _sheets(results: Results, sections: Sequence[Section]) -> dict[str, pd.DataF
 
     about = [("study", results.study.title, results.study.question), ("made by", results.made_by, "")]
     about += [("caveat", caveat, "") for caveat in results.study.caveats()]
+    if results.what_if_note:
+        about.append(("what-if", results.what_if_note, ""))
     about += [(section.name, section.title, section.note) for section in sections]
     sheets = {section.name: section.frame for section in sections}
     return {"about": pd.DataFrame(about, columns=["sheet", "title", "how to read it"])} | sheets
@@ -78,6 +80,8 @@ def effects_command(
             "caveats": results.study.caveats(),
             "estimates": json_rows(results.estimates),
         }
+        if results.what_if_note:
+            about["what_if"] = results.what_if_note
         tables = {section.name: section.records() for section in sections}
         print(json.dumps(study | about | tables, indent=2))
     elif not printed:
@@ -102,6 +106,8 @@ def effects_command(
         if not results.compensated:
             print(for_terminal(NO_RESIDUALS))
         print(*(f"\n{section.text()}" for section in sections if section.name in printed), sep="\n")
+    if form == "text" and results.what_if_note:
+        print(for_terminal(results.what_if_note))
     if target is not None:
         files = {WORKBOOK: workbook(_sheets(results, sections))}
         for section in sections:

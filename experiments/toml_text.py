@@ -19,10 +19,15 @@ def study_toml(study: Study) -> str:
         if not plain[key]:
             del plain[key]
     tables = {key: plain.pop(key) for key in TABLES if key in plain}
-    lines = [f"{_key(key)} = {toml_value(value)}" for key, value in plain.items()]
+    lines = toml_lines(plain)
     for name, table in tables.items():
-        lines += ["", f"[{name}]", *(f"{_key(key)} = {toml_value(value)}" for key, value in table.items())]
+        lines += ["", f"[{name}]", *toml_lines(table)]
     return "\n".join(lines) + "\n"
+
+
+def toml_lines(table: Mapping[str, Any]) -> list[str]:
+    """Return one line of TOML for each key of a table."""
+    return [f"{_key(key)} = {toml_value(value)}" for key, value in table.items()]
 
 
 def _key(key: str) -> str:

@@ -10,7 +10,7 @@ import numpy as np
 from matplotlib.figure import Figure
 from matplotlib.transforms import ScaledTranslation, blended_transform_factory
 
-from analysis.answer import assuming
+from analysis.answer import assuming_briefly, long_list
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.figures.frame import house_style, in_percent, label_ends, plain, rendered
@@ -29,6 +29,8 @@ COLOURS = {OWN: Colour.PLAN, UKRAINE_ALONE: Colour.UKRAINE, MONITORING_ONLY: Col
 STYLES = {OWN: "-o", UKRAINE_ALONE: "--", MONITORING_ONLY: ":"}
 MARKERS = {UKRAINE_ALONE: "|", MONITORING_ONLY: "x"}
 GRID = "#E8E8E8"
+NOTES = "notes"
+"""The id of the text above a plot."""
 WIDTH, TITLE_LETTERS, NOTE_LETTERS = 7.4, 74, 118
 """The width of the figure in inches, and the letters of its title and of a note that fit on a line."""
 
@@ -50,7 +52,8 @@ def figure_size(answer: StudyAnswer) -> tuple[float, float]:
     if isinstance(answer, Ranking):
         return ranking_size(answer)
     height = 4.6 if answer.axis else height_for([wrapped_label(answer.title(line)) for line in answer.lines])
-    return WIDTH, height + 0.14 * (len(answer.settings) // NOTE_LETTERS)
+    settings = "" if long_list(answer.settings) else answer.settings
+    return WIDTH, height + 0.14 * (len(settings) // NOTE_LETTERS)
 
 
 def height_for(labels: Sequence[str], spacing: float = 0.42) -> float:
@@ -84,7 +87,7 @@ def plot_estimates(answer: StudyAnswer, axes: Axes) -> Axes:
         if answer.table.parameters != ("framework",):
             axes.set_ylabel(textwrap.fill(plain(capital(answer.first_heading)), 20 + 4 * len(answer.lines)))
     notes = [
-        *assuming(answer.settings),
+        *assuming_briefly(answer.settings),
         answer.basis_note().replace("Brackets", "Band" if answer.axis else "Bars"),
     ]
     if answer.interval(answer.table.row(answer.table.survival, answer.named))[0] >= 0:
@@ -102,7 +105,15 @@ def add_heading(axes: Axes, finding: str, notes: Sequence[str]) -> Axes:
         line for note in notes for line in textwrap.wrap(plain(note), max(30, int(NOTE_LETTERS * share)))
     ]
     axes.annotate(
-        "\n".join(lines), (0.01, 1), (0, 8), above, "offset points", fontsize=8, color=GREY, in_layout=False
+        "\n".join(lines),
+        (0.01, 1),
+        (0, 8),
+        above,
+        "offset points",
+        fontsize=8,
+        color=GREY,
+        in_layout=False,
+        gid=NOTES,
     )
     pad = 14 + 10 * len(lines)
     text = textwrap.fill(plain(capital(finding)), max(20, int(TITLE_LETTERS * share)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import textwrap
 from typing import TYPE_CHECKING, Any
 
+from analysis.answer import assuming_briefly
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import WAR
 from analysis.figures.frame import in_percent, plain
@@ -47,7 +48,7 @@ def plot_ranking(ranking: Ranking, axes: Axes) -> Axes:
     axes.spines[["top", "right", "left"]].set_visible(False)
     in_percent(axes.xaxis, symbol="")
     axes.set_xlabel(f"Change in {ranking.survival_name}, percentage points", fontsize=9)
-    notes = [*ranking.notes(), *([f"Settings: {ranking.settings}."] if ranking.settings else [])]
+    notes = [*ranking.notes(), *assuming_briefly(ranking.settings)]
     note = textwrap.wrap(plain(" ".join(notes).replace("Brackets", "Bars", 1)), 100)
     axes.annotate("\n".join(note), (0, 1), (0, 6), "axes fraction", "offset points", fontsize=7, color=GREY)
     title = textwrap.fill(plain(capital(ranking.finding())), 56)
