@@ -43,6 +43,7 @@ from analysis.setting_words import describe_settings, value_words
 from analysis.stored_tables import first_failure
 from analysis.study_answer import CLEAR, Line, capital, format_value
 from analysis.tidy import MAIN, Selection, selections, tidy_frame
+from analysis.without_effect import study_notes
 from environment.errors import BadInput, RunFailed, notice
 from environment.formatting import format_percent, format_points, told_apart
 from environment.parameters import expanded
@@ -232,7 +233,7 @@ class ChangeResults(Result):
         """
         axes, wording = axes_or_new(ax, self._size()), self.results.wording
         (self._plot_single if self._is_single else self._plot_ranking)(axes)
-        notes = [self._difference_sentence()] if self._is_single else []
+        notes = [self._difference_sentence(), *self._unused_settings] if self._is_single else []
         notes += [
             *assuming_briefly(self._settings),
             self.basis_note().replace("Brackets", "Bars"),
@@ -388,6 +389,11 @@ class ChangeResults(Result):
             return Clauses.of([*before, *(f"after the change, {clause}" for clause in changed)])
         return f"{words} before the change" if words and self._is_single and own & new else words
 
+    @cached_property
+    def _unused_settings(self) -> list[str]:
+        """The notes on those settings of a single change, or of the comparison, that cannot have an effect."""
+        return study_notes(self.results.study, self.changes[0])
+
     def _cases(
         self, selection: Selection, point: int, change: int = 0
     ) -> tuple[Estimate, Estimate, Estimate]:
@@ -473,6 +479,7 @@ class ChangeResults(Result):
         ]
         error = self._main[2].error
         notes = [
+            *self._unused_settings,
             self.basis_note(),
             *[
                 f"Monte Carlo standard error of the difference in survival: {format_points(error, 1)} points. "
@@ -525,7 +532,7 @@ class ChangeResults(Result):
         notes = [
             f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
             self.basis_note(),
-            *wording.early_period_notes(),
+            *wording.limit_notes,
             *self.results.study.caveats(),
         ]
         heads = ["assumption", "key", "change at one value", "at the other"]

@@ -21,6 +21,7 @@ from analysis.setting_words import describe_setup
 from analysis.study_answer import CLEAR, capital, early_period_notes
 from analysis.tables import json_rows
 from analysis.tidy import chosen_quantities, tidy_frame
+from analysis.without_effect import scenario_notes
 from environment.errors import CeasefireError
 from environment.formatting import BARE, between, counted, format_percent, format_points
 from environment.framework_names import PLAN
@@ -323,6 +324,7 @@ class OutlookResults(Result):
             f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed}). "
             f"Monte Carlo standard error of survival: up to {error} points.",
             f"No major attack is under way on day {self.news.day:,}. {faith}This is not a forecast.",
+            *scenario_notes(self.scenario),
             *early_period_notes(self.days, self.scenario.values),
             *caveats([self.scenario.framework.name]),
         ]

@@ -116,7 +116,7 @@ class RangeResults(Result):
         faith = (
             "" if settings.get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT)) else f"{VALUES_PEACE} "
         )
-        notes = [*self.notes(), *self.wording.early_period_notes(), f"{faith}This is not a forecast."]
+        notes = [*self.notes(), *self.wording.limit_notes, f"{faith}This is not a forecast."]
         if not self.effects[0].is_clear or self._rivals():
             notes[-1] += f" More runs may decide: try {max(RUNS, 4 * self._runs):,}."
         return Answer(question, self.sentences(), heads, rows, notes, self.settings)

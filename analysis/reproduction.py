@@ -88,15 +88,15 @@ class Reproduction:
         if framework.name in frameworks.shipped():
             return framework.name
         usual = Framework("usual", tiers=frameworks.load(PLAN).tiers).to_dict()
-        values = {
-            key: value
-            for key, value in framework.to_dict().items()
-            if key in ("name", "title", "summary", "binds", *TIER_KEYS) or value != usual[key]
-        }
+        values = framework.to_dict()
+        lines = toml_lines({key: value for key, value in values.items() if not isinstance(value, Mapping)})
+        for key, table in values.items():
+            if isinstance(table, Mapping) and (key in TIER_KEYS or table != usual[key]):
+                lines += [f"[{key}]", *toml_lines(table)]
         sentence = _differences_from_plan(framework)
         if sentence not in self.frameworks:
             self.frameworks.append(sentence)
-        return self._add_file(framework.name, toml_lines(values))
+        return self._add_file(framework.name, lines)
 
     def scenario(self, source: str, content: Mapping[str, Any] | None = None) -> str:
         """Return the name of a built-in scenario, or that of the file that holds the user's own.

@@ -32,6 +32,7 @@ from analysis.setting_words import (
     setting_name,
     value_words,
 )
+from analysis.without_effect import study_notes
 from environment.formatting import (
     BARE,
     between,
@@ -451,15 +452,20 @@ class StudyAnswer:
     def notes(self) -> list[str]:
         """Return the notes below the table: intervals, Monte Carlo error, assumptions and framework caveats."""
         notes = (self.basis_note(), self._error_note(), self.assumption_note())
-        return [*filter(None, notes), *self.early_period_notes(), *self.study.caveats()]
+        return [*filter(None, notes), *self.limit_notes, *self.study.caveats()]
+
+    @cached_property
+    def limit_notes(self) -> list[str]:
+        """The notes on settings that cannot have an effect, and on a period that is too short for a renunciation."""
+        return [*study_notes(self.study), *self.early_period_notes()]
 
     def early_period_notes(self) -> list[str]:
-        """Return the notes of the design points that end before a side can renounce the cease-fire."""
-        notes = []
+        """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
         for number, point in self.table.points.items():
             values = {**(self.defaults or {}), **self.study.settings_at(self._grid[number])[1]}
-            notes += early_period_notes(point.days, values)
-        return notes[:1]
+            if notes := early_period_notes(point.days, values):
+                return notes
+        return []
 
     def basis_note(self) -> str:
         """Return a sentence on the kind and the number of runs, and on what the brackets mean."""

@@ -16,7 +16,7 @@ from experiments.keys import rule_file
 from tests.support.command_line import printed
 
 pytestmark = pytest.mark.usefixtures("unrendered")
-SMALL = {"runs": 8, "days": 40, "workers": 1, "progress": False}
+SMALL = {"runs": 8, "workers": 1, "progress": False}
 PRIVATE = "private client"
 
 
@@ -47,7 +47,7 @@ def sweep(folder):
 
 
 def outlook(folder):
-    return ceasefire.outlook(variant(), scenario=own_files(folder)[1], day=3, days=40, runs=120, workers=1)
+    return ceasefire.outlook(variant(), scenario=own_files(folder)[1], day=3, days=200, runs=120, workers=1)
 
 
 def own_framework(folder):
