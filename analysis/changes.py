@@ -54,7 +54,7 @@ from experiments.plain_names import CALIBRATED, INCENTIVE, VIOLATOR, stored_sett
 from experiments.ranges import ends_of
 from experiments.storage.integrity import has_changes, inspect_folder
 from experiments.storage.layout import CHANGED
-from experiments.study_commands import as_options, compare_again
+from experiments.study_commands import as_options, compare_again, without_folders
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -199,7 +199,7 @@ class ChangeResults(Result):
     def command(self) -> str:
         """The shell command that repeats the runs before and after the change."""
         more = as_options("--change", self.changes[0]) if self._is_single else ["--assumptions"]
-        return compare_again(self.results.study, *more)
+        return without_folders(compare_again(self.results.study, *more), self.results.study)
 
     def summary(self) -> pd.DataFrame:
         """Return the effect of each changed assumption on the result, largest first.

@@ -8,6 +8,7 @@ from typing import Any
 from environment.platforms import shell_join
 from experiments.design import option_value
 from experiments.study import NESTED, Study, load_study, override, shipped_studies
+from experiments.study_files import files_of
 from experiments.sweep import compare_study
 
 FROM_FILE = "ceasefire sweep study.toml --out DIR"
@@ -48,6 +49,14 @@ def compare_again(study: Study, *more: str) -> str:
     words += ["--days", repr(study.days).removesuffix(".0")] * bool(study.days)
     words += ["--fixed-parameters"] * study.fixed_parameters + ["--split"] * (study.arms == NESTED)
     return shell_join([*words, *as_options("--set", study.settings), *more])
+
+
+def without_folders(command: str, study: Study) -> str:
+    """Return a command in which the study's absolute paths are mere file names, for a document that others read."""
+    for file in files_of(study):
+        if file.is_absolute():
+            command = command.replace(str(file), file.name)
+    return command
 
 
 def as_options(option: str, settings: Mapping[str, Any]) -> list[str]:

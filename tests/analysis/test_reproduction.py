@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 import tomllib
 import zipfile
@@ -78,6 +79,18 @@ def test_a_memo_alone_reproduces_its_table_in_an_empty_folder(make, tmp_path, mo
     for row in memo.tables[0].rows[1:]:
         numbers = " ".join(cell.text for cell in row.cells[1:]).replace("\N{MINUS SIGN}", "-")
         assert any(line.endswith(numbers) for line in lines), numbers
+
+
+@pytest.mark.slow
+def test_a_report_names_no_folder_of_its_author(tmp_path, monkeypatch):
+    monkeypatch.setattr("analysis.documents.report.report_files.has_typst", lambda: False)
+    (author := tmp_path / PRIVATE).mkdir()
+    framework, scenario = own_files(author)
+    changes = {"reliability": 0.2}
+    ceasefire.compare("plan", framework, scenario=scenario, changes=changes, out=tmp_path / "runs", **SMALL)
+    printed("report", str(tmp_path / "runs"))
+    files = [each for each in (tmp_path / "runs" / "report").rglob("*") if each.is_file()]
+    assert files and not [each.name for each in files if re.search(b"private.client", each.read_bytes())]
 
 
 @pytest.mark.parametrize("name", frameworks.shipped())

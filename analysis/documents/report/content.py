@@ -18,6 +18,7 @@ from analysis.effects.study_tables import ceasefires_of
 from analysis.labels import describe_key, framework_title
 from analysis.point_columns import own_name
 from analysis.residuals import NO_RESIDUALS, has_residuals
+from analysis.setting_words import without_folder
 from analysis.tables import Table
 from environment import frameworks
 from environment.compiler.kernel import ROOT
@@ -145,7 +146,7 @@ def _design(data: ReportContext) -> Iterator[tuple[str, str]]:
             yield "Parameters", TEXTS["parameters"][data.results.basis]
         yield "Framework", "; ".join(_with_title(study, name) for name in framework_names(study))
     days = dict.fromkeys(f"{each:g}" for each in sorted(data.horizons))
-    yield "Scenario", f"{study.scenario}, {' or '.join(days)} days"
+    yield "Scenario", f"{without_folder(study.scenario)}, {' or '.join(days)} days"
     for key in study.varied():
         values = [own_name(str(row[key]), study) if key == "framework" else row[key] for row in study.rows()]
         yield f"Varied: {describe_key(key)}", _values(values, data.stored.sampled)

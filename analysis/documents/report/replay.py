@@ -11,7 +11,7 @@ from environment.framework_names import UKRAINE_ACTS
 from environment.platforms import shell_join
 from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again
 from experiments.identity import is_reproducible
-from experiments.study_commands import FROM_FILE, sweep_again
+from experiments.study_commands import FROM_FILE, sweep_again, without_folders
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
 
@@ -58,7 +58,8 @@ def replay_commands(stored: ResultsFolder) -> ReplayCommands:
         runs = {group.index: replay(stored.study, group, stored.seed) for group in design.groups}
     else:
         runs = {} if stored.sampled else dict(_from_study(stored))
-    sweep = sweep_again(stored.study)
+    runs = {group: without_folders(command, stored.study) for group, command in runs.items()}
+    sweep = without_folders(sweep_again(stored.study), stored.study)
     folder = "DIR" if sweep == FROM_FILE else f"results/{stored.study.name}-seed{stored.seed}"
     report = shell_join(["ceasefire", "report", folder])
     return ReplayCommands(sweep, report, runs, design, few and design is None)
