@@ -46,17 +46,22 @@ def doctrine_fields(world: World, side: int, promised: TierProbabilities) -> dic
         "has_doctrine": promised.attacks is not None,
         "attacks_apart": apart,  # by tier: whether the belief in a response to major attacks has a row of its own
         # by kind of violation and tier
-        "force_prior": prior, "response_strength": strength,
+        "force_prior": prior,
+        "response_strength": strength,
         **{name: np.zeros((2, MAX_TIERS)) for name in ("force_seen", "responses_seen", "responses_since")},
         # by tier, at full strength
-        "support_denial": tiers.denial[side] - tiers.force_denial[side], "force_denial": tiers.force_denial[side],
+        "support_denial": tiers.denial[side] - tiers.force_denial[side],
+        "force_denial": tiers.force_denial[side],
         "support_cost": tiers.punishment[side] - tiers.force_punishment[side],
-        "force_cost": tiers.force_punishment[side], "war_weight": tiers.war_weight[side],
-        "not_in_attack": idle, "per_exchange": world.p.war_per_exchange,
+        "force_cost": tiers.force_punishment[side],
+        "war_weight": tiers.war_weight[side],
+        "not_in_attack": idle,
+        "per_exchange": world.p.war_per_exchange,
         # Written by the event loop: the kind of violation whose response is being reported, and the share of each
         # tier that fights in the case at hand.
-        "answered": LESSER, "facing": np.zeros(MAX_TIERS),
-    }  # fmt: skip
+        "answered": LESSER,
+        "facing": np.zeros(MAX_TIERS),
+    }
 
 
 @compiled

@@ -46,7 +46,8 @@ def fixed(value: float, digits: int, signed: bool = False) -> str:
     if not math.isfinite(value):
         return MISSING
     rounded = round(value, digits) + 0.0
-    return f"{'+' * bool(signed and rounded > 0)}{rounded:.{digits}f}"
+    sign = "+" if signed and rounded > 0 else ""
+    return f"{sign}{rounded:.{digits}f}"
 
 
 def typeset(value: float, digits: int, signed: bool = False) -> str:
@@ -58,7 +59,8 @@ def typeset(value: float, digits: int, signed: bool = False) -> str:
     if not math.isfinite(value):
         return "n/a"
     rounded = round(value, digits) + 0.0
-    return f"{'+' * bool(signed and rounded > 0)}{rounded:,.{digits}f}".replace("-", "\N{MINUS SIGN}")
+    sign = "+" if signed and rounded > 0 else ""
+    return f"{sign}{rounded:,.{digits}f}".replace("-", "\N{MINUS SIGN}")
 
 
 def short(value: float) -> str:
@@ -76,7 +78,7 @@ def significant(value: float, digits: int, signed: bool = False) -> str:
     >>> significant(0.70312, 3), significant(12.0, 3, signed=True)
     ('0.703', '+12')
     """
-    return f"{value:{'+' * signed}.{digits}g}"
+    return f"{value:+.{digits}g}" if signed else f"{value:.{digits}g}"
 
 
 def exact(value: float) -> str:
@@ -257,9 +259,11 @@ def _fitted(table: list[list[str]]) -> list[list[str]]:
     if limit is None:
         return table
 
+    heading_padding = GAP if table[0] else 0  # tabulate pads a heading
+
     def longest(column: Sequence[str], split: Callable[[str], list[str]]) -> int:
         head, *cells = (max(map(len, split(cell)), default=0) for cell in column)
-        return max([head + GAP * bool(table[0]), *cells])  # tabulate pads a heading
+        return max([head + heading_padding, *cells])
 
     widths, least = ([longest(column, split) for column in columns] for split in (str.splitlines, str.split))
     room = limit - GAP * (len(columns) - 1)
@@ -267,13 +271,14 @@ def _fitted(table: list[list[str]]) -> list[list[str]]:
         return table
     while sum(widths) > room:
         widths[max(range(len(widths)), key=lambda k: widths[k] - least[k])] -= 1
-    return [
-        [
-            "\n".join(filled(line, width - GAP * (row is table[0])) for line in cell.splitlines())
+
+    def wrapped(row: Sequence[str], padding: int = 0) -> list[str]:
+        return [
+            "\n".join(filled(line, width - padding) for line in cell.splitlines())
             for cell, width in zip(row, widths, strict=False)
         ]
-        for row in table
-    ]
+
+    return [wrapped(table[0], heading_padding), *map(wrapped, table[1:])]
 
 
 def filled(text: str, width: int | None = None, first: str = "", rest: str = "") -> str:

@@ -51,9 +51,20 @@ def write_row(
 
 @compiled
 def log_event(
-    state: StateRecord, event: int, actor: int = -1, sector: int = -1, level: int = -1, case: int = -1, clock: int = -1,
-    tier: int = -1, clause: int = -1, evidence: int = -1, x: float = 0.0, y: float = 0.0, z: float = 0.0,
-) -> None:  # fmt: skip
+    state: StateRecord,
+    event: int,
+    actor: int = -1,
+    sector: int = -1,
+    level: int = -1,
+    case: int = -1,
+    clock: int = -1,
+    tier: int = -1,
+    clause: int = -1,
+    evidence: int = -1,
+    x: float = 0.0,
+    y: float = 0.0,
+    z: float = 0.0,
+) -> None:
     """Log an event at the current time, with the fields that apply to it given by keyword.
 
     The fields are those of `environment.log.Row`. `environment.log.EXTRAS` names `x`, `y` and `z` for each event.
@@ -64,16 +75,33 @@ def log_event(
 
 @compiled
 def log_tier(
-    state: StateRecord, event: int, case: int, k: int, actor: int = -1, level: int = -1, x: float = 0.0, y: float = 0.0,
+    state: StateRecord,
+    event: int,
+    case: int,
+    k: int,
+    actor: int = -1,
+    level: int = -1,
+    x: float = 0.0,
+    y: float = 0.0,
     z: float = 0.0,
-) -> None:  # fmt: skip
+) -> None:
     """Log an event of response tier `k`, with its case's sector, clock and evidence and the tier's clause."""
     if state.logs:
         log_event(
-            state, event, actor=actor, sector=state.c_sector[case], level=level, case=state.c_serial[case],
-            clock=state.now - state.c_clock[case], tier=k + 1, clause=FIRST_TIER_CLAUSE + k,
-            evidence=state.c_evidence[case], x=x, y=y, z=z,
-        )  # fmt: skip
+            state,
+            event,
+            actor=actor,
+            sector=state.c_sector[case],
+            level=level,
+            case=state.c_serial[case],
+            clock=state.now - state.c_clock[case],
+            tier=k + 1,
+            clause=FIRST_TIER_CLAUSE + k,
+            evidence=state.c_evidence[case],
+            x=x,
+            y=y,
+            z=z,
+        )
 
 
 @compiled
@@ -82,9 +110,16 @@ def log_case(
 ) -> None:
     """Log that a case against a side opens, gains a further breach or closes, with its number and clock."""
     log_event(
-        state, event, actor=side, sector=sector, level=level, case=state.c_serial[case],
-        clock=state.now - state.c_clock[case], clause=clause, evidence=evidence,
-    )  # fmt: skip
+        state,
+        event,
+        actor=side,
+        sector=sector,
+        level=level,
+        case=state.c_serial[case],
+        clock=state.now - state.c_clock[case],
+        clause=clause,
+        evidence=evidence,
+    )
 
 
 @compiled
@@ -101,9 +136,17 @@ def log_incident(
 ) -> None:
     """Log a report or finding about an incident, with its sector, assessed level and evidence number."""
     log_event(
-        state, event, actor=actor, sector=slot % world.sectors, level=state.i_level[slot], clause=clause,
-        evidence=state.i_serial[slot], x=x, y=y, z=z,
-    )  # fmt: skip
+        state,
+        event,
+        actor=actor,
+        sector=slot % world.sectors,
+        level=state.i_level[slot],
+        clause=clause,
+        evidence=state.i_serial[slot],
+        x=x,
+        y=y,
+        z=z,
+    )
 
 
 @compiled

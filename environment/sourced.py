@@ -9,7 +9,7 @@ import numbers
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from typing import Annotated, Any, Literal, Self, get_args
+from typing import Annotated, Any, Literal, NamedTuple, Self, get_args
 from unicodedata import normalize
 
 from pydantic import (
@@ -236,40 +236,49 @@ def bad_input(fault: ValidationError, root: type[BaseModel], where: str) -> BadI
     # Report unknown keys first, because a misspelled key also causes a "missing" error.
     errors = sorted(fault.errors(include_url=False), key=lambda error: error["type"] != "extra_forbidden")
     first, *others = [
-        BadInput(field, received, allowed, where=where, nearest=near)
+        BadInput(problem.field, problem.received, problem.allowed, where=where, nearest=problem.nearest)
         for error in errors
-        for field, received, allowed, near in (_explained(error, root), *_further(error))
+        for problem in (_explained(error, root), *_further(error))
     ]
     return BadInput(
         first.field, first.received, first.allowed, where=where, nearest=first.nearest, others=others
     )
 
 
-def _further(error: ErrorDetails) -> list[tuple[str, Any, str, str | None]]:
+class _Problem(NamedTuple):
+    field: str
+    received: Any
+    allowed: str
+    nearest: str | None = None
+
+
+def _further(error: ErrorDetails) -> list[_Problem]:
     """Return the additional errors that `with_others` attached to a validation error."""
     others = error.get("ctx", {}).get("others", ())
-    return [(other["key"], other["received"], other["allowed"], other["nearest"]) for other in others]
+    return [_Problem(other["key"], other["received"], other["allowed"], other["nearest"]) for other in others]
 
 
-def _explained(error: ErrorDetails, root: type[BaseModel]) -> tuple[str, Any, str, str | None]:
+def _explained(error: ErrorDetails, root: type[BaseModel]) -> _Problem:
     """Return the field, received value, allowed values and suggested correction for one pydantic error."""
     parts = [str(part) for part in error["loc"]]
     context, kind = error.get("ctx", {}), error["type"]
     if kind == "refused":
         key = ".".join([*map(_printable, parts), *([context["key"]] if context["key"] else [])])
-        return key, context["received"], context["allowed"], context["nearest"]
+        return _Problem(key, context["received"], context["allowed"], context["nearest"])
     field = ".".join(map(_printable, parts)) or "file"
     if kind == "extra_forbidden":
         keys = _keys_at(root, parts[:-1])
-        return field, parts[-1], f"the keys {', '.join(keys)}", closest(parts[-1], keys)
+        return _Problem(field, parts[-1], f"the keys {', '.join(keys)}", closest(parts[-1], keys))
     if kind == "missing":
-        return field, NOTHING, f"a value (the field is required): {_allowed_at(root, parts)}", None
+        return _Problem(field, NOTHING, f"a value (the field is required): {_allowed_at(root, parts)}")
     if kind == "literal_error":
         options = re.findall(r"'([^']*)'", context["expected"])
-        return field, error["input"], f"one of {', '.join(options)}", closest(error["input"], options)
+        return _Problem(
+            field, error["input"], f"one of {', '.join(options)}", closest(error["input"], options)
+        )
     if kind == "string_pattern_mismatch" and parts == ["name"]:
-        return field, error["input"], f"{NAME}, such as my-framework", as_name(error["input"])
-    return field, error["input"], _ALLOWED.get(kind) or _allowed_at(root, parts), None
+        return _Problem(field, error["input"], f"{NAME}, such as my-framework", as_name(error["input"]))
+    return _Problem(field, error["input"], _ALLOWED.get(kind) or _allowed_at(root, parts))
 
 
 _ALLOWED = {
