@@ -35,7 +35,7 @@ ENDINGS = (f"{PERCENT}Interval", "Interval", PERCENT)
 DIGITS = ("Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
 SPELLED = {**{str(number): word for number, word in enumerate(DIGITS)}, "|": "Or", "+": "Plus"}
 NUMERAL = re.compile(r"-?\d+(\.\d+)?(e[+-]?\d+)?")
-STORED = (
+JSON_FIELDS = (
     "name", "value", "low", "high", "digits", "unit", "what", "study", "seed", "runs", "source", "replay",
     "in_percent", "same_as",
 )  # fmt: skip
@@ -105,8 +105,8 @@ class NamedEstimate(Estimate):
         )
 
     def as_json(self) -> dict[str, Any]:
-        """Return the fields in `STORED`, with `text` and `interval`, as JSON values. NaN becomes null."""
-        values = {key: finite(getattr(self, key)) for key in STORED}
+        """Return the fields in `JSON_FIELDS`, with `text` and `interval`, as JSON values. NaN becomes null."""
+        values = {key: finite(getattr(self, key)) for key in JSON_FIELDS}
         return values | {"replay": list(self.replay), "text": self.text, "interval": self.interval}
 
 
@@ -331,7 +331,7 @@ def read_numbers(path: Path) -> dict[str, NamedEstimate]:
     try:
         numbers = {}
         for name, entry in json.loads(path.read_text("utf-8")).items():
-            values = {key: (later | entry)[key] for key in STORED} | {"replay": tuple(entry["replay"])}
+            values = {key: (later | entry)[key] for key in JSON_FIELDS} | {"replay": tuple(entry["replay"])}
             values |= {key: math.nan for key in ("value", "low", "high") if entry[key] is None}
             numbers[name] = NamedEstimate(**values)
     except OSError as error:

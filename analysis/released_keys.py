@@ -7,7 +7,7 @@ where it writes or reads one of those formats.
 from __future__ import annotations
 
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
-from analysis.quantities import ATTACKS, HOLDS, KEPT, PREVENTED, SPARED, WAR
+from analysis.quantities import ATTACKS, COMMITMENTS_KEPT, HOLDS, PREVENTED, SPARED, WAR
 
 MONITORING_ONLY_SUFFIX, UKRAINE_ALONE_SUFFIX = "-alone", "-ukraine-acts"
 """Suffixes of a quantity's key for its level in each baseline."""
@@ -27,7 +27,7 @@ LIKELY_ROWS = {
         )
         for key in LEVELS
     },
-    KEPT: (KEPT, "", OWN),
+    COMMITMENTS_KEPT: (COMMITMENTS_KEPT, "", OWN),
     GAIN_KEY: (HOLDS, MONITORING_ONLY, OWN),
     CONTRIBUTION_KEY: (HOLDS, UKRAINE_ALONE, OWN),
     UKRAINE_GAIN_KEY: (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),

@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, columns_needed
+from analysis.quantities import CHOICES, COMMITMENTS_KEPT, COURSES, HEADLINE_COLUMNS, columns_needed
 from analysis.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.residuals import YEAR_RESIDUAL
 from environment.errors import BadInput, CeasefireError, FolderInUse
@@ -195,7 +195,7 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
     needed = (
         *FIXED,
         *HEADLINE_COLUMNS,
-        *columns_needed((KEPT, *CHOICES, *COURSES)),
+        *columns_needed((COMMITMENTS_KEPT, *CHOICES, *COURSES)),
         *columns_needed(["cost"] if study.figure.ranking else []),
         "abrogated_by",
         *RESIDUALS,

@@ -58,7 +58,7 @@ def sections(results: PaperResults, sentences: Mapping[str, str] | None = None) 
         heading, body = SECTIONS[name](results.folder(name)).split("\n\n", 1)
         parts = (heading, (sentences or {}).get(name), body, f"From `{results.at_default().command(name)}`.")
         (at_fixed if name in OTHERS else calibrated).append("\n\n".join(filter(None, parts)))
-    return [*calibrated, *[FIXED] * bool(at_fixed), *at_fixed]
+    return [*calibrated, FIXED, *at_fixed] if at_fixed else calibrated
 
 
 def _study_section(folder: Path, rows: Sequence[Row], columns: Columns, note: str) -> str:

@@ -80,8 +80,8 @@ class StudyRuns(StudyTables):
     def paired(self, name: str, point: int, violator: str | None = None, beside: int | None = None) -> Paired:
         """Return a quantity at a design point, from the replications that the point `beside` also has."""
         offered = {key: row for key, row in selections.SELECTIONS.items() if UKRAINE_ALONE not in row}
-        row = selections.known("quantity", name, offered, self.name)
-        own = selections.known("violator", violator or next(iter(self.arms)), self.arms, self.name)
+        row = selections.look_up("quantity", name, offered, self.name)
+        own = selections.look_up("violator", violator or next(iter(self.arms)), self.arms, self.name)
         arms = common_replications([*own[point], *own[point if beside is None else beside]])[:2]
         full, alone = (level(row.quantity, runs).by_block(Arm(runs).blocks) for runs in arms)
         if row.key in CHANGES:
@@ -90,10 +90,11 @@ class StudyRuns(StudyTables):
 
     def estimate(self, name: str, point: int, violator: str | None = None) -> Estimate:
         """Return a quantity at a design point with its Monte Carlo interval."""
-        if name in selections.TABLED and not violator:
-            row, start = self.table.set_index("point").loc[point].to_dict(), f"{name}_" * (name != "effect")
+        if name in selections.EFFECT_COLUMNS and not violator:
+            row = self.table.set_index("point").loc[point].to_dict()
+            start = "" if name == "effect" else f"{name}_"
             return Estimate(row[name], row[f"{start}low"], row[f"{start}high"], math.nan)
-        selected = selections.known("quantity", name, selections.SELECTIONS, self.name)
+        selected = selections.look_up("quantity", name, selections.SELECTIONS, self.name)
         return selected.row(selections.table_of(self.results, violator), point).monte_carlo
 
 

@@ -20,9 +20,9 @@ from analysis.estimates import CONFIDENCE
 from analysis.labels import RELIABILITY, describe_key, format_parameter, is_reliability, varies_reliability
 from analysis.likely import Gain
 from analysis.quantities import (
+    COMMITMENTS_KEPT,
     ENDS,
     HOLDS,
-    KEPT,
     PREVENTED,
     TAKEN_HOLD,
     VIOLENCE,
@@ -248,8 +248,9 @@ class Summary:
         under = "" if self.framework(point) == PLAN else f" under {self.subject(point)}"
         if not varies_reliability(self.study):
             return f"the partners' promises{under}"
-        if numbers[KEPT].is_known:
-            return f"partners who keep {number(KEPT, numbers[KEPT].value)}% of their commitments{under}"
+        if numbers[COMMITMENTS_KEPT].is_known:
+            share = number(COMMITMENTS_KEPT, numbers[COMMITMENTS_KEPT].value)
+            return f"partners who keep {share}% of their commitments{under}"
         return f"partners with a reliability of {self._labels(point)[0]}{under}"
 
     def _at_reliability(self, point: int) -> str:
@@ -387,9 +388,9 @@ class Summary:
 
     def _labels(self, point: int) -> list[str]:
         labels = [_value(key, value) for key, value in self._values[point].items()] or [self.framework(point)]
-        kept = self.numbers[point][KEPT]
+        kept = self.numbers[point][COMMITMENTS_KEPT]
         if varies_reliability(self.study) and kept.is_known:
-            return [f"{labels[0]} ({number(KEPT, kept.value)}%)"]
+            return [f"{labels[0]} ({number(COMMITMENTS_KEPT, kept.value)}%)"]
         return labels
 
     def varied(self, point: int) -> str:
@@ -468,7 +469,9 @@ class Summary:
 
 def _of_runs(row: Mapping[Any, Any]) -> Numbers:
     """Convert a row of `Summary.rows` into estimates for display."""
-    columns = {key: key for key in (*LEVELS, KEPT)} | {key + ALONE: f"{key}_alone" for key in LEVELS}
+    columns = {key: key for key in (*LEVELS, COMMITMENTS_KEPT)} | {
+        key + ALONE: f"{key}_alone" for key in LEVELS
+    }
     columns |= {key + ACTS: key + UKRAINE_ALONE_COLUMN for key in LEVELS}
     columns |= {HOLDS + ALONE: "alone", ADDED: HOLDS + CONTRIBUTION_COLUMN}
     ends = {key: [row.get(column + end, math.nan) for end in ENDS] for key, column in columns.items()}

@@ -39,7 +39,8 @@ def signed(key: str, value: float, low: float = math.nan, high: float = math.nan
     if math.isnan(value):
         return NOT_KNOWN
     text, scale = number(key, value, finer=True), 1 if key == ATTACKS else 100
-    return f"{'+' * (float(text) > 0)}{text} {between(scale * low, scale * high, DIGITS.get(key, 0) + 1)}".rstrip()
+    sign = "+" if float(text) > 0 else ""
+    return f"{sign}{text} {between(scale * low, scale * high, DIGITS.get(key, 0) + 1)}".rstrip()
 
 
 @dataclass(frozen=True)

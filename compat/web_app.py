@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from analysis.estimates import Floats, Paired
 from analysis.likely import Gain
-from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change
+from analysis.quantities import COMMITMENTS_KEPT, HOLDS, QUANTITIES, YEAR, Arm, estimate, estimate_change
 from compat.likely import RUNS, Simulator, three_arms
 from compat.posterior import ACTS, ADDED, ALONE, GAINED, PosteriorEstimate
 from environment.formatting import format_points
@@ -59,7 +59,7 @@ def measure(both: Mapping[str, Arm], usual: Mapping[str, Arm]) -> dict[str, dict
             "holds": as_json(holds.value, holds.low, holds.high),
             "more": as_json(more.value, more.low, more.high),
             "attacks": round(estimate(QUANTITIES["attacks"], arm).value, 3),
-            "kept": as_json(estimate(QUANTITIES[KEPT], arm).value)[0],
+            "kept": as_json(estimate(QUANTITIES[COMMITMENTS_KEPT], arm).value)[0],
             "endings": {str(ending): int(np.sum(endings == ending)) for ending in np.unique(endings)},
             **yearly_violations(arm),
         }
@@ -77,7 +77,7 @@ def best_guesses(gain: Gain, usual: Gain) -> dict[str, Any]:
             "more": as_json(more.value, more.low, more.high),
             "attacks": round(draws.best("attacks" + end), 3),
         }
-    best["plan"]["kept"] = as_json(draws.best(KEPT))[0]
+    best["plan"]["kept"] = as_json(draws.best(COMMITMENTS_KEPT))[0]
     return best | {key: as_json(draws.best(key), *draws.range(key)) for key in (ADDED, GAINED, "war")}
 
 

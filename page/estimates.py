@@ -11,7 +11,7 @@ import numpy as np
 from analysis.estimate_table import ATTACKS, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimates import Estimate
 from analysis.estimators import difference
-from analysis.quantities import HOLDS, KEPT, Arm
+from analysis.quantities import COMMITMENTS_KEPT, HOLDS, Arm
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
 from environment.formatting import format_points
@@ -89,7 +89,9 @@ def arm_estimates(table: EstimateTable, usual: EstimateTable) -> dict[str, dict[
     """
     found, before = {}, arms_of(usual)
     for name, runs in arms_of(table).items():
-        holds, attacks, kept = (table.row(key, 0, arm=ARMS[name]) for key in (HOLDS, ATTACKS, KEPT))
+        holds, attacks, kept = (
+            table.row(key, 0, arm=ARMS[name]) for key in (HOLDS, ATTACKS, COMMITMENTS_KEPT)
+        )
         more = difference(HOLDS, runs, before[name])
         endings = np.asarray(runs.runs["ending"])
         found[name] = {

@@ -20,7 +20,16 @@ from scipy import optimize, stats
 
 from analysis.estimate_table import WAR
 from analysis.estimates import CONFIDENCE, Floats, Paired
-from analysis.quantities import HOLDS, KEPT, LASTS, QUANTITIES, YEAR, Arm, estimate, estimate_change
+from analysis.quantities import (
+    COMMITMENTS_KEPT,
+    HOLDS,
+    LASTS,
+    QUANTITIES,
+    YEAR,
+    Arm,
+    estimate,
+    estimate_change,
+)
 from environment.framework_names import UKRAINE_ACTS
 from environment.log import ENDINGS
 from experiments.compiled import simulate_many
@@ -174,7 +183,7 @@ def position_data(request: CeasefireRequest, runs: int, known: Known) -> dict[st
         "chance_added": [_margin(a - b, own) for a, b in zip(curves["plan"], curves["acts"], strict=True)],
         "likely": intervals(year),
         "war": risk(as_json(war.value, war.p05, war.p95)),
-        "kept": round(year.row(KEPT, 0).value, 3),
+        "kept": round(year.row(COMMITMENTS_KEPT, 0).value, 3),
         "squares": _squares([*followed.values()], shares),
     }
 

@@ -186,7 +186,9 @@ def _difference(row: Row) -> str:
     if math.isnan(value):
         return "-"
     interval = "" if math.isnan(low) else f" [{_in_unit(row, low)}, {_in_unit(row, high)}]"
-    return "+" * (float(_in_unit(row, value)) > 0) + _in_unit(row, value) + interval
+    text = _in_unit(row, value)
+    sign = "+" if float(text) > 0 else ""
+    return f"{sign}{text}{interval}"
 
 
 def _interval_over_sets(row: Row) -> str:

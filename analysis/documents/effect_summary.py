@@ -84,11 +84,13 @@ def _cell(row: Estimate, digits: int) -> str:
 def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: float) -> list[str]:
     least, most = int(table["runs"].min()), int(table["runs"].max())
     runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
-    cautions = [
-        *[WHO_EARLIER] * (RELIABILITY in results.parameters and not results.ukraine_apart),
-        *[NO_RESIDUALS] * (not results.compensated),
-        *[f"{results.failed} runs failed; comparisons leave their replications out."] * bool(results.failed),
-    ]
+    cautions = []
+    if RELIABILITY in results.parameters and not results.ukraine_apart:
+        cautions.append(WHO_EARLIER)
+    if not results.compensated:
+        cautions.append(NO_RESIDUALS)
+    if results.failed:
+        cautions.append(f"{results.failed} runs failed; comparisons leave their replications out.")
     return [
         f"Brackets: {CONFIDENCE:.0%} Monte Carlo intervals from {runs} runs per row {results.wording.basis_words}.",
         _precision_note(results, table, outcome, width),
@@ -98,22 +100,22 @@ def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: fl
 
 
 def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str:
-    known, name = table[table["effect"].notna()], describe_key(outcome)
-    if known.empty:
+    estimated, name = table[table["effect"].notna()], describe_key(outcome)
+    if estimated.empty:
         return f"The effect on {name} is unknown, because there was none with monitoring only."
-    point = int(known.index[int(known["effect"].to_numpy().argmax())])
-    best: Any = known.loc[point]
+    point = int(estimated.index[int(estimated["effect"].to_numpy().argmax())])
+    best: Any = estimated.loc[point]
     sign = 1 if best["effect"] > 0 else -1
     size = percent(sign * best["effect"], *sorted((sign * best["low"], sign * best["high"])))
     verb = "falls" if sign * improvement_sign(outcome) > 0 else "rises"
     change = "changes by about" if size.startswith("0%") else f"{verb} by"
     counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
-    place = results.wording.at(point) if len(table) > 1 else f"under {results.wording.subject(point)}"
+    if len(table) > 1:
+        place = f"{results.wording.at(point)}, the best setting"
+    else:
+        place = f"under {results.wording.subject(point)}"
     unclear = ", which cannot be distinguished from zero" if best["low"] <= 0 <= best["high"] else ""
-    return capital(
-        f"compared with monitoring only, {name}{counted} {change} {size} {place}"
-        f"{', the best setting' * (len(table) > 1)}{unclear}."
-    )
+    return capital(f"compared with monitoring only, {name}{counted} {change} {size} {place}{unclear}.")
 
 
 def _differences_sentence(results: Results, outcome: str) -> str:
@@ -124,10 +126,13 @@ def _differences_sentence(results: Results, outcome: str) -> str:
     if tested.empty:
         return "There are too few runs to compare the design points with each other."
     differing, untested = int((tested["p_holm"] < SIGNIFICANCE).sum()), len(pairs) - len(tested)
-    return (
+    finding = (
         f"The effect differs in {differing} of {len(pairs):,} pairs of design points "
-        f"(p < {SIGNIFICANCE:g} after Holm's correction){f'; {untested:,} pairs have too few runs' * bool(untested)}."
+        f"(p < {SIGNIFICANCE:g} after Holm's correction)"
     )
+    if untested:
+        return f"{finding}; {untested:,} pairs have too few runs."
+    return f"{finding}."
 
 
 def _precision_note(results: Results, effects: pd.DataFrame, outcome: str | None, width: float) -> str:

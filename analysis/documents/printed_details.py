@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from analysis.estimate_table import UKRAINE_ALONE
 from analysis.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
@@ -12,9 +13,15 @@ from analysis.study_answer import Line, StudyAnswer
 from analysis.tables import text_table
 from environment.formatting import between, filled, fixed, format_percent, format_points
 
-type Column = tuple[str, str, str]
-"""A table column: its heading, the quantity shown, and the baseline subtracted (empty for none)."""
 MOST_MARKERS = 8
+
+
+class Column(NamedTuple):
+    """A table column: its heading, the quantity shown, and the baseline subtracted (empty for none)."""
+
+    heading: str
+    quantity: str
+    baseline: str = ""
 
 
 def detail_tables(answer: StudyAnswer) -> Iterator[str]:
@@ -27,11 +34,11 @@ def detail_tables(answer: StudyAnswer) -> Iterator[str]:
         f"Cease-fires that last {answer.period}, and how the others end",
         f"Quiet: violence averages less than {QUIET_BELOW:.0%} of open war, which still allows months of strikes.",
         [
-            ("lasts", survival, ""),
-            ("lasts without\na major attack", NO_ATTACK, ""),
-            ("lasts and is quiet", QUIET, ""),
-            ("collapses", "collapsed", ""),
-            ("is renounced", "renounced", ""),
+            Column("lasts", survival),
+            Column("lasts without\na major attack", NO_ATTACK),
+            Column("lasts and is quiet", QUIET),
+            Column("collapses", "collapsed"),
+            Column("is renounced", "renounced"),
         ],
     )
     heads = [f"{who}:\n{option}" for who in ("all partners", "United States") for option in OPTIONS]
@@ -39,7 +46,7 @@ def detail_tables(answer: StudyAnswer) -> Iterator[str]:
         answer,
         "What partners choose when they are asked to respond to a Russian breach",
         "Shares of all choices. Support is without combat.",
-        [(head, key, "") for head, key in zip(heads, CHOICES, strict=True)],
+        [Column(head, key) for head, key in zip(heads, CHOICES, strict=True)],
     )
     yield from _table(
         answer,
@@ -47,10 +54,10 @@ def detail_tables(answer: StudyAnswer) -> Iterator[str]:
         "Halting: an attack ends the cease-fire less often than with Ukraine alone. Deterrence: the rest, which is "
         "fewer attacks, net of direct war and renunciation.",
         [
-            ("attacks that grew from\na lesser breach", "grown", ""),
-            ("attacks that\nRussia calls off", "called-off", ""),
-            ("deterrence,\npercentage points", "deterred", UKRAINE_ALONE),
-            ("halting,\npercentage points", "halted", UKRAINE_ALONE),
+            Column("attacks that grew from\na lesser breach", "grown"),
+            Column("attacks that\nRussia calls off", "called-off"),
+            Column("deterrence,\npercentage points", "deterred", UKRAINE_ALONE),
+            Column("halting,\npercentage points", "halted", UKRAINE_ALONE),
         ],
     )
 
@@ -88,21 +95,24 @@ def harm_tables(uncertainty: Uncertainty) -> Iterator[str]:
 
 
 def _table(answer: StudyAnswer, title: str, note: str, columns: Sequence[Column]) -> Iterator[str]:
-    known = [each for each in columns if any(answer.row(line, *each[1:]).is_known for line in answer.lines)]
-    lines = [line for line in answer.lines if any(answer.row(line, *each[1:]).is_known for each in known)]
+    def has_estimate(line: Line, column: Column) -> bool:
+        return answer.row(line, column.quantity, column.baseline).is_known
+
+    shown = [column for column in columns if any(has_estimate(line, column) for line in answer.lines)]
+    lines = [line for line in answer.lines if any(has_estimate(line, column) for column in shown)]
     if lines:
-        rows = [[line.label, *(_cell(answer, line, column) for column in known)] for line in lines]
-        table = text_table([answer.first_heading, *(head for head, *_ in known)], "l", rows)
+        rows = [[line.label, *(_cell(answer, line, column) for column in shown)] for line in lines]
+        table = text_table([answer.first_heading, *(column.heading for column in shown)], "l", rows)
         note = filled(f"{note} Brackets: 95% Monte Carlo intervals.")
         yield "\n".join([title, note, "", table.text()])
 
 
 def _cell(answer: StudyAnswer, line: Line, column: Column) -> str:
-    _, quantity, baseline = column
-    row, digits = answer.row(line, quantity, baseline), int(bool(baseline))
+    row = answer.row(line, column.quantity, column.baseline)
+    digits = 1 if column.baseline else 0
     if not row.is_known:
         return "-"
-    value = format_points(row.value, digits, signed=True) if baseline else format_percent(row.value)
+    value = format_points(row.value, digits, signed=True) if column.baseline else format_percent(row.value)
     return value + _brackets(row.low, row.high, digits)
 
 

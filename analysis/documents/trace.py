@@ -26,7 +26,7 @@ from analysis.documents.report.replay import K, replay_commands
 from analysis.documents.report.report_data import ReportContext, baseline_shards, point_of, report_context
 from analysis.documents.report.report_tables import (
     GAIN,
-    GUESSED,
+    POSTERIOR_TABLE,
     RESTS_ON,
     design_table,
     gain_tables,
@@ -54,11 +54,11 @@ READ = "read from the stored file that another command wrote"
 MOST_LISTED = 20
 PAPER = "paper"
 """The name of the subfolder in which the working paper is built, next to its results."""
-POINTED = ("effect.csv", "talks.csv")
+FILES_BY_POINT = ("effect.csv", "talks.csv")
 """The CSV files of a results folder that have one row per design point."""
 WITH_UKRAINE_ALONE = (ESTIMATES_FILE, CHANGE_FILE, *RESTS_ON, f"{OWN}design.csv", f"{OWN}brief.csv")
 """The report tables that also need the runs of the baseline "Ukraine alone"."""
-PACKAGED = (LIKELY, EARLIER)
+PREFIXES_WITHOUT_FOLDER = (LIKELY, EARLIER)
 """The prefixes of the paper's numbers that have no results folder of their own."""
 
 
@@ -151,7 +151,8 @@ def candidates(numbers: Mapping[str, NamedEstimate], text: str) -> list[NamedEst
 
 def _printed_forms(number: NamedEstimate) -> tuple[str, ...]:
     shown = number.shown
-    return number.text, number.interval, shown.text, shown.interval, shown.text + "%" * number.in_percent
+    with_symbol = f"{shown.text}%" if number.in_percent else shown.text
+    return number.text, number.interval, shown.text, shown.interval, with_symbol
 
 
 def unknown_number(numbers: Iterable[str], text: str) -> BadInput:
@@ -229,12 +230,12 @@ def _point(stored: ResultsFolder, selector: Selector) -> int | None:
         return None
     if selector.file == ESTIMATES_FILE:
         return None if stored.study.figure.ranking else int(row["point"])
-    return point_of(stored, row) if selector.file in POINTED or REPORT in selector.file else None
+    return point_of(stored, row) if selector.file in FILES_BY_POINT or REPORT in selector.file else None
 
 
 def _is_of_other_runs(stored: ResultsFolder, selector: Selector) -> bool:
     """Return whether a number is a posterior mean that model version 7 stored without its runs."""
-    return selector.file == f"{OWN}{GUESSED}.csv" and stored.study.fixed_parameters
+    return selector.file == f"{OWN}{POSTERIOR_TABLE}.csv" and stored.study.fixed_parameters
 
 
 def _shards(
@@ -275,7 +276,7 @@ def _recalculate(inputs: ReportContext, number: NamedEstimate) -> NamedEstimate 
         CHANGE_FILE: lambda data: [
             change_table(data, each) for each in [stored_changes(data.results)] if each
         ],
-        f"{OWN}{GUESSED}.csv": likely_tables,
+        f"{OWN}{POSTERIOR_TABLE}.csv": likely_tables,
         f"{OWN}{GAIN}.csv": gain_tables,
     }
     selector = Selector.parse(number.source)
@@ -340,7 +341,7 @@ def as_text(traced: Traced) -> list[str]:
     """Return the lines that ``ceasefire trace`` prints for one number."""
     number = traced.number
     in_file = "the file agrees" if traced.in_file else f"the file has {traced.cell or 'no readable value'}"
-    other_runs = [shard.name for shard in traced.shards] == [RESTS_ON[f"{OWN}{GUESSED}.csv"]]
+    other_runs = [shard.name for shard in traced.shards] == [RESTS_ON[f"{OWN}{POSTERIOR_TABLE}.csv"]]
     unit, stored = ("parameter sets", "means") if other_runs else ("replications", "runs")
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
@@ -386,7 +387,7 @@ def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
     """Trace a number of the working paper to the results folders next to the paper's folder."""
     known, study = read_numbers(folder / JSON), number.study
     macro, command = macros(known)[number.name], number.replay[0] if number.replay else ""
-    if study in PACKAGED:
+    if study in PREFIXES_WITHOUT_FOLDER:
         again = registry(likely_numbers() if study == LIKELY else count_verdicts(known)).get(number.name)
         made = f"Calculated by model version {SEMANTICS}."
         return Traced(number, macro, CALCULATIONS["paper"][study], None, (), {}, command, made, True, again)

@@ -49,7 +49,7 @@ MOST_POINTS = 60
 """Maximum number of design points for which all pairs are compared. Above it, only consecutive points are."""
 CHUNK = 4_000_000
 """Maximum number of bootstrap weights in memory at once."""
-HELD = 2_000_000
+BOOTSTRAP_BATCH = 2_000_000
 """Maximum number of bootstrap statistics computed at once."""
 
 
@@ -153,7 +153,7 @@ def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousInterv
     part = each[moving]
     resamples = min(MOST_RESAMPLES, max(LEAST_RESAMPLES, WORK // max(size, len(moving))))
     here = np.abs(part.statistic)
-    blocks = np.array_split(np.arange(len(moving)), -(-len(moving) * resamples // HELD))
+    blocks = np.array_split(np.arange(len(moving)), -(-len(moving) * resamples // BOOTSTRAP_BATCH))
     drawn, rarest, observed = np.empty((resamples, len(moving))), np.ones(resamples), np.empty(len(moving))
     for block in if_long(blocks, "resampling comparisons", "block", many=4):
         each_drawn = _deviations(part.influence[:, block], resamples, seed)

@@ -35,7 +35,7 @@ MOST_PERMUTED = 2000
 PERMUTATIONS = 2000
 EXCHANGED_AT_ONCE = 2_000_000
 """Maximum number of permuted values in memory at once."""
-SAME = 1e-9
+ZERO_TOLERANCE = 1e-9
 """Relative tolerance below which an eigenvalue or a difference counts as zero."""
 
 
@@ -98,7 +98,7 @@ def _permuted(values: Floats, weights: Floats, groups: NDArray[np.int64]) -> flo
         for places in inside:
             part = np.broadcast_to(values[:, places], (number, len(values), len(places)))
             means[:, places] = random.permuted(part, axis=2).mean(axis=1)
-        larger += int(np.count_nonzero(np.sum((means @ weights) ** 2, axis=1) >= seen * (1 - SAME)))
+        larger += int(np.count_nonzero(np.sum((means @ weights) ** 2, axis=1) >= seen * (1 - ZERO_TOLERANCE)))
     return (1 + larger) / (1 + PERMUTATIONS)
 
 
@@ -112,7 +112,7 @@ def wald_test(null: str, each: Paired) -> HypothesisTest:
         return HypothesisTest(null, math.nan, 0, math.nan)
     size = len(each.influence)
     scale, vectors = np.linalg.eigh(each.covariance)
-    varying = scale > SAME * max(float(scale[-1]), 0.0)
+    varying = scale > ZERO_TOLERANCE * max(float(scale[-1]), 0.0)
     restrictions = int(np.count_nonzero(varying)) if scale[-1] > 0 else 0
     if not restrictions or restrictions == size - 1 < len(each.value):
         return HypothesisTest(null, math.nan, 0, math.nan)
@@ -175,7 +175,7 @@ def _settings(values: pd.DataFrame) -> NDArray[np.int64]:
 def _orthogonal(design: Floats) -> Floats:
     """Return an orthonormal basis of the orthogonal complement of a design matrix's columns."""
     left, scale, _ = np.linalg.svd(design, full_matrices=True)
-    rank = int(np.count_nonzero(scale > SAME * scale[0]))
+    rank = int(np.count_nonzero(scale > ZERO_TOLERANCE * scale[0]))
     rest: Floats = left[:, rank:]
     return rest
 

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 DAYS = "days_survived"
 SCALES = ("difference", "log_ratio", "effect")
 """The scales of comparison: difference of means, logarithm of their ratio, and 1 minus their ratio."""
-FIXED = (
+IDENTITY_COLUMNS = (
     "framework", "scenario", "arm", "point", "baseline", "replication", "seed", "status", "error", "command",
     PARAMETER_SET, BLOCK_COLUMN,
 )  # fmt: skip
@@ -85,7 +85,7 @@ class Panel:
 def outcomes_in(runs: pd.DataFrame, parameters: Sequence[str]) -> list[str]:
     """Return the names of the runs' numeric outcome columns."""
     numbers = runs.select_dtypes(["number", "bool"]).columns
-    return [str(name) for name in numbers if name not in FIXED and name not in parameters]
+    return [str(name) for name in numbers if name not in IDENTITY_COLUMNS and name not in parameters]
 
 
 def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> Panel:

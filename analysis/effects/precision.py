@@ -25,7 +25,7 @@ from analysis.estimates import (
 
 POWER = 0.8
 """The conventional statistical power (Cohen 1988)."""
-FEWEST = 4
+FEWEST_PILOT_PAIRS = 4
 """Minimum number of pairs in a pilot sample."""
 
 
@@ -48,7 +48,7 @@ def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
         2, or enough for `FEWEST_BLOCKS` blocks, which is also the answer where no pair varies.
     """
     size = len(influence)
-    deviation = float(np.std(influence, ddof=1)) if size >= FEWEST else math.nan
+    deviation = float(np.std(influence, ddof=1)) if size >= FEWEST_PILOT_PAIRS else math.nan
     if math.isnan(deviation):
         return NOTHING
 

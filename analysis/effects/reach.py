@@ -20,7 +20,7 @@ from analysis.effects.deterrence import arms_by_point
 from analysis.effects.study_tables import typed_arms
 from analysis.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
 from analysis.labels import improvement_sign
-from analysis.quantities import ENDS, KEPT, QUANTITIES, Arm, blocks_of, common_replications
+from analysis.quantities import COMMITMENTS_KEPT, ENDS, QUANTITIES, Arm, blocks_of, common_replications
 from analysis.residuals import adjusted_outcome
 from analysis.table_files import cell
 from environment.parameters import VIOLATORS
@@ -283,7 +283,9 @@ def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> Re
     amount, over, before, over_before = (
         np.column_stack([each[place] for each in side]) for side in (above, below) for place in (0, 1)
     )
-    sums = np.array([[part.sum() for part in QUANTITIES[KEPT].sums(Arm(rows))] for rows in complete[::2]])
+    sums = np.array(
+        [[part.sum() for part in QUANTITIES[COMMITMENTS_KEPT].sums(Arm(rows))] for rows in complete[::2]]
+    )
     kept = sums[:, 0] / sums[:, 1] if sums[:, 1].all() else None
     values = np.array([value for value, *_ in arms])
     return ResponseCurve(values, amount, over, before, over_before, sign, kept, blocks_of(complete[0]))
@@ -307,7 +309,7 @@ def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], targe
         found = find_target_value(curve, target)
         tested = {"first": curve.values[0], "last": curve.values[-1], "runs": len(curve)}
         kept = {
-            KEPT + end: curve.kept_at(at)
+            COMMITMENTS_KEPT + end: curve.kept_at(at)
             for end, at in zip(ENDS, (found.value, found.low, found.high), strict=True)
         }
         rows.append({**place, "target": target, **vars(found), **tested, **kept})

@@ -10,7 +10,7 @@ import pandas as pd
 
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NOWHERE, TOO_FEW
 from analysis.labels import RELIABILITY, describe_incentive, describe_key, format_parameter, improvement_sign
-from analysis.quantities import ENDS, KEPT
+from analysis.quantities import COMMITMENTS_KEPT, ENDS
 from environment.formatting import estimated, format_points
 from environment.parameters import schema
 
@@ -57,7 +57,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
     value = _value(parameter, row["value"])
     span = f"[{_end(parameter, row['low'], row)}, {_end(parameter, row['high'], row)}]"
     setting = f"{value} {span}{_unit(parameter)}"
-    kept, *ends = (100 * row.get(KEPT + end, math.nan) for end in ENDS)
+    kept, *ends = (100 * row.get(COMMITMENTS_KEPT + end, math.nan) for end in ENDS)
     if parameter == RELIABILITY and not math.isnan(kept):
         known = "" if math.isnan(sum(ends)) else f" [{ends[0]:.0f}, {ends[1]:.0f}]"
         once = f"partners keep {bound} {kept:.0f} of 100 commitments{known}"

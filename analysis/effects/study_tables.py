@@ -29,9 +29,9 @@ from analysis.estimators import difference, has_quantity
 from analysis.labels import improvement_sign
 from analysis.point_columns import place_cells
 from analysis.quantities import (
+    COMMITMENTS_KEPT,
     HEADLINE,
     HOLDS,
-    KEPT,
     QUANTITIES,
     UNMEANT,
     common_replications,
@@ -151,7 +151,7 @@ def typed_arms(runs: pd.DataFrame, loss: float | None) -> Iterator[tuple[str, st
 def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
     runs = table.points[point].arms[arm]
     row: dict[str, float] = {"runs": len(runs)}
-    for key in (*(quantity.key for quantity in HEADLINE), KEPT):
+    for key in (*(quantity.key for quantity in HEADLINE), COMMITMENTS_KEPT):
         if has_quantity(key, runs):
             row |= table.get(key, point, arm=arm).columns(key)
     return row
@@ -159,7 +159,7 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
 
 PAIRS = "runs_ukraine_acts"
 """Name of the column with the number of runs that are paired with Ukraine alone."""
-COMPARED = (HOLDS, "attacks")
+COMPARED_QUANTITIES = (HOLDS, "attacks")
 
 
 def as_parquet(acts: pd.DataFrame) -> bytes:
@@ -226,7 +226,7 @@ def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) 
     """Return the columns for Ukraine alone and the partners' contribution from an existing table of estimates."""
     names = [
         column
-        for key in COMPARED
+        for key in COMPARED_QUANTITIES
         for end in (UKRAINE_ALONE_COLUMN, CONTRIBUTION_COLUMN)
         for column in NOTHING.columns(key + end)
     ]
@@ -237,7 +237,7 @@ def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) 
         point = row["point"]
         if row["arm"] == FULL and point in table.points and UKRAINE_ALONE in table.points[point].arms:
             rows[place] = {}
-            for key in COMPARED:
+            for key in COMPARED_QUANTITIES:
                 rows[place] |= table.get(key, point, arm=UKRAINE_ALONE).columns(key + UKRAINE_ALONE_COLUMN)
                 rows[place] |= table.get(key, point, UKRAINE_ALONE).columns(key + CONTRIBUTION_COLUMN)
             rows[place][PAIRS] = table.get(HOLDS, point, UKRAINE_ALONE).runs

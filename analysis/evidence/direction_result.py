@@ -12,17 +12,17 @@ import pandas as pd
 from analysis.answer import Answer, Result
 from analysis.colours import GREY, Colour
 from analysis.evidence.direction_text import signs_text
-from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG
+from analysis.evidence.signs import ABSENT, DIVIDED, NOTHING, RETEST_MULTIPLE, RIGHT, UNCLEAR, WRONG
 from analysis.table_files import csv_text, with_copies
 from analysis.tables import json_rows
-from environment.formatting import PARENTHESES, estimated, listed
+from environment.formatting import PARENTHESES, counted, estimated, listed
 from environment.user_files import write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 FILE = "signs.csv"
-SHOWN = 12
+MOST_TESTS_SHOWN = 12
 """Maximum number of tests in the printed table and the plot."""
 ORDER = (WRONG, ABSENT, UNCLEAR, RIGHT, NOTHING, DIVIDED)
 """Verdicts, starting with those that need attention."""
@@ -95,16 +95,16 @@ class DirectionValidation(Result):
                 _difference(row),
                 row["verdict"],
             ]
-            for row in table.head(SHOWN).to_dict("records")
+            for row in table.head(MOST_TESTS_SHOWN).to_dict("records")
         ]
         notes = [
             f"Fixed parameters, up to {self.pairs:,} paired runs, seed {self.seed}. A failure is confirmed on up to "
-            f"{AGAIN * self.pairs:,} new pairs.",
+            f"{RETEST_MULTIPLE * self.pairs:,} new pairs.",
             "Each prediction has its own outcome and unit. Tests that stop early may overstate a difference.",
         ]
-        if len(table) > SHOWN:
+        if len(table) > MOST_TESTS_SHOWN:
             notes.append(
-                f"The table shows {SHOWN} of {len(table)} tests, with failures and unclear results first."
+                f"The table shows {MOST_TESTS_SHOWN} of {len(table)} tests, with failures and unclear results first."
             )
         return Answer(
             "Does each setting move the model in the direction that theory expects?",
@@ -129,7 +129,7 @@ class DirectionValidation(Result):
         """
         from analysis.figures.result_axes import finish, label_row, row_axes
 
-        rows = self.summary().head(SHOWN).to_dict("records")
+        rows = self.summary().head(MOST_TESTS_SHOWN).to_dict("records")
         axes = row_axes(ax, [f"{row['prediction']} ({INCENTIVES[row['violator']]})" for row in rows])
         axes.axvline(0, color=GREY, lw=0.8)
         for place, row in enumerate(rows):
@@ -181,8 +181,9 @@ class DirectionValidation(Result):
 
     def _finding(self) -> str:
         right, total = int((self.table["verdict"] == RIGHT).sum()), len(self.table)
+        tests = counted(total, "test", spec="d")
         return (
-            f"The effect is significant in the expected direction in {right} of {total} test{'s' * (total != 1)}, "
+            f"The effect is significant in the expected direction in {right} of {tests}, "
             f"and in the wrong direction in {len(self.failures) or 'none'}"
         )
 

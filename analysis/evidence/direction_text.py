@@ -10,14 +10,14 @@ import pandas as pd
 
 from analysis.evidence.signs import (
     ABSENT,
-    AGAIN,
     DIVIDED,
+    INTERIM_SHARE,
     LEVEL,
     NOTHING,
     OUTCOMES,
+    RETEST_MULTIPLE,
     RIGHT,
-    SPENT,
-    TESTED,
+    TESTED_INCENTIVES,
     UNCLEAR,
     WRONG,
 )
@@ -33,9 +33,9 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = No
         cells = dict(zip(rows["violator"], map(_sign_cell, rows.to_dict("records")), strict=True))
         if "" in cells:  # one result covers both columns
             same = "(the prediction sets the incentive)" if first["verdict"] != ABSENT else ABSENT
-            cells = dict(zip(TESTED, (cells[""], same), strict=True))
+            cells = dict(zip(TESTED_INCENTIVES, (cells[""], same), strict=True))
         outcome = OUTCOMES[first["outcome"]][0]
-        kinds = [cells.get(violator, "") for violator in TESTED]
+        kinds = [cells.get(violator, "") for violator in TESTED_INCENTIVES]
         expected = first["expected"]
         if first.get("disputed"):
             expected += " (disputed)"
@@ -51,8 +51,8 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = No
         "",
         f"{', '.join(verdicts)}.",
         *disputes,
-        f"Up to {pairs} paired runs, seed {seed}. An apparent failure is retested on up to {AGAIN * pairs:,} new pairs "
-        f"and is confirmed at p < {LEVEL:g} after Holm's correction.",
+        f"Up to {pairs} paired runs, seed {seed}. An apparent failure is retested on up to "
+        f"{RETEST_MULTIPLE * pairs:,} new pairs and is confirmed at p < {LEVEL:g} after Holm's correction.",
         *_stopped_early(table, pairs),
         f'"{NOTHING.capitalize()}" means that fewer than ten pairs are informative, because the outcome is rare.',
         f"Settings, reasons and sources: {file or 'analysis/evidence/signs.toml'}, or --format json.",
@@ -62,10 +62,10 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = No
 
 def _stopped_early(table: pd.DataFrame, pairs: int) -> Iterator[str]:
     """Yield a note on how many tests stopped at an interim analysis, if any did."""
-    most = np.where(table["verdict"] == WRONG, AGAIN * pairs, pairs)
+    most = np.where(table["verdict"] == WRONG, RETEST_MULTIPLE * pairs, pairs)
     if early := int(((table["pairs"] > 0) & (table["pairs"] < most)).sum()):
         yield (
-            f"{early} of {len(table)} tests stopped early, at p < {SPENT * LEVEL / 2:g} in the first stage. "
+            f"{early} of {len(table)} tests stopped early, at p < {INTERIM_SHARE * LEVEL / 2:g} in the first stage. "
             "Verdicts are corrected for early stopping. Differences and intervals are not, and may overstate an effect."
         )
 

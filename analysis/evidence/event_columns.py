@@ -64,7 +64,7 @@ def plain_name(name: Any) -> str:
 def read_frames(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list) -> pd.DataFrame:
     """Join data frames into one table of known columns; an index of dates counts as a column."""
 
-    def known(part: pd.DataFrame) -> pd.DataFrame:
+    def with_known_columns(part: pd.DataFrame) -> pd.DataFrame:
         if not known_columns(list(part.columns)):
             dated = part.index.inferred_type in ("datetime64", "datetime", "date", "period")
             if dated and not known_columns(part.index.names):
@@ -74,7 +74,7 @@ def read_frames(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list
             return select_columns(part, columns)
         raise no_dates_error(", ".join(map(str, part.columns)), where)
 
-    return join_parts(map(known, parts), where, decode)
+    return join_parts(map(with_known_columns, parts), where, decode)
 
 
 def select_columns(part: pd.DataFrame, columns: Mapping[str, int]) -> pd.DataFrame:

@@ -64,7 +64,7 @@ ROUGH = re.compile(r"(?:[~≈<>≥]|[^\W\d]+\.? )? ?\d[\d\s,.]*(?:\+|[-\u2013]\d
 """Pattern for approximate or annotated counts, such as ~120, about 120, 120+, 100-120 or 120 shots."""
 YEARS = np.datetime64("1905"), np.datetime64("2100")
 """The range of plausible dates. Spreadsheets turn an empty date into one in 1899, 1900 or 1904."""
-LONGEST = 7
+LONGEST_EVENT_DAYS = 7
 """Longest duration, in days, of an event that is included in the daily counts."""
 HOME = "Ukraine"
 """The country that is selected if a file covers several and the user names none."""
@@ -73,7 +73,7 @@ CELL = 0.5  # degrees, as in PRIO-GRID
 FEW_BEFORE = 20
 BEFORE = (14, 28, 56)
 """Candidate lengths of the pre-truce period in days; the shortest with `FEW_BEFORE` violations is used."""
-MOST = 10_000_000
+LARGEST_COUNT = 10_000_000
 """Largest count of violations that is accepted in one row."""
 
 
@@ -142,7 +142,7 @@ class Events:
         day = (self.table["day"].to_numpy() - np.datetime64(start)).astype("timedelta64[D]").astype(np.int64)
         length, number = self.table["length"].to_numpy(), self.table["number"].to_numpy()
         known = (start - self.first).days
-        sound = (length <= LONGEST) & ((day >= 0) | (day + length <= 0))
+        sound = (length <= LONGEST_EVENT_DAYS) & ((day >= 0) | (day + length <= 0))
         enough = (
             n for n in BEFORE if n >= known or number[sound & (day >= -n) & (day < 0)].sum() >= FEW_BEFORE
         )
@@ -212,9 +212,9 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     events.read, events.first = int(number.sum()), day.min().item()
     end = day + (length - 1).astype("timedelta64[D]")
     events.last = np.where(end > day.max() + np.timedelta64(YEAR, "D"), day, end).max().item()  # a wrong year
-    length = np.where(_vague(columns, events.notes), LONGEST + 1, length)
-    if (length > LONGEST).any():
-        long = counted(int((length > LONGEST).sum()), "event")
+    length = np.where(_vague(columns, events.notes), LONGEST_EVENT_DAYS + 1, length)
+    if (length > LONGEST_EVENT_DAYS).any():
+        long = counted(int((length > LONGEST_EVENT_DAYS).sum()), "event")
         events.notes.append(f"the daily counts omit {long} lasting over a week or dated only to the month")
     events.source, kind, label = _kinds(columns)
     if full_pages and events.source == "ACLED":
@@ -390,10 +390,10 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
     if missing.any():
         notes.append(f"no count in {counted(int(missing.sum()), 'row')}, taken as no violation")
         number[missing] = 0.0
-    wrong = ~((number >= 0) & (number <= MOST))
+    wrong = ~((number >= 0) & (number <= LARGEST_COUNT))
     if wrong.any():
         more = f" ({wrong.sum():,} rows have an invalid count)" if wrong.sum() > 1 else ""
-        allowed = f"a number of events from 0 to {MOST:,}{more}"
+        allowed = f"a number of events from 0 to {LARGEST_COUNT:,}{more}"
         raise BadInput(f"count of {columns['date'][wrong].iloc[0]}", texts[wrong].iloc[0], allowed)
     if (fractions := number[number % 1 > 0]).size:
         notes.append(f"rounded {counted(len(fractions), 'count')} such as {fractions[0]:g}")

@@ -18,7 +18,7 @@ KINDS = ("small arms", "shelling", "drone and air strikes", "ground attacks")
 WEEK = 7
 FIRST_DAYS = 14
 """Length in days of the initial period of a cease-fire, which is measured separately."""
-BACK = 0.8
+RELAPSE_SHARE = 0.8
 """Fraction of the pre-truce level at which violence counts as having returned, following OSCE accounts of relapse."""
 QUIET = 0.1
 """A day counts as quiet if its violations are at most this fraction of the pre-truce level."""
@@ -74,7 +74,7 @@ def measures(tally: Tally) -> dict[str, float]:
     before, after = tally.daily()
     former = _mean(before) or math.nan
     weekly = np.convolve(after, np.ones(WEEK) / WEEK, "valid") if len(after) >= WEEK else np.zeros(0)
-    above = np.flatnonzero(weekly >= BACK * former - 1e-9)
+    above = np.flatnonzero(weekly >= RELAPSE_SHARE * former - 1e-9)
     back = float(above[0] + WEEK - 1) if len(above) else math.inf
     known = not math.isnan(former)
     return {

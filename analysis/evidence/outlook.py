@@ -12,9 +12,9 @@ from scipy import optimize, stats
 from analysis.evidence.measures import WEEK, Floats, Ints
 
 HORIZONS = {90: "90 days", 365: "a year"}
-LEAST = 20
+FEWEST_SIMILAR = 20
 """Minimum number of similar simulated cease-fires needed to report a survival probability."""
-NEAR = 0.1
+SIMILAR_WITHIN = 0.1
 """Largest difference between square roots of violence levels that counts as similar; roots stabilise the variance."""
 
 
@@ -50,7 +50,7 @@ class Standing:
     alike, of
         Number of similar simulated cease-fires, and of all those still in force on that day.
     held
-        Survival probabilities for future horizons; empty if fewer than `LEAST` cease-fires are similar.
+        Survival probabilities for future horizons; empty if fewer than `FEWEST_SIMILAR` cease-fires are similar.
     """
 
     day: int
@@ -72,10 +72,10 @@ def standing(observed: Floats, simulated: Floats, lasted: Floats, draws: Ints) -
     day = len(observed)
     if day < WEEK or not len(simulated):
         return Standing(day, 0, len(lasted), [])
-    alike = (np.abs(_halves(simulated) - _halves(observed)) <= NEAR).all(axis=-1)
+    alike = (np.abs(_halves(simulated) - _halves(observed)) <= SIMILAR_WITHIN).all(axis=-1)
     count, held = int(alike.sum()), []
     for days in HORIZONS:
-        if days > day and count >= LEAST:
+        if days > day and count >= FEWEST_SIMILAR:
             lasting = lasted >= days
             chance = (float(lasting[alike].sum()) + 0.5) / (count + 1.0)
             held.append(Held(days, chance, *_range(chance, lasting, draws), float(lasting.mean())))

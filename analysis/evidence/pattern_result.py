@@ -262,7 +262,6 @@ def _interval(value: float, low: float, high: float) -> str:
 
 
 def _patterns_text(table: pd.DataFrame) -> str:
-    posterior = _intervals(table, "median", "post_low", "post_high")
     columns: dict[str, Iterable[str]] = {
         "": table["pattern"],
         "pattern": table["what"],
@@ -271,17 +270,26 @@ def _patterns_text(table: pd.DataFrame) -> str:
             for low, high, unit in table[["target_low", "target_high", "unit"]].itertuples(index=False)
         ],
         "model [95%]": _intervals(table, "ours", "low", "high"),
-        "posterior [90%]": [text.replace("nan [nan, nan]", "") for text in posterior],
+        "posterior [90%]": _intervals(table, "median", "post_low", "post_high", optional=True),
         "use": table["use"],
         "verdict": table["verdict"],
     }
     return Table.of(columns).text()
 
 
-def _intervals(table: pd.DataFrame, *names: str) -> list[str]:
-    """Format three columns as estimates with their intervals."""
-    rows = table[[*names]].itertuples(index=False)
-    return [f"{value:.3g} [{low:.3g}, {high:.3g}]" for value, low, high in rows]
+def _intervals(table: pd.DataFrame, *names: str, optional: bool = False, infinite: str = "inf") -> list[str]:
+    """Format three columns as estimates with their intervals.
+
+    If the columns are `optional`, a row without numbers is left blank. `infinite` is the word for infinity.
+    """
+
+    def text(row: tuple[float, ...]) -> str:
+        if optional and all(map(math.isnan, row)):
+            return ""
+        value, low, high = (infinite if number == math.inf else f"{number:.3g}" for number in row)
+        return f"{value} [{low}, {high}]"
+
+    return [text(row) for row in table[[*names]].itertuples(index=False)]
 
 
 def _others_text(table: pd.DataFrame) -> str:
@@ -289,7 +297,7 @@ def _others_text(table: pd.DataFrame) -> str:
         f"{low:g}{f' to {high:g}' if high > low else ''} {unit}"
         for low, high, unit in table[["observed_low", "observed_high", "unit"]].itertuples(index=False)
     ]
-    posterior = [text.replace("inf", "later") for text in _intervals(table, "ours", "low", "high")]
+    posterior = _intervals(table, "ours", "low", "high", infinite="later")
     columns: dict[str, Iterable[str]] = {
         "case": table["what"],
         "observed": observed,

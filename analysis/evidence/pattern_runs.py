@@ -29,7 +29,7 @@ STRONG = {
     "truce.recommitments_per_year": 0.0,
 }
 """Settings of a strict truce without enforcement, like that of 27 July 2020 in Donbas, when violations fell by 95%."""
-COUNTED = {"line.length_km": COUNTED_KM}
+DONBAS_LINE = {"line.length_km": COUNTED_KM}
 """Setting for the length of the Donbas line of contact, on which the OSCE counted violations."""
 LOOSE = {"truce.restraint": 0.0, "truce.recommitments_per_year": 0.0}
 """Settings under which the truce restrains nobody; the baseline for measuring the effect of its terms."""
@@ -37,7 +37,7 @@ TRUCES: Mapping[str, Mapping[str, float]] = {"observed": {}, "strong": STRONG, "
 """The terms of the truce in each group of runs whose violations are counted."""
 EARLY_DAYS = 3
 """Length in days of the opening period of a truce, in which ordered violations are still rare."""
-UNANSWERED = {"halting.protected_hours": 72.0, "endings.collapse_hours": 72.0, "scenario.days": 30.0}
+UNANSWERED_ATTACK = {"halting.protected_hours": 72.0, "endings.collapse_hours": 72.0, "scenario.days": 30.0}
 """Settings under which a major attack continues for 72 hours without a response."""
 POPULATIONS = ("none", "observe-only", PLAN)
 """Frameworks whose survival is compared with that of past cease-fires."""
@@ -64,12 +64,12 @@ def tasks(runs: int, seed: int) -> dict[str, list[Task]]:
             found += [(drawn, seed, replication) for replication in block]
         return found
 
-    watched = resolve("observe-only", settings=COUNTED)
+    watched = resolve("observe-only", settings=DONBAS_LINE)
     groups = {name: ordinary(watched, runs, terms) for name, terms in TRUCES.items()}
     groups["early"] = ordinary(
-        resolve("observe-only", settings=COUNTED, days=EARLY_DAYS), SURVIVAL_RUNS * runs
+        resolve("observe-only", settings=DONBAS_LINE, days=EARLY_DAYS), SURVIVAL_RUNS * runs
     )
-    attack = resolve("none", "certain", UNANSWERED)
+    attack = resolve("none", "certain", UNANSWERED_ATTACK)
     groups["ground"] = [(attack, seed, i) for i in range(GROUND_RUNS * runs)]
     for framework in POPULATIONS:
         groups[f"prior {framework}"] = ordinary(resolve(framework), SURVIVAL_RUNS * runs)
@@ -113,7 +113,7 @@ def at_draw(draw: Mapping[str, float], runs: int, scenarios: int, seed: int) -> 
     """Return the runs needed to estimate the patterns at one posterior draw, for groups P1 to P4 over one year."""
     groups = {}
     for name, settings in TRUCES.items():
-        scenario = resolve("observe-only", settings={**COUNTED, **draw, **settings})
+        scenario = resolve("observe-only", settings={**DONBAS_LINE, **draw, **settings})
         groups[name] = [(scenario, seed, i) for i in range(runs)]
     groups["early"] = groups["observed"]
     return groups | population([draw], scenarios, seed)

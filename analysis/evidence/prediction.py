@@ -43,7 +43,7 @@ INTENTS = {"taken hold": 0.0, "not meant": 1.0}
 """The value of ``truce.unmeant`` for signing in good faith and in bad faith, keyed as in the prediction files."""
 SIZES = (30, 100, 300)
 """Numbers of violations recorded in days 1 to 14 for which ranges are given; sparser data need wider ranges."""
-RETURNED, QUIET = 2.0, 0.5
+RELAPSE_MULTIPLE, QUIET = 2.0, 0.5
 """Multiples of the level in days 1 to 14 that define the return of violence and a quiet day."""
 FINDINGS, LEAST = 5, 40
 """Minimum numbers of attributed breaches needed for a share, and of simulated cease-fires needed for a range."""
@@ -74,7 +74,9 @@ def changes(tally: Tally, accused: Sequence[bool]) -> dict[str, float]:
     if len(accused) >= FINDINGS:
         found["accused"] = float(np.mean(accused))
     if first > 0:
-        above = np.flatnonzero(np.convolve(later, np.ones(WEEK), "valid") >= RETURNED * WEEK * first - 1e-9)
+        above = np.flatnonzero(
+            np.convolve(later, np.ones(WEEK), "valid") >= RELAPSE_MULTIPLE * WEEK * first - 1e-9
+        )
         early = (tally.day >= 0) & (tally.day < FIRST_DAYS)
         found |= {
             "level": float(later.mean() / first),

@@ -186,9 +186,14 @@ def comparison(
     `notes` describe how the event data were read.
     """
     cases = _cases(prediction, observed)
+
+    def marked_range(name: str, case: Mapping[str, Any]) -> str:
+        text = _range(name, case, False)
+        missed = observed.misses(case) or ()
+        return f"{text} MISS" if name in missed else text
+
     rows = [
-        [label, _value(name, observed.measures[name])]
-        + [_range(name, case, False) + " MISS" * (name in (observed.misses(case) or ())) for case in cases]
+        [label, _value(name, observed.measures[name]), *(marked_range(name, case) for case in cases)]
         for name, label in LABELS.items()
     ]
     heads = ["measure", "observed", *(head.replace(", ", ",\n") for head in HEADS)]

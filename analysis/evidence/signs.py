@@ -39,32 +39,30 @@ from experiments.violators import LOSS
 from packaging_support.names import former_names
 
 FILE = Path(__file__).with_name("signs.toml")
-TESTED = ("marginally", "strongly")
+TESTED_INCENTIVES = ("marginally", "strongly")
 """Values of the setting ``violator`` that are tested: the calibrated and the high incentive to attack."""
 DIRECTIONS = {"rises": 1, "falls": -1, "none": 0}
 DIRECTION_WORDS = {1: "rises", -1: "falls", 0: "no sign"}
 PAIRS = 800
 """Default maximum number of paired runs in the first stage of a directional test."""
-AGAIN = 4
+RETEST_MULTIPLE = 4
 """Maximum sample size of a retest, as a multiple of the first stage's."""
 LEVEL = 0.05
 FIRST_LOOK, EARLY_LOOKS = 100, 3
 """Smallest number of pairs at which a test may stop early, and the maximum number of interim analyses."""
-SPENT = 0.04
+INTERIM_SHARE = 0.04
 """Fraction of the significance level spent at each interim analysis: 4% of 0.025 gives p < 0.001."""
 SIDES = ("from", "to")
 FIELDS = {"framework", *SIDES, "outcome", "expected", "reason", "source", "disputed"}
 FORM = "a table [NAME] for each prediction, with framework, from, to, outcome and expected"
 
-RIGHT, WRONG, UNCLEAR, DIVIDED, NOTHING, ABSENT = (
-    "as expected",
-    "WRONG",
-    "no clear effect",
-    "no sign expected",
-    "nothing to test",
-    "unknown setting",
-)
-"""Possible verdicts of a directional test, as stored in ``signs.csv``."""
+# The possible verdicts of a directional test, as stored in signs.csv.
+RIGHT = "as expected"
+WRONG = "WRONG"
+UNCLEAR = "no clear effect"
+DIVIDED = "no sign expected"
+NOTHING = "nothing to test"
+ABSENT = "unknown setting"
 
 
 class Ratio(NamedTuple):
@@ -180,7 +178,7 @@ class Sign:
 
     def violators(self) -> tuple[str, ...]:
         """Return the Russian incentives to test, or ``("",)`` if the prediction sets the incentive itself."""
-        return ("",) if {LOSS, "violator"} & {*self.before[1], *self.after[1]} else TESTED
+        return ("",) if {LOSS, "violator"} & {*self.before[1], *self.after[1]} else TESTED_INCENTIVES
 
     def scenarios(self, violator: str) -> tuple[Scenario, Scenario]:
         """Return the scenarios before and after the change, with Russia's incentive set to `violator`."""
@@ -283,8 +281,15 @@ def _dotted(table: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, A
         )
 
 
-type Task = tuple[Scenario, int, int, int]
-"""A batch of runs: the scenario, the seed, the first replication and the number of runs."""
+class Task(NamedTuple):
+    """A batch of runs of one scenario, with consecutive replications from `first`."""
+
+    scenario: Scenario
+    seed: int
+    first: int
+    runs: int
+
+
 type Run = Callable[[Sequence[Task]], Iterable[Mapping[str, Floats]]]
 """A function that simulates batches of runs and yields their outcomes in order."""
 
@@ -320,8 +325,8 @@ def looks(most: int, least: int = FIRST_LOOK) -> list[int]:
 def corrected_p(gap: Floats, expected: int, sizes: Sequence[int]) -> float:
     """Return the p-value of `opposite_p`, adjusted for repeated analyses at the sample sizes `sizes`."""
     if len(gap) == sizes[-1]:
-        return min(1.0, opposite_p(gap, expected) / (1 - SPENT * (len(sizes) - 1)))
-    return min(1.0, opposite_p(gap, expected) / SPENT) if _informative_pairs(gap) >= FEW else 1.0
+        return min(1.0, opposite_p(gap, expected) / (1 - INTERIM_SHARE * (len(sizes) - 1)))
+    return min(1.0, opposite_p(gap, expected) / INTERIM_SHARE) if _informative_pairs(gap) >= FEW else 1.0
 
 
 def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.DataFrame:
@@ -342,7 +347,7 @@ def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.D
     """
     able = [sign for sign in chosen if not sign.unknown()]
     cases = [(sign, violator) for sign in able for violator in sign.violators()]
-    first, second = looks(pairs), looks(AGAIN * pairs, pairs)
+    first, second = looks(pairs), looks(RETEST_MULTIPLE * pairs, pairs)
 
     def is_decided(sign: Sign, gap: Floats) -> bool:
         return min(corrected_p(gap, way, first) for way in (sign.expected, -sign.expected)) < LEVEL / 2
@@ -444,7 +449,7 @@ def _paired_differences(
     undecided = [*range(len(cases))]
     for done, size in pairwise([0, *sizes]):
         needed = {digest: each for place in undecided for digest, each in sides[place].items()}
-        results = run([(scenario, seed, first + done, size - done) for scenario in needed.values()])
+        results = run([Task(scenario, seed, first + done, size - done) for scenario in needed.values()])
         for digest, outcomes in zip(needed, results, strict=True):
             rounds[digest].append(outcomes)
         for place in undecided:

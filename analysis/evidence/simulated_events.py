@@ -29,13 +29,19 @@ NO_TRUCE = {
     "endings.review_days": 3650.0,
 }
 """Settings that simulate the pre-truce period: no restraint, and no way for the run to end early."""
-SETTLED = 60
+BURN_IN_DAYS = 60
 """Burn-in period in days, after which simulated pre-truce violence has reached its steady level."""
 BEGINNINGS = {int(Event.VIOLATION_BEGINS), int(Event.VIOLATION_ESCALATES)}
 CHANGES = BEGINNINGS | {int(Event.VIOLATION_ENDS), int(Event.HALTED)}
 
-type Written = tuple[Ints, Ints, Ints, Ints]
-"""Recorded violations as four arrays: day, kind, place and count."""
+
+class Written(NamedTuple):
+    """Recorded violations, as four arrays of the same length."""
+
+    day: Ints
+    kind: Ints
+    place: Ints
+    number: Ints
 
 
 class Batch(NamedTuple):
@@ -65,7 +71,7 @@ def scenarios(batch: Batch) -> tuple[Scenario, Scenario]:
     chosen = expanded(read_patch(batch.scenario)[1]) | expanded(batch.settings)
     settings = {**batch.settings, **{key: value for key, value in batch.draw.items() if key not in chosen}}
     under = resolve(batch.framework, batch.scenario, settings, YEAR)
-    needed = min(YEAR, SETTLED + batch.before * len(batch.replications))
+    needed = min(YEAR, BURN_IN_DAYS + batch.before * len(batch.replications))
     return under, without_response(resolve(batch.framework, batch.scenario, settings | NO_TRUCE, needed))
 
 
@@ -103,10 +109,10 @@ def _pre_truce_periods(without: Scenario, batch: Batch, rng: np.random.Generator
         if not len(day):
             allowed = "one with monitors, such as observe-only, because only recorded violations are compared"
             raise BadInput("framework", without.framework.name, allowed)
-        for end in range(SETTLED + batch.before, days + 1, batch.before):
+        for end in range(BURN_IN_DAYS + batch.before, days + 1, batch.before):
             inside = (day >= end - batch.before) & (day < end)
             kind, place, number = (column[inside] for column in others)
-            yield day[inside] - end, kind, place, number
+            yield Written(day[inside] - end, kind, place, number)
 
 
 def written(rows: Sequence[Row], scenario: Scenario, days: int, rng: np.random.Generator) -> Written:
@@ -144,4 +150,4 @@ def written(rows: Sequence[Row], scenario: Scenario, days: int, rng: np.random.G
     cells = weights.reshape(days, -1)
     counts = rng.multinomial(total, cells / cells.sum(axis=1, keepdims=True)).reshape(weights.shape)
     day, kind, place = np.nonzero(counts)
-    return day, kind, place, counts[day, kind, place]
+    return Written(day, kind, place, counts[day, kind, place])

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 WIDTH, HEIGHT, CAPTION_WIDTH = 7.4, 4.8, 118
-NEAR = 0.04
+SHARED_LABEL_DISTANCE = 0.04
 """Distance, as a share of the plot's size, within which points share one label."""
 MOST_NAMED = 24
 """Maximum number of points that are numbered. More labels would overlap."""
@@ -103,7 +103,10 @@ def _bunches(table: pd.DataFrame) -> list[tuple[str, float, float]]:
         near = [
             bunch
             for bunch in bunches
-            if any(abs(across - x) < NEAR * wide and abs(up - y) < NEAR * tall for _, x, y in bunch)
+            if any(
+                abs(across - x) < SHARED_LABEL_DISTANCE * wide and abs(up - y) < SHARED_LABEL_DISTANCE * tall
+                for _, x, y in bunch
+            )
         ]
         bunches = [bunch for bunch in bunches if bunch not in near]
         bunches.append([*(point for bunch in near for point in bunch), (place, float(across), float(up))])

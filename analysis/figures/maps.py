@@ -6,7 +6,7 @@ import textwrap
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import product
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import matplotlib as mpl
 import numpy as np
@@ -177,7 +177,8 @@ def held_finding(charts: Sequence[Map], period: str) -> str:
         steps = np.concatenate([each.effect.take(-1, axis) - each.effect.take(0, axis) for each in same])
         if len(values) > 1 and not np.isnan(steps).all():
             change = f"raising {describe_key(key)} from {_tick(key, values[0])} to {_tick(key, values[-1])}"
-            parts.append(f"{change} makes {_more(steps)} last" + f" {period}" * (not parts))
+            last = "last" if parts else f"last {period}"  # the period is named once
+            parts.append(f"{change} makes {_more(steps)} {last}")
     if not parts:
         return f"Of 100 cease-fires, {_span(np.concatenate([each.effect.ravel() for each in charts]))} last {period}"
     return f"Of 100 cease-fires, {'; '.join(parts)}"
@@ -205,15 +206,22 @@ def _tick(key: str, value: float) -> str:
     return format_parameter(key, value, "g", "g")
 
 
-def _effect_words(table: pd.DataFrame) -> tuple[str, str, str, str]:
-    """Return the title, colour bar label, legend and alternative text of a heat map of effects."""
+class _MapWords(NamedTuple):
+    title: str
+    colour_bar: str
+    legend: str
+    alternative_text: str
+
+
+def _effect_words(table: pd.DataFrame) -> _MapWords:
+    """Return the texts of a heat map of effects."""
     primary = table[table["outcome"] == table["outcome"].iloc[0]]
     legend = "Hatched: the interval includes 0. Lines: equal effects, each with its value."
-    return finding(in_percent(table)), improvement_label(primary), legend, effect_words(primary)
+    return _MapWords(finding(in_percent(table)), improvement_label(primary), legend, effect_words(primary))
 
 
-def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> tuple[str, str, str, str]:
-    """Return the title, colour bar label, legend and alternative text of a heat map of survival."""
+def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> _MapWords:
+    """Return the texts of a heat map of survival."""
     periods = {describe_period(days) for days in held["days"]}
     period = periods.pop() if len(periods) == 1 else "to the horizon"
     arms = {
@@ -231,7 +239,7 @@ def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> tuple[str, str, st
             " Hatched: the interval of the partners' contribution includes 0, or runs are too few for one."
         )
     legend += " Lines: equal shares, each with its value."
-    return held_finding(charts, period), f"cease-fires that last {period} (%)", legend, seen
+    return _MapWords(held_finding(charts, period), f"cease-fires that last {period} (%)", legend, seen)
 
 
 def draw_maps(
@@ -270,7 +278,7 @@ def draw_maps(
     known = [each.effect[~np.isnan(each.effect)] for each in charts]
     if not charts or side > MOST_SIDE or len(charts) > MOST_PANELS or not sum(map(len, known)):
         return {}
-    title, label, legend, seen = _effect_words(table) if held is None else _held_words(table, charts)
+    words = _effect_words(table) if held is None else _held_words(table, charts)
     every = np.concatenate(known)
     scale = Normalize(float(every.min()), max(float(every.max()), float(every.min()) + 1e-9))
     across = min(MOST_ACROSS, len(charts))
@@ -287,10 +295,11 @@ def draw_maps(
             lines |= _boundary(axes, each)
         letters = int(figure.get_figwidth() * CAPTION_WIDTH)
         shades, percent = mpl.cm.ScalarMappable(scale, COLOURS), ExactPercent(symbol="")
-        figure.colorbar(shades, ax=grid, label=label, format=percent, shrink=0.8)
-        headline(figure, title)
-        caption_below(figure, f"{plain(caption)} {legend}" + (f" {BOUNDARY_WORDS}" if lines else ""), letters)
-        return rendered(figure, "map", title, seen)
+        figure.colorbar(shades, ax=grid, label=words.colour_bar, format=percent, shrink=0.8)
+        headline(figure, words.title)
+        legend = f"{words.legend} {BOUNDARY_WORDS}" if lines else words.legend
+        caption_below(figure, f"{plain(caption)} {legend}", letters)
+        return rendered(figure, "map", words.title, words.alternative_text)
 
 
 def draw_study_maps(tables: StudyFrames, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:

@@ -21,7 +21,7 @@ FEW_DECADES = 100.0
 """A logarithmic axis that spans less than this ratio also gets tick labels at 2 and 5."""
 LABEL_WIDTH = 44
 """Characters per line of the legend."""
-ASIDE = ((8, 4), (-12, 4), (8, -10), (-12, -10))
+NUMBER_OFFSETS = ((8, 4), (-12, 4), (8, -10), (-12, -10))
 """Offsets in points between a marker and its number, used in turn to avoid overlaps."""
 
 
@@ -67,7 +67,7 @@ def draw_spread(
         for number, run in enumerate(runs, start=1):
             colour, marker = (Colour.PLAN, "o") if run.arm == "treated" else (Colour.MONITORING, "s")
             axes.plot([run.value], [run.below], marker, color=colour, mec="white", ms=9, gid=POINT + run.name)
-            aside = ASIDE[number % len(ASIDE)]
+            aside = NUMBER_OFFSETS[number % len(NUMBER_OFFSETS)]
             axes.annotate(str(number), (run.value, run.below), aside, textcoords="offset points", fontsize=8)
         axes.set_ylim(0.0, 1.08)
         if all(len(values) and float(values.min()) > 0 for _, values in arms):
@@ -79,7 +79,7 @@ def draw_spread(
                 axes.xaxis.set_minor_formatter(StrMethodFormatter("{x:.10g}"))
         in_percent(axes.yaxis)
         axes.set_yticks(np.linspace(0, 1, 6))
-        axes.set_xlabel(x_label + ", logarithmic scale" * (axes.get_xscale() == "log"))
+        axes.set_xlabel(f"{x_label}, logarithmic scale" if axes.get_xscale() == "log" else x_label)
         axes.set_ylabel("cumulative share of runs")
         axes.grid(alpha=0.25, linewidth=0.6)
         axes.legend(loc="lower right")

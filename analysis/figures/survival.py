@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import math
 import textwrap
-from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -31,7 +31,7 @@ MOST_CURVES = 9
 MOST_BANDS = 4
 """Maximum number of curves that get confidence bands. More bands would hide each other."""
 WIDTH, CAPTION_WIDTH = 7.4, 118
-LEAST, MOST = 1e-3, 1e3
+LOWEST_RATIO, HIGHEST_RATIO = 1e-3, 1e3
 """Limits of the hazard ratio axis. Intervals that extend further end in an arrow."""
 
 
@@ -178,13 +178,14 @@ def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
         grid[0].set_yticks(range(len(labels)), [plain(label) for label in reversed(labels)])
         grid[0].set_ylim(-0.6, len(labels) - 0.4)
         handles = [
-            grid[-1].plot([], [], mark, color=colour, ms=5, label=kind)[0] for kind, colour, mark, _ in STYLES
+            grid[-1].plot([], [], style.marker, color=style.colour, ms=5, label=style.kind)[0]
+            for style in STYLES
         ]
         grid[-1].legend(handles=handles, loc="best", fontsize=7)
         note = plain(
             f"Hazard ratios against monitoring only; omitted for endings that never occurred there. {caption}"
         )
-        first = known[(known["cause"] == causes[0]) & (known["kind"] == STYLES[0][0])]
+        first = known[(known["cause"] == causes[0]) & (known["kind"] == STYLES[0].kind)]
         seen = "; ".join(
             f"{row['arm']}: {estimated(row['ratio'], row['low'], row['high'], 2)}"
             for row in first.to_dict("records")
@@ -197,18 +198,26 @@ def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
         )
 
 
-STYLES: Sequence[tuple[str, str, str, float]] = (
-    ("cause-specific", Colour.PLAN, "o", 0.13),
-    ("subdistribution", PURPLE, "s", -0.13),
+class _RatioStyle(NamedTuple):
+    kind: str
+    colour: str
+    marker: str
+    shift: float
+
+
+STYLES = (
+    _RatioStyle("cause-specific", Colour.PLAN, "o", 0.13),
+    _RatioStyle("subdistribution", PURPLE, "s", -0.13),
 )
 
 
 def _ends(known: pd.DataFrame) -> tuple[float, float]:
-    """Return axis limits that enclose all hazard ratios, rounded to powers of ten within `LEAST` and `MOST`."""
+    """Return powers of ten that enclose all hazard ratios, within `LOWEST_RATIO` and `HIGHEST_RATIO`."""
     values = pd.concat([known["ratio"], known["low"], known["high"]])
     values = values[(values > 0) & np.isfinite(values)]
     low, high = min(0.5, float(values.min())), max(2.0, float(values.max()))
-    return max(LEAST, 10 ** math.floor(math.log10(low))), min(MOST, 10 ** math.ceil(math.log10(high)))
+    left, right = 10 ** math.floor(math.log10(low)), 10 ** math.ceil(math.log10(high))
+    return max(LOWEST_RATIO, left), min(HIGHEST_RATIO, right)
 
 
 def _forest(axes: Axes, rows: pd.DataFrame, labels: list[str], ends: tuple[float, float]) -> None:

@@ -168,7 +168,10 @@ def point_titles(study: Study) -> list[str]:
     names = [study.settings_at(row)[0] for row in study.rows()]
     titles = {name: framework_title(name, study) for name in dict.fromkeys(names)}
     counts = Counter(titles.values())
-    return [titles[name] + f" ({own_name(name, study)})" * (counts[titles[name]] > 1) for name in names]
+    for name, title in titles.items():
+        if counts[title] > 1:
+            titles[name] = f"{title} ({own_name(name, study)})"
+    return [titles[name] for name in names]
 
 
 def framework_titles(names: Iterable[str], points: Iterable[Any], study: Study | None) -> list[str]:

@@ -16,7 +16,7 @@ from analysis.figures.frame import captioned, house_style, in_percent, label_end
 from analysis.figures.sweep import Line, at_words
 from analysis.labels import is_reliability
 from analysis.point_columns import varied
-from analysis.talks.agreement import PAIRED, WITH_TROOPS
+from analysis.talks.agreement import PAIRED_GAIN_COLUMN, WITH_TROOPS
 from environment.formatting import estimated
 from packaging_support.names import former_names
 
@@ -185,7 +185,7 @@ def _agreement(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> None
         ("zone_exists", "talks that have a zone of agreement", BLACK, "D"),
     ):
         _band(axes, x, table, name, label, colour, marker, joined)
-    without = (table["agreed"] - table[PAIRED]).to_numpy(float)
+    without = (table["agreed"] - table[PAIRED_GAIN_COLUMN]).to_numpy(float)
     axes.plot(x, without, color=GREEN, label="agree without any guarantee", **_thin(joined))
     axes.set_ylim(0.0, 1.02)
     axes.set_title("Share of talks")

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 MOST_NAMED = 5
 """Number of top parameters that a figure's description names."""
-WIDEST = 0.5
+WIDEST_INTERVAL = 0.5
 """Median width of the total-order intervals below which the relative effect is the main quantity shown.
 
 Wider intervals say little about indices that lie between 0 and 1.
@@ -104,7 +104,7 @@ def main_quantity(table: pd.DataFrame) -> str:
         Rows of sensitivity.csv; those of the first grid value decide.
     """
     effect = table[(table["at"] == table["at"].iloc[0]) & (table["outcome"] == EFFECT)]
-    precise = "total_low" in table and (effect["total_high"] - effect["total_low"]).median() < WIDEST
+    precise = "total_low" in table and (effect["total_high"] - effect["total_low"]).median() < WIDEST_INTERVAL
     return EFFECT if precise else FALL
 
 

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     type Floats = NDArray[np.float64]
 
 
-FOLDED = math.sqrt(2 / math.pi)
+HALF_NORMAL_MEAN = math.sqrt(2 / math.pi)
 """Mean of the absolute value of a normal variable, in its standard deviations."""
 
 
@@ -82,7 +82,7 @@ def screening(effects: Floats, keys: Sequence[str]) -> pd.DataFrame:
     columns = (
         bounds("mu", means)
         | bounds("mu_star", np.abs(means))
-        | {"mu_star_noise": FOLDED * np.sqrt(noise).mean(0)}
+        | {"mu_star_noise": HALF_NORMAL_MEAN * np.sqrt(noise).mean(0)}
         | {"sigma": means.std(axis=0, ddof=1) if count > 1 else np.full(len(keys), math.nan)}
         | {"sigma_noise": np.sqrt(noise.mean(0))}
         | {name: np.sqrt(np.maximum(x, 0.0)) for name, x in bounds("strength", squares).items()}

@@ -135,11 +135,13 @@ class SampledResults(Result):
             [str(name), *("-" if pd.isna(x) else fixed(x, 2) for x in row)]
             for name, row in table.head(MOST_ROWS).iterrows()
         ]
+        scope = "Parameters that are not sampled are fixed at their defaults."
+        if len(table) > MOST_ROWS:
+            scope += f" The table has the first {MOST_ROWS} of {len(table)} rows."
         notes = [
             f"{self._sample.points():,} sampled points ({self._sample.method}), {self.study.runs} runs each, "
             f"seed {self.study.seed}. Low and high: 95% Monte Carlo interval.",
-            "Parameters that are not sampled are fixed at their defaults."
-            + f" The table has the first {MOST_ROWS} of {len(table)} rows." * (len(table) > MOST_ROWS),
+            scope,
             *self.study.caveats(),
         ]
         heads = [str(table.index.name), self._measure, "low", "high"]

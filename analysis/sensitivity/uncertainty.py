@@ -6,7 +6,7 @@ import math
 import textwrap
 from dataclasses import replace
 from functools import cached_property
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -37,15 +37,24 @@ if TYPE_CHECKING:
 
 NAME = "uncertainty"
 SIZE = (7.4, 4.4)
+
+
+class _Row(NamedTuple):
+    label: str
+    quantity: str
+    arm: str
+    baseline: str
+
+
 ROWS = {
-    "contribution": (f"{CONTRIBUTION}, points", HOLDS, OWN, UKRAINE_ALONE),
-    "gain": ("gain over monitoring only, points", HOLDS, OWN, MONITORING_ONLY),
-    "war": ("risk of direct war per year", WAR, OWN, ""),
-    "holds": ("survival under the framework", HOLDS, OWN, ""),
-    "holds-ukraine-alone": ("survival with Ukraine alone", HOLDS, UKRAINE_ALONE, ""),
-    "holds-monitoring-only": ("survival with monitoring only", HOLDS, MONITORING_ONLY, ""),
+    "contribution": _Row(f"{CONTRIBUTION}, points", HOLDS, OWN, UKRAINE_ALONE),
+    "gain": _Row("gain over monitoring only, points", HOLDS, OWN, MONITORING_ONLY),
+    "war": _Row("risk of direct war per year", WAR, OWN, ""),
+    "holds": _Row("survival under the framework", HOLDS, OWN, ""),
+    "holds-ukraine-alone": _Row("survival with Ukraine alone", HOLDS, UKRAINE_ALONE, ""),
+    "holds-monitoring-only": _Row("survival with monitoring only", HOLDS, MONITORING_ONLY, ""),
 }
-"""The label, quantity, arm and baseline of each row that has a spread over parameter sets."""
+"""The rows that have a spread over parameter sets."""
 MOST_MARKERS = 3
 """Maximum number of parameters that the short answer names as typical of harmful sets."""
 
@@ -161,7 +170,7 @@ class Uncertainty(Result):
         """Return the short answer that the result prints."""
         study, (sets, runs) = self._wording.study, self.table.loc[0, ["sets", "runs"]]
         heads = ["", "mean (95% Monte\nCarlo interval)", "median", "5th to 95th\npercentile"]
-        rows = [[label, *self._cells(name)] for name, (label, *_) in ROWS.items()]
+        rows = [[row.label, *self._cells(name)] for name, row in ROWS.items()]
         size = f"{sets:,} parameter sets, {runs:,} runs per arm, seed {study.seed}"
         if self._draws.empty:
             needed = f"These runs are too few for a spread: it takes {FEWEST_SETS} parameter sets with 2 runs each."
@@ -180,20 +189,21 @@ class Uncertainty(Result):
 
     def _cells(self, name: str) -> list[str]:
         row, digits = self._row(name), int(name == WAR)
+        is_difference = bool(ROWS[name].baseline)
 
         def value(column: str) -> str:
             if math.isnan(row[column]):
                 return "-"
-            return format_points(row[column], 1) if ROWS[name][3] else format_percent(row[column], digits)
+            return format_points(row[column], 1) if is_difference else format_percent(row[column], digits)
 
         def span(low: str, high: str, places: int) -> str:
             return " to ".join(
                 format_points(row[end], places) for end in (low, high) if not math.isnan(row[end])
             )
 
-        interval = span("low", "high", int(bool(digits or ROWS[name][3])))
+        interval = span("low", "high", 1 if is_difference else digits)
         return [
-            value("mean") + f" ({interval})" * bool(interval),
+            f"{value('mean')} ({interval})" if interval else value("mean"),
             value("median"),
             span("p05", "p95", digits) or "-",
         ]
@@ -213,14 +223,13 @@ class Uncertainty(Result):
 
     def _harm_sentence(self) -> str:
         harm, helped = (self._row(name) for name in ("harm", "help"))
-        interval = (
-            f" (95% Monte Carlo interval {format_points(harm['low'])} to {format_points(harm['high'])})"
-        )
-        return (
+        finding = (
             f"They raise it by more than {format_points(MARGIN)} points in {format_percent(helped['mean'])} of the "
             f"parameter sets, and lower it by as much in {format_percent(harm['mean'])}"
-            f"{interval * (not math.isnan(harm['low']))}."
         )
+        if math.isnan(harm["low"]):
+            return f"{finding}."
+        return f"{finding} (95% Monte Carlo interval {format_points(harm['low'])} to {format_points(harm['high'])})."
 
     def _cause_sentence(self) -> str:
         """Name the ending that the partners make most clearly more frequent, and the parameters that mark harm."""

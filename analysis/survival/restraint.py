@@ -22,7 +22,7 @@ from packaging_support.names import former_names
 
 RESAMPLES = 300
 SEED = 1
-LONGEST = 1e4
+LONGEST_HALF_LIFE = 1e4
 """Upper bound on the fitted half-life in days. It stands for no detectable fading."""
 SHORTEST = 0.05
 FEWEST_DAYS = 5
@@ -81,7 +81,7 @@ def estimate_restraint(
     -------
     Restraint
         Estimates with percentile bootstrap intervals; NaN with fewer than `FEWEST_DAYS` days or two cease-fires. A
-        half-life of `LONGEST` means that no fading was detected.
+        half-life of `LONGEST_HALF_LIFE` means that no fading was detected.
     """
     table = _table(counts)
     other = None if without is None else _table(without)[:, : table.shape[1]]
@@ -157,9 +157,13 @@ def _fit(mean: Floats, number: Floats, start: Floats | None) -> Floats:
         return expected_count(days, level, share, math.exp(log_half))
 
     first = np.array(
-        [start[0], min(max(start[1], 0.01), 0.99), math.log(min(max(start[2], 2 * SHORTEST), LONGEST / 2))]
+        [
+            start[0],
+            min(max(start[1], 0.01), 0.99),
+            math.log(min(max(start[2], 2 * SHORTEST), LONGEST_HALF_LIFE / 2)),
+        ]
     )
-    bounds = ([0.0, 0.0, math.log(SHORTEST)], [math.inf, 1.0, math.log(LONGEST)])
+    bounds = ([0.0, 0.0, math.log(SHORTEST)], [math.inf, 1.0, math.log(LONGEST_HALF_LIFE)])
     fitted, _ = curve_fit(logs, days, counts, p0=first, sigma=errors, bounds=bounds, max_nfev=2000)
     return np.array([fitted[0], fitted[1], math.exp(fitted[2])])
 

@@ -30,9 +30,9 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
 
-FEWEST = 3
+FEWEST_ENDING_TIMES = 3
 """Minimum number of distinct ending times needed to estimate the shape."""
-EARLIEST = 1e-3
+EARLIEST_ENDING = 1e-3
 """Time in days assigned to an ending at time 0, because Weibull times must be positive."""
 
 
@@ -51,11 +51,11 @@ def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats, blocks
     Returns
     -------
     Estimate
-        nan where fewer than `FEWEST` different times of endings are known.
+        nan where fewer than `FEWEST_ENDING_TIMES` different times of endings are known.
     """
-    how, when = np.asarray(ending, dtype=object), np.maximum(np.asarray(days, float), EARLIEST)
+    how, when = np.asarray(ending, dtype=object), np.maximum(np.asarray(days, float), EARLIEST_ENDING)
     ended = np.isin(how, CAUSES)
-    if len(np.unique(when[ended])) < FEWEST:
+    if len(np.unique(when[ended])) < FEWEST_ENDING_TIMES:
         return NOTHING
     shape, scale = fit_weibull(when[ended], when[~ended])
     error = _error_of_log_shape(when, ended, shape, scale, blocks)

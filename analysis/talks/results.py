@@ -13,7 +13,7 @@ import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.setting_words import describe_setup, describe_study
-from analysis.talks.agreement import PAIRED, talks_rows
+from analysis.talks.agreement import PAIRED_GAIN_COLUMN, talks_rows
 from analysis.talks.answer import (
     acceptance,
     answer_sentences,
@@ -201,7 +201,7 @@ class Negotiation(Result):
 
 COLUMNS = {
     "agreed": "Talks that\nagree, %",
-    PAIRED: "Change due to\nguarantees, points",
+    PAIRED_GAIN_COLUMN: "Change due to\nguarantees, points",
     "accepts_russia_with_response": "Packages Russia\naccepts, %",
     "accepts_ukraine_with_response": "Packages Ukraine\naccepts, %",
 }

@@ -12,7 +12,7 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.evidence.direction_result import SHOWN, DirectionValidation
+from analysis.evidence.direction_result import MOST_TESTS_SHOWN, DirectionValidation
 from analysis.evidence.pattern_result import LABELS, REACH, PatternValidation
 from analysis.evidence.patterns import targets
 from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
@@ -69,7 +69,7 @@ def test_patterns_are_counted_by_verdict_and_plotted_relative_to_their_targets()
 def test_a_failed_directional_test_is_listed_first_however_many_tests_there_are():
     result = directions([RIGHT] * 20 + [UNCLEAR, WRONG])
     answer = result.answer()
-    assert [row[-1] for row in answer.rows] == [WRONG, UNCLEAR] + [RIGHT] * (SHOWN - 2)
+    assert [row[-1] for row in answer.rows] == [WRONG, UNCLEAR] + [RIGHT] * (MOST_TESTS_SHOWN - 2)
     assert "in 20 of 22 tests, and in the wrong direction in 1." in answer.sentences[0]
     assert len(result.summary()) == 22 and list(result.failures["name"]) == ["<$21$>"]
     assert "&lt;$21$&gt;" in result._repr_html_()

@@ -40,7 +40,7 @@ FIELDS = ("denial", "punishment", "cost", "war_weight")
 """The parameters of a response measure that are set to 0 to remove it."""
 NO_DEADLINE = 720.0
 """A deadline in hours that is long enough to represent having no deadline."""
-SHOWN = ("marginally", "strongly")
+ANNEX_INCENTIVES = ("marginally", "strongly")
 """The levels of Russia's incentive to attack that the annexes show: calibrated and high."""
 THOUSANDS = re.compile(r"(?<=\d) (?=\d{3}\b)")
 
@@ -143,7 +143,9 @@ def annex_table(key: str, measured: Selection) -> NumberTable:
     """Return the table of one annex, with its introductory text from answers.toml."""
     words, study = WORDS["annex"][key], measured.study
     columns: Mapping[str, str] = words["columns"]
-    shown = [violator for violator in SHOWN if violator in measured.violators] or measured.violators
+    shown = [
+        violator for violator in ANNEX_INCENTIVES if violator in measured.violators
+    ] or measured.violators
     heads = [
         words["first"],
         *(f"{name}, {measured.incentive(kind)}" for kind in shown for name in columns.values()),

@@ -28,7 +28,7 @@ from analysis.documents.briefing.measurements import (
 from analysis.estimate_table import ATTACKS, WAR
 from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
-from analysis.quantities import HOLDS, KEPT, PREVENTED, QUANTITIES, SPARED, UNMEANT, YEARLY
+from analysis.quantities import COMMITMENTS_KEPT, HOLDS, PREVENTED, QUANTITIES, SPARED, UNMEANT, YEARLY
 from analysis.released_keys import (
     CONTRIBUTION_KEY,
     GAIN_KEY,
@@ -74,7 +74,7 @@ POSTERIOR_MEANS = {
         )
         for name in (HOLDS, ATTACKS, WAR)
     },
-    **{name: (name, AGREED) for name in (KEPT, GAIN_KEY, CONTRIBUTION_KEY, PREVENTED, SPARED)},
+    **{name: (name, AGREED) for name in (COMMITMENTS_KEPT, GAIN_KEY, CONTRIBUTION_KEY, PREVENTED, SPARED)},
     UKRAINE_GAIN_KEY: (GAIN_KEY, UKRAINE_ACTS),
     PREVENTED + UKRAINE_ALONE_SUFFIX: (PREVENTED, UKRAINE_ACTS),
 }
@@ -164,8 +164,8 @@ def ruled_out(scenario: Scenario) -> set[str]:
     return set() if risky and float(scenario.values["war.per_exchange"]) > 0 else {WAR}
 
 
-def effect_on_holding(measured: Selection, violator: str, case: str) -> str:
-    """Return the effect of a change on one-year survival, as a clause."""
+def effect_on_holding(measured: Selection, violator: str, case: str, caveat: bool = True) -> str:
+    """Return the effect of a change on one-year survival, as a clause. With `caveat`, it says if runs are too few."""
     quantity, what = f"{CHANGE}-{HOLDS}", "one-year survival"
     change = measured.get(quantity, violator, case)
     where = side(change, 0.0)
@@ -174,7 +174,9 @@ def effect_on_holding(measured: Selection, violator: str, case: str) -> str:
     if where == UNCLEAR or change.value == 0:
         return f"the effect on {what} is within Monte Carlo error"
     clause = f"{what} {'rises' if change.value > 0 else 'falls'} by {measured.mark(quantity, violator, case)}"
-    return clause + f" {TOO_FEW_RUNS}" * (where == UNKNOWN)
+    if caveat and where == UNKNOWN:
+        return f"{clause} {TOO_FEW_RUNS}"
+    return clause
 
 
 def _subject(quantity: str) -> str:
@@ -243,33 +245,37 @@ class Briefing:
         study, words = self.measured.study, WORDS["sure"]
         sets = min(math.ceil(study.runs / BLOCK), len(ordered_draws()))
         kind = "fixed" if not self.calibrated else "sets" if study.runs // BLOCK >= FEWEST_SETS else "few"
-        size = f"{'precomputed, ' * self.measured.precomputed}{study.runs:,} runs each, seed {self.measured.seed}"
+        size = f"{study.runs:,} runs each, seed {self.measured.seed}"
+        if self.measured.precomputed:
+            size = f"precomputed, {size}"
+        note: str = words[kind].format(sets=sets, size=size, fewest=FEWEST_RUNS)
         rows = (
             self.measured.row(name, self.main, case)
             for case in self.arms.values()
             for name in WORDS["first_table"]
         )
-        square = self.calibrated and any(
+        has_square_brackets = self.calibrated and any(
             math.isnan(row.p05) and row.value != 0 and row.low < row.high for row in rows
         )
-        return str(words[kind].format(sets=sets, size=size, fewest=FEWEST_RUNS) + words["square"] * square)
+        if has_square_brackets:
+            note += words["square"]
+        return note
 
     @property
     def error_note(self) -> str:
         """A sentence on the Monte Carlo errors of the first table. At fixed parameters its brackets show them."""
         errors = [self.measured.row(HOLDS, self.main, case).error for case in self.arms.values()]
-        known, contribution = (
-            [error for error in errors if error > 0],
-            self.measured.row(CONTRIBUTION_KEY, self.main).error,
-        )
-        if not self.calibrated or not known:
+        positive_errors = [error for error in errors if error > 0]
+        contribution = self.measured.row(CONTRIBUTION_KEY, self.main).error
+        if not self.calibrated or not positive_errors:
             return ""
         more = (
             f" and {format_points(contribution, 1)} in the partners' contribution"
             if self.partners and contribution > 0
             else ""
         )
-        return f"Monte Carlo standard error: up to {format_points(max(known), 1)} points in survival{more}."
+        largest = format_points(max(positive_errors), 1)
+        return f"Monte Carlo standard error: up to {largest} points in survival{more}."
 
     @property
     def sure(self) -> str:
@@ -294,7 +300,7 @@ class Briefing:
         """Choose the sentence on how reliable partners must be to halve attacks, and return its key in answers.toml."""
         reached = self.measured.get(REACH, self.main, "half")
         if not math.isnan(reached.value):
-            counted = self._is_known(REACH_KEPT, "half") and self._is_known(KEPT)
+            counted = self._is_known(REACH_KEPT, "half") and self._is_known(COMMITMENTS_KEPT)
             return "perhaps" if not reached.high < 1 else "kept" if counted else "reached"
         least, most = (
             side(self.measured.get(SPARED, self.main, CASES[case]), 0.5) for case in ("few", "all")
@@ -363,15 +369,15 @@ class Briefing:
 
     def filled(self, text: str, violator: str = "") -> str:
         """Fill in a sentence template from answers.toml, and return it with placeholders for its named numbers."""
-        known = {
+        phrases = {
             "subject": self.subject,
-            "model": "the model" + " at fixed parameters" * (not self.calibrated),
+            "model": "the model" if self.calibrated else "the model at fixed parameters",
         }
 
         def fill(blank: re.Match[str]) -> str:
             name, _, more = blank[1].partition(":")
-            if name in known:
-                return known[name]
+            if name in phrases:
+                return phrases[name]
             if name == "times":
                 return self.frequency(more)
             return self.measured.mark(
@@ -422,17 +428,16 @@ class Briefing:
         for case in largest:
             verb = "rises" if moved[case].value > 0 else "falls"
             by = self.measured.mark(f"{CHANGE}-{quantity}", self.main, case)
-            survival = self._survival_clause(quantity, case)
-            survival = survival if sure else survival.removesuffix(f" {TOO_FEW_RUNS}")
+            survival = self._survival_clause(quantity, case, caveat=bool(sure))
             texts.append(f"If {tried[case].words}, {subject} {verb} by {by}{survival}.")
             subject = "it"
         return " ".join(texts)
 
-    def _survival_clause(self, quantity: str, case: str) -> str:
+    def _survival_clause(self, quantity: str, case: str, caveat: bool) -> str:
         """Return a clause on how a change affects survival, to append to a sentence about another quantity."""
         if quantity == HOLDS:
             return ""
-        clause = effect_on_holding(self.measured, self.main, case)
+        clause = effect_on_holding(self.measured, self.main, case, caveat)
         return f"; {clause}" if clause.startswith("the effect") else f", and {clause}"
 
     def facts(self, name: str) -> list[str]:

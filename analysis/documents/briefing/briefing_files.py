@@ -216,7 +216,8 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, NamedEstimate]) -> str:
         interval = "" if low == high else between(low, high, digits, PARENTHESES)
     text = format_percent(value / 100, digits) if percent else fixed(value, digits)
     if form == "+":  # its column gives the unit
-        return f"{'+' * (value > 0)}{fixed(value, digits)} {_joined(interval)}".rstrip()
+        sign = "+" if value > 0 else ""
+        return f"{sign}{fixed(value, digits)} {_joined(interval)}".rstrip()
     if form in (None, "v") and value != 0 and not text.strip("0."):
         text = f"<{fixed(10**-digits, digits)}"
     if form != "=":

@@ -26,8 +26,8 @@ from analysis.estimates import Estimate
 from analysis.estimators import level
 from analysis.named_numbers import NamedEstimate, Selector, name_of, number, registry
 from analysis.quantities import (
+    COMMITMENTS_KEPT,
     HOLDS,
-    KEPT,
     PREVENTED,
     QUANTITIES,
     QUANTITY_COLUMNS,
@@ -156,7 +156,9 @@ class Selection:
         """
         row = self.rows.get((quantity, violator, case), Estimate())
         stretched = (
-            quantity not in (*COMPARED, KEPT) and row.p05 < row.p95 and row.value in (row.p05, row.p95)
+            quantity not in (*COMPARED, COMMITMENTS_KEPT)
+            and row.p05 < row.p95
+            and row.value in (row.p05, row.p95)
         )
         return replace(row, p05=math.nan, p95=math.nan) if stretched and quantity in QUANTITIES else row
 
@@ -207,6 +209,8 @@ class Selection:
         place = (("quantity", prefix + quantity), ("violator", violator), (column, case))
         what = f"{_meaning(quantity, case)}, {self.incentive(violator)}, "
         what += "at fixed parameters" if self.study.fixed_parameters else "over calibrated parameter sets"
+        if prefix:
+            what += ", with the 90% interval over the sets"
         replay = self.replays.get((violator, case))
         return number(
             name_of(self.study.name, prefix + quantity, violator, case),
@@ -217,7 +221,7 @@ class Selection:
             unit=unit if percent else "",
             seed=self.seed,
             runs=self.study.runs,
-            what=what + ", with the 90% interval over the sets" * bool(prefix),
+            what=what,
             source=str(Selector(f"report/{FILE}", place, "value")),
             replay=(replay,) if replay else (),
         )

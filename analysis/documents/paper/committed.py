@@ -27,7 +27,7 @@ from experiments.outdated import PROSE
 
 FOLDER = ROOT / "docs" / "findings"
 """The estimates behind the published documents."""
-QUOTED = {
+PROSE_SOURCES = {
     "patterns.csv": patterns.FILE,
     "other-ceasefires.csv": other_ceasefires.FILE,
     "signs.csv": signs.FILE,
@@ -56,9 +56,12 @@ def with_provenance(
 
 def with_current_prose(file: str, table: bytes) -> bytes:
     """Return a table with the descriptions and sources that its data file gives now, if it quotes any."""
-    if file not in QUOTED:
+    if file not in PROSE_SOURCES:
         return table
-    rows, entries = pd.read_csv(io.BytesIO(table), dtype=str, keep_default_na=False), read_toml(QUOTED[file])
+    rows, entries = (
+        pd.read_csv(io.BytesIO(table), dtype=str, keep_default_na=False),
+        read_toml(PROSE_SOURCES[file]),
+    )
     for column in PROSE & {*rows.columns}:
         current = {name: entry.get(column, "") for name, entry in entries.items()}
         rows[column] = rows["name"].map(current).fillna(rows[column])

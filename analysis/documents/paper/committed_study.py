@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Self
 import numpy as np
 import pandas as pd
 
-from analysis.documents.paper.selections import INCENTIVES, TABLED, runs_of
+from analysis.documents.paper.selections import EFFECT_COLUMNS, INCENTIVES, runs_of
 from analysis.estimate_table import (
     ATTACKS,
     CALIBRATED,
@@ -123,10 +123,12 @@ class CommittedTable(EstimateTable):
         key, case, baseline = place[:3]
         period = describe_period(min(self.points[place.point].days, YEAR))
         quantity = self.main_rows.get((key, OWN, "")) or LABELS.get(key, key).format(year=period)
-        against = f", minus that with {baseline}" if key in QUANTITIES else f", compared with {baseline}"
-        label = self.main_rows.get(place[:3]) or quantity + f" with {case}" * bool(case) + against * bool(
-            baseline
-        )
+        description = f"{quantity} with {case}" if case else quantity
+        if baseline and key in QUANTITIES:
+            description += f", minus that with {baseline}"
+        elif baseline:
+            description += f", compared with {baseline}"
+        label = self.main_rows.get(place[:3]) or description
         return label if place.minus_point is None else f"{label}, minus that at point {place.minus_point}"
 
 
@@ -145,7 +147,7 @@ class CommittedStudy(Results):
         }
         main = next(iter(tables.values()))
         for row in results.primary.to_dict("records"):
-            for key in (key for key in TABLED if pd.notna(row.get(key))):
+            for key in (key for key in EFFECT_COLUMNS if pd.notna(row.get(key))):
                 ends = (row[f"{key}_{end}".removeprefix("effect_")] for end in ("low", "high"))
                 place = Place(key, OWN, MONITORING_ONLY, row["point"])
                 main.known[place] = Estimate(row[key], *ends, runs=row["runs"])
@@ -200,7 +202,9 @@ class CommittedStudy(Results):
         """The deterrence effect and its parts, one row per design point."""
         known, rows = self._committed_tables()[0][1].known, []
         for point, at in self.table.points.items():
-            parts = {key: known.get(Place(key, OWN, MONITORING_ONLY, point), Estimate()) for key in TABLED}
+            parts = {
+                key: known.get(Place(key, OWN, MONITORING_ONLY, point), Estimate()) for key in EFFECT_COLUMNS
+            }
             row = {"point": point, "framework": at.framework, **place_cells(at.values)}
             row |= {"outcome": self.outcomes[0], "runs": parts["effect"].runs or len(at.arms[OWN])}
             for key, estimate in parts.items():

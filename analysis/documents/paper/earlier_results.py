@@ -13,15 +13,13 @@ from environment.formatting import between, typeset
 
 EARLIER = "earlier"
 FILE = ROOT / "paper" / "earlier.toml"
-STANDS, SMALLER, LARGER, UNCLEAR, REVERSED, DEPENDS = (
-    "stands",
-    "stands, smaller",
-    "stands, larger",
-    "no longer shown",
-    "reversed",
-    "turns on an assumption",
-)
-COUNTED = {
+STANDS = "stands"
+SMALLER = "stands, smaller"
+LARGER = "stands, larger"
+UNCLEAR = "no longer shown"
+REVERSED = "reversed"
+DEPENDS = "turns on an assumption"
+VERDICT_GROUPS = {
     "stand": (STANDS, SMALLER, LARGER), "smaller": (SMALLER,), "larger": (LARGER,), "unclear": (UNCLEAR,),
     "reversed": (REVERSED,), "depend": (DEPENDS,),
 }  # fmt: skip
@@ -45,7 +43,7 @@ def compare_findings(numbers: Mapping[str, NamedEstimate]) -> list[EarlierFindin
             ends = {"low": each["low"], "high": each["high"]}
             then = number("earlier.then", each["value"], digits=now[0].digits, **ends)
             verdicts = {verdict(then, one) for one in now}
-            agreed = STANDS if verdicts <= {*COUNTED["stand"]} else DEPENDS
+            agreed = STANDS if verdicts <= {*VERDICT_GROUPS["stand"]} else DEPENDS
             text = " or ".join(dict.fromkeys(_text(one, unit) for one in now))
             overall = verdicts.pop() if len(verdicts) == 1 else agreed
             findings.append(EarlierFinding(each["text"], _text(then, unit), text, overall))
@@ -66,7 +64,7 @@ def verdict(then: NamedEstimate, now: NamedEstimate) -> str:
 def count_verdicts(numbers: Mapping[str, NamedEstimate]) -> Iterator[NamedEstimate]:
     """Yield the number of findings of the earlier model version, in total and by whether they are reproduced."""
     verdicts = [each.verdict for each in compare_findings(numbers)]
-    for name, those in ({"findings": {*verdicts}} | COUNTED).items() if verdicts else ():
+    for name, those in ({"findings": {*verdicts}} | VERDICT_GROUPS).items() if verdicts else ():
         count = sum(each in those for each in verdicts)
         yield number(f"{EARLIER}.{name}", count, digits=0, what=f"earlier findings: {name}", source=FILE.name)
 

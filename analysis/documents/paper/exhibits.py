@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import tomllib
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -24,7 +25,7 @@ from analysis.documents.paper.plan import (
     VALIDATION,
     PaperResults,
 )
-from analysis.documents.paper.selections import INCENTIVES, TABLED
+from analysis.documents.paper.selections import EFFECT_COLUMNS, INCENTIVES
 from analysis.documents.paper.table_numbers import stored_drivers, validation_rows
 from analysis.documents.paper.wording import WORDING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
@@ -48,11 +49,11 @@ if TYPE_CHECKING:
 
 
 BY_POINT: Mapping[str, Any] = tomllib.loads((SOURCES / "tables.toml").read_text("utf-8"))
-PLAIN = (*TABLED, "attacks")
+PLAIN = (*EFFECT_COLUMNS, "attacks")
 """Quantities that are not printed in per cent."""
 MOST_DRIVERS = 12
 """The number of parameters listed in the table of sensitivity indices."""
-PURE = ("share", "ratio", "rate ratio", "shape")
+DIMENSIONLESS_UNITS = ("share", "ratio", "rate ratio", "shape")
 """Dimensionless units, which are not printed."""
 MET = {"inside": "met", "touches": "touched", "outside": "missed"}
 
@@ -78,7 +79,7 @@ def paper_tables(
     }
     headline = (
         (
-            INCENTIVES[violator] * (framework == OBSERVE_ONLY),
+            INCENTIVES[violator] if framework == OBSERVE_ONLY else "",
             framework,
             *(text("frameworks", key, violator, framework) for key in reported.values()),
         )
@@ -238,7 +239,7 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
         folder = results.folder(VALIDATION)
         for row in validation_rows(folder, "patterns").to_dict("records"):
             low, high = (typeset(row[end], _digits(row)) for end in ("target_low", "target_high"))
-            target = f"{low} to {high}" + ("" if row["unit"] in PURE else f" {row['unit']}")
+            target = f"{low} to {high}" + ("" if row["unit"] in DIMENSIONLESS_UNITS else f" {row['unit']}")
             ours = _between(row, "ours", "low", "high")
             drawn = _between(row, "median", "post_low", "post_high")
             rows.append((row["pattern"], row["what"], target, ours, drawn, row["use"], MET[row["verdict"]]))
@@ -247,10 +248,18 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
         rows = []
         for row in validation_rows(folder, "other-ceasefires").to_dict("records"):
             observed = " to ".join(dict.fromkeys(short(row[f"observed_{end}"]) for end in ("low", "high")))
-            ours = f"{short(row['ours'])} [{short(row['low'])}, {short(row['high'])}]".replace("inf", "later")
+            value, low, high = (
+                "later" if row[key] == math.inf else short(row[key]) for key in ("ours", "low", "high")
+            )
+            ours = f"{value} [{low}, {high}]"
             met = "met" if row["verdict"] == "inside" else "missed"
             rows.append(
-                (row["what"], observed + ("" if row["unit"] in PURE else f" {row['unit']}"), ours, met)
+                (
+                    row["what"],
+                    observed + ("" if row["unit"] in DIMENSIONLESS_UNITS else f" {row['unit']}"),
+                    ours,
+                    met,
+                )
             )
         yield f"{VALIDATION}.others", text_table(("cease-fire", "observed", "model", ""), "plll", rows)
     if results.is_stored(SIGNS):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -35,6 +35,24 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 
+class _Marker(NamedTuple):
+    label: str
+    colour: str
+    symbol: str
+    shift: float = 0.0
+    """The vertical offset from the marker's row."""
+
+
+class _TalksCurve(NamedTuple):
+    panel: int
+    y_label: str
+    column: str
+    stance: str
+    """Russia's stance in the talks."""
+    label: str
+    look: tuple[str, str, str]
+
+
 KINDS: Mapping[str, str] = {
     "shelling": "harassing fire, shelling",
     "strikes": "deep strikes",
@@ -42,39 +60,52 @@ KINDS: Mapping[str, str] = {
     "attacks": "major attacks",
 }
 """The label of each kind of violation, keyed by the quantity that measures its yearly rate."""
-ENDS: Mapping[str, tuple[str, float, str, str]] = {
-    " low": ("low end of the range", 0.14, Colour.PLAN, "o"),
-    " high": ("high end", -0.14, PURPLE, "s"),
-    "": ("another decision rule", 0.0, BLACK, "D"),
+ASSUMPTION_MARKERS: Mapping[str, _Marker] = {
+    " low": _Marker("low end of the range", Colour.PLAN, "o", shift=0.14),
+    " high": _Marker("high end", PURPLE, "s", shift=-0.14),
+    "": _Marker("another decision rule", BLACK, "D", shift=0.0),
 }
-"""The label, vertical offset, colour and marker of an assumption in the sensitivity figure, by its name's suffix."""
-CHOSEN: Mapping[str, tuple[str, str, str]] = {
-    "observe-only": (MONITORING_ONLY, Colour.MONITORING, "o"),
-    "ukraine-acts": (UKRAINE_ALONE, Colour.UKRAINE, "P"),
-    "ad-hoc": ("negotiated after each breach", GREEN, "D"),
-    "multi-tier-europe": ("without the United States", SKY, "^"),
-    PLAN: ("the plan", Colour.PLAN, "o"),
-    "forward-tripwire": ("with the force on the line", BLACK, "s"),
-    "collective-defence": ("collective defence", PURPLE, "v"),
+"""The marker of an assumption in the sensitivity figure, by its name's suffix."""
+FRAMEWORK_MARKERS: Mapping[str, _Marker] = {
+    "observe-only": _Marker(MONITORING_ONLY, Colour.MONITORING, "o"),
+    "ukraine-acts": _Marker(UKRAINE_ALONE, Colour.UKRAINE, "P"),
+    "ad-hoc": _Marker("negotiated after each breach", GREEN, "D"),
+    "multi-tier-europe": _Marker("without the United States", SKY, "^"),
+    PLAN: _Marker("the plan", Colour.PLAN, "o"),
+    "forward-tripwire": _Marker("with the force on the line", BLACK, "s"),
+    "collective-defence": _Marker("collective defence", PURPLE, "v"),
 }
-"""The label, colour and marker of each framework that the figures show."""
+"""The marker of each framework that the figures show."""
 REFERENCES: Mapping[str, dict[str, Any]] = {
     MONITORING_ONLY: {"ls": ":", "lw": 0.9},
     UKRAINE_ALONE: {"ls": "-", "lw": 0.5},
 }
 """The line styles of the two baselines."""
-OPEN: Mapping[str, Any] = {"mfc": "white", "mew": 0.8}
+HOLLOW_MARKER: Mapping[str, Any] = {"mfc": "white", "mew": 0.8}
 """The hollow marker style used for the baseline "Ukraine alone"."""
-PREFERRED = "peace terms preferred to war"
-TALKED = (
-    (0, PREFERRED, "accepts_ukraine_with_response", "firm", "Ukraine", (Colour.UKRAINE, "-", "o")),
-    (0, PREFERRED, "accepts_russia_with_response", "firm", "firm Russia", (Colour.RUSSIA, "-", "s")),
-    (0, PREFERRED, "accepts_russia_with_response", "flexible", "flexible Russia", (Colour.RUSSIA, "--", "^")),
-    (1, "talks that agree", "agreed", "firm", "firm Russia", (GREEN, "-", "s")),
-    (1, "talks that agree", "agreed", "flexible", "flexible Russia", (GREEN, "--", "^")),
-    (1, "talks that agree", "agreed_with_troops", "flexible", "on troops (flexible)", (PURPLE, "--", "D")),
+PREFERRED_LABEL = "peace terms preferred to war"
+TALKS_CURVES = (
+    _TalksCurve(
+        0, PREFERRED_LABEL, "accepts_ukraine_with_response", "firm", "Ukraine", (Colour.UKRAINE, "-", "o")
+    ),
+    _TalksCurve(
+        0, PREFERRED_LABEL, "accepts_russia_with_response", "firm", "firm Russia", (Colour.RUSSIA, "-", "s")
+    ),
+    _TalksCurve(
+        0,
+        PREFERRED_LABEL,
+        "accepts_russia_with_response",
+        "flexible",
+        "flexible Russia",
+        (Colour.RUSSIA, "--", "^"),
+    ),
+    _TalksCurve(1, "talks that agree", "agreed", "firm", "firm Russia", (GREEN, "-", "s")),
+    _TalksCurve(1, "talks that agree", "agreed", "flexible", "flexible Russia", (GREEN, "--", "^")),
+    _TalksCurve(
+        1, "talks that agree", "agreed_with_troops", "flexible", "on troops (flexible)", (PURPLE, "--", "D")
+    ),
 )
-"""The curves in the figure on talks: panel, axis label, data column, Russia's stance, legend label and style."""
+"""The curves in the figure on talks."""
 
 type Seen = Iterator[str]
 """The phrases that make up a figure's alternative text."""
@@ -115,7 +146,7 @@ def _displacement(panels: Sequence[Axes], stored: Results) -> Seen:
     names = (OBSERVE_ONLY, UKRAINE_ACTS, PLAN)
     for axes, (key, words) in zip(panels, KINDS.items(), strict=True):
         for place, name in enumerate(names):
-            label, colour, _ = CHOSEN[name]
+            label, colour = FRAMEWORK_MARKERS[name].label, FRAMEWORK_MARKERS[name].colour
             row = table_of(stored).row(key, point_at(stored, {"framework": name}, "figure"))
             text = typeset(row.value, 1 if row.value >= 10 else 2)
             axes.bar(place, row.value, 0.7, color=colour, label=label)
@@ -150,7 +181,7 @@ def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
 def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
     """Plot the plan's gain in one-year survival at both ends of each assumption's range."""
     names = [cell(row["assumption"]) for row in stored.study.rows()]
-    end_of = {name: next(end for end in ENDS if name.endswith(end)) for name in names}
+    end_of = {name: next(end for end in ASSUMPTION_MARKERS if name.endswith(end)) for name in names}
     ranges = [name.removesuffix(" low") for name in names if end_of[name] == " low"]
     lines = {name: -k for k, name in enumerate([*ranges, *(name for name in names[1:] if not end_of[name])])}
     for axes, violator in zip(panels, stored.tables, strict=True):
@@ -159,22 +190,25 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
         axes.axvspan(assumed.low, assumed.high, color=GREY, alpha=0.2, lw=0)
         axes.axvline(assumed.value, color=GREY, lw=0.8)
         for name in names[1:]:
-            _, shift, colour, marker = ENDS[end_of[name]]
+            marker = ASSUMPTION_MARKERS[end_of[name]]
             _interval(
                 axes,
                 gains[name],
-                lines[name.removesuffix(end_of[name])] + shift,
-                colour,
+                lines[name.removesuffix(end_of[name])] + marker.shift,
+                marker.colour,
                 1,
-                marker=marker,
+                marker=marker.symbol,
                 ms=3.5,
             )
         axes.set_title(INCENTIVES[violator])
         for point, gain in _own_gains(stored, violator).items():
             if point:
                 end = end_of[names[point]]
-                y = lines[names[point].removesuffix(end)] + ENDS[end][1]
-                axes.plot([gain], [y], ENDS[end][3], color=ENDS[end][2], ms=3.5, zorder=1.5, **OPEN)
+                marker = ASSUMPTION_MARKERS[end]
+                y = lines[names[point].removesuffix(end)] + marker.shift
+                axes.plot(
+                    [gain], [y], marker.symbol, color=marker.colour, ms=3.5, zorder=1.5, **HOLLOW_MARKER
+                )
             else:
                 axes.axvline(gain, color=GREY, lw=0.8, ls=":")
                 yield f"{INCENTIVES[violator]}, {UKRAINE_ALONE}: {gain:.0%} as assumed"
@@ -185,9 +219,9 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
         least, most = (end(gains, key=lambda name: gains[name].value) for end in (min, max))
         ends = (f"{gains[name].value:.0%} ({name})" for name in (least, most))
         yield f"{INCENTIVES[violator]}: from {' to '.join(ends)}"
-    for label, _, colour, marker in ENDS.values():
-        panels[0].plot([], [], marker, color=colour, ms=3.5, label=label)
-    panels[0].plot([], [], "o:", color=GREY, ms=3.5, lw=0.8, label=UKRAINE_ALONE, **OPEN)
+    for marker in ASSUMPTION_MARKERS.values():
+        panels[0].plot([], [], marker.symbol, color=marker.colour, ms=3.5, label=marker.label)
+    panels[0].plot([], [], "o:", color=GREY, ms=3.5, lw=0.8, label=UKRAINE_ALONE, **HOLLOW_MARKER)
 
 
 def _own_gains(stored: Results, violator: str) -> dict[int, float]:
@@ -202,20 +236,21 @@ def _frameworks(panels: Sequence[Axes], stored: Results) -> Seen:
     table = stored.levels[stored.levels["arm"] != OBSERVE_ONLY]
     for axes, violator in zip(panels, VIOLATORS, strict=True):
         rows = table[table["violator"] == violator].set_index("framework")
-        for name, (label, colour, marker) in CHOSEN.items():
+        for name, marker in FRAMEWORK_MARKERS.items():
             x, x_low, x_high = map(float, rows.loc[name, ["holds", "holds_low", "holds_high"]])
             y, y_low, y_high = map(float, rows.loc[name, ["war", "war_low", "war_high"]])
-            axes.hlines(y, x_low, x_high, color=colour, lw=0.9)
-            axes.vlines(x, y_low, y_high, color=colour, lw=0.9)
-            axes.plot([x], [y], marker, color=colour, ms=5.5, label=label)
+            axes.hlines(y, x_low, x_high, color=marker.colour, lw=0.9)
+            axes.vlines(x, y_low, y_high, color=marker.colour, lw=0.9)
+            axes.plot([x], [y], marker.symbol, color=marker.colour, ms=5.5, label=marker.label)
         axes.set_title(INCENTIVES[violator])
         in_percent(axes.xaxis, axes.yaxis)
     panels[0].set_ylabel("risk of direct war per year")
     where = "{name}, {incentive}: {holds:.0%} last, risk {war:.1%}"
-    shown = table[table["framework"].isin(CHOSEN)].to_dict("records")
+    shown = table[table["framework"].isin(FRAMEWORK_MARKERS)].to_dict("records")
     return (
         where.format_map(
-            row | {"name": CHOSEN[row["framework"]][0], "incentive": INCENTIVES[row["violator"]]}
+            row
+            | {"name": FRAMEWORK_MARKERS[row["framework"]].label, "incentive": INCENTIVES[row["violator"]]}
         )
         for row in shown
     )
@@ -225,10 +260,11 @@ def _talks(panels: Sequence[Axes], table: pd.DataFrame) -> Seen:
     """Plot the packages that each side accepts and the talks that agree, by reliability and Russia's stance."""
     where = varied(table)
     table = joined(table).assign(value=where["reliability"].to_numpy())
-    for panel, y_label, column, stance, label, look in TALKED:
-        _curve(panels[panel], table[where["russia"].to_numpy() == stance], column, label, look)
-        panels[panel].set(ylabel=y_label, ylim=(0, 1), xlabel="reliability of partners")
-        in_percent(panels[panel].xaxis, panels[panel].yaxis)
+    for curve in TALKS_CURVES:
+        axes, rows = panels[curve.panel], table[where["russia"].to_numpy() == curve.stance]
+        _curve(axes, rows, curve.column, curve.label, curve.look)
+        axes.set(ylabel=curve.y_label, ylim=(0, 1), xlabel="reliability of partners")
+        in_percent(axes.xaxis, axes.yaxis)
     return _first_and_last(panels)
 
 
@@ -306,7 +342,7 @@ class PaperFigure:
             return rendered(figure, self.name, self.title, seen)
 
 
-GAINED = "What the plan adds to one-year survival under other assumptions"
+ASSUMPTIONS_TITLE = "What the plan adds to one-year survival under other assumptions"
 POINTS = "gain in one-year survival over monitoring only, in percentage points"
 FIGURES = (
     PaperFigure(
@@ -325,7 +361,7 @@ FIGURES = (
         "share of deadlines missed",
         same_y=True,
     ),
-    PaperFigure("assumptions", "assumptions", GAINED, _assumptions, 2, 4.0, POINTS),
+    PaperFigure("assumptions", "assumptions", ASSUMPTIONS_TITLE, _assumptions, 2, 4.0, POINTS),
     PaperFigure(
         "frameworks",
         "frameworks",

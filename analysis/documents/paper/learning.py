@@ -108,12 +108,13 @@ def learning_table(numbers: Mapping[str, NamedEstimate]) -> Table:
             return ""
         found = numbers[name_of(LEARNING, key, russia, arm)]
         form = "{percent} {percent_interval}" if COLUMNS[key].endswith("%") else "{text} {interval}"
-        return form.format_map(printed(found)).rstrip() + ", search failed" * (
-            key == GAIN and not found.low > 0
-        )
+        estimate = form.format_map(printed(found)).rstrip()
+        if key == GAIN and not found.low > 0:
+            return f"{estimate}, search failed"
+        return estimate
 
     rows = (
-        [words * (arm == MONITORING_ONLY), label, *(text(key, russia, arm) for key in COLUMNS)]
+        [words if arm == MONITORING_ONLY else "", label, *(text(key, russia, arm) for key in COLUMNS)]
         for russia, words in RUSSIAS.items()
         for arm, label in ARMS.items()
     )

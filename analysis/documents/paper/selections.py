@@ -38,7 +38,7 @@ class Selection(NamedTuple):
         return table.row(self.key, point, self.baseline, self.arm)
 
 
-TABLED = ("effect", *PARTS)
+EFFECT_COLUMNS = ("effect", *PARTS)
 """The deterrence effect and its components, which are read from `Results.primary`."""
 SELECTIONS: Mapping[str, Selection] = {
     **{
@@ -65,7 +65,7 @@ INCENTIVES = {name: describe_incentive(name, drawn=True) for name in VIOLATORS}
 """Labels such as "high incentive" for each value of the setting ``violator``."""
 
 
-def known[T](kind: str, name: str, all_known: Mapping[str, T], where: str) -> T:
+def look_up[T](kind: str, name: str, all_known: Mapping[str, T], where: str) -> T:
     """Return ``all_known[name]``, or raise `BadInput` with the closest match."""
     if name not in all_known:
         raise BadInput(kind, name, "; ".join(all_known), where=where, nearest=nearest(name, all_known))
@@ -80,12 +80,12 @@ def place(values: Mapping[str, Any]) -> str:
 def point_at(stored: Results, values: Mapping[str, Any], where: str) -> int:
     """Return the number of the design point with these values; raise BadInput if the study has none."""
     points = {place(dict(sorted(row.items()))): point for point, row in enumerate(stored.study.rows())}
-    return known("design point", place(dict(sorted(values.items()))), points, where)
+    return look_up("design point", place(dict(sorted(values.items()))), points, where)
 
 
 def table_of(stored: Results, violator: str | None = None) -> EstimateTable:
     """Return a study's estimates for one level of Russia's incentive to attack, by default the main level."""
-    return known("violator", violator or next(iter(stored.tables)), stored.tables, stored.study.name)
+    return look_up("violator", violator or next(iter(stored.tables)), stored.tables, stored.study.name)
 
 
 def pairs_of(stored: Results) -> int:
@@ -109,7 +109,9 @@ def open_study(folder: Path, quantities: Sequence[str]) -> Results:
     """
     stored = open_results(folder, strict=True)  # the paper also reads the stored tables
     rows = [
-        known("quantity", each, SELECTIONS, stored.study.name) for each in quantities if each not in TABLED
+        look_up("quantity", each, SELECTIONS, stored.study.name)
+        for each in quantities
+        if each not in EFFECT_COLUMNS
     ]
     columns = run_columns(stored.study, *(column for row in rows for column in row.quantity.columns))
     return Results.from_runs(stored.study, load(folder, columns), stored.without_partners(), stored)

@@ -13,7 +13,7 @@ from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.replay import K
 from analysis.documents.report.report_data import ReportContext
-from analysis.documents.report.report_tables import GAIN, GUESSED
+from analysis.documents.report.report_tables import GAIN, POSTERIOR_TABLE
 from analysis.effects.study_tables import ceasefires_of
 from analysis.labels import describe_key, framework_title
 from analysis.point_columns import own_name
@@ -213,11 +213,8 @@ def _reproduction_commands(data: ReportContext, tables: Sequence[Table]) -> Iter
     if data.commands.sweep:
         yield "Simulate the runs again", data.commands.sweep
     yield "Rebuild this report from the stored runs", data.command
-    yield (
-        "Check every file against its checksum",
-        data.commands.report.replace(" report ", " verify ", 1),
-    )
-    tables = [table for table in tables if table.name not in (GUESSED, GAIN)]
+    yield "Check every file against its checksum", shell_join(["ceasefire", "verify", data.commands.folder])
+    tables = [table for table in tables if table.name not in (POSTERIOR_TABLE, GAIN)]
     names = {cell.number for table in tables[:1] for row in table.rows[-1:] for cell in row}
     example = next((number for table in tables[:1] for number in table.numbers if number.name in names), None)
     if example is not None:

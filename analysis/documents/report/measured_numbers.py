@@ -272,7 +272,8 @@ class Naming:
                 parts, at = [prefix + column.key, *self.place(row)], [self.place_words(row)]
                 former: tuple[str, ...] = ()
                 if column.typed:
-                    further, own = f"{violator}-" * bool(violator) + column.key, [row]
+                    further = f"{violator}-{column.key}" if violator else column.key
+                    own = [row]
                     parts.insert(1, row["violator"])
                     if self._is_shared(column):
                         monitoring_only = [column.key.removesuffix(BEFORE), row["violator"], OBSERVE_ONLY]

@@ -37,7 +37,7 @@ MOST_LINES, FRAME_LINES = 38, 4
 SHORT_HEAD = 10
 LONG_WORD = re.compile(r"\S{16,}")
 CYRILLIC = re.compile(r"[\u0400-\u04ff]")
-BETWEEN = "\\par\\medskip\n"
+BLOCK_SEPARATOR = "\\par\\medskip\n"
 
 
 @dataclass(frozen=True)
@@ -171,7 +171,7 @@ def _packed(widths: Sequence[float], groups: Sequence[str], room: float, most: i
 
 def table_files(table: Table, study: str) -> dict[str, bytes]:
     """Export a table as LaTeX, Markdown, CSV, Excel and Stata, and return the contents by file-name suffix."""
-    bare = _with_packages(BETWEEN.join(map(_tabular, blocks(table))), "booktabs")
+    bare = _with_packages(BLOCK_SEPARATOR.join(map(_tabular, blocks(table))), "booktabs")
     texts = {".tex": latex(table, study), f"{BARE}.tex": bare, ".md": table.markdown()}
     return exported(table.frame) | {ending: text.encode() for ending, text in texts.items()}
 
@@ -187,7 +187,7 @@ def latex(table: Table, study: str) -> str:
         return _with_packages(f"{{{small}{same.join(parts)}}}\n", "booktabs, longtable")
     floats = [
         f"\\begin{{table}}[htbp]\n{same + later if k else first}\n\\smallskip\\centering{small}"
-        f"{BETWEEN.join(map(_tabular, page))}\\end{{table}}\n"
+        f"{BLOCK_SEPARATOR.join(map(_tabular, page))}\\end{{table}}\n"
         for k, page in enumerate(_pages(every))
     ]
     return _with_packages("".join(floats), "booktabs")
@@ -250,7 +250,9 @@ def _body(block: Block) -> str:
 
 def _row(texts: Sequence[str], widths: Sequence[float]) -> str:
     line = " & ".join(_cell(text, room) for text, room in zip(texts, widths, strict=True))
-    return f"{'{}' * line.startswith('*')}{line} \\\\\n"  # a star would be an option of the \\ before it
+    if line.startswith("*"):  # a star would be an option of the \\ before it
+        line = "{}" + line
+    return f"{line} \\\\\n"
 
 
 def _cell(text: str, room: float) -> str:

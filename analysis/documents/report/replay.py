@@ -35,6 +35,8 @@ class ReplayCommands:
         The study's design, or None if it was not rebuilt or no longer gives the stored scenarios.
     changed
         Whether the study now gives different scenarios from the stored ones.
+    folder
+        The results folder as the commands name it.
     """
 
     sweep: str
@@ -42,6 +44,7 @@ class ReplayCommands:
     runs: Mapping[int, str]
     design: Design | None
     changed: bool = False
+    folder: str = "DIR"
 
     def single_runs(self, groups: Iterable[int]) -> tuple[str, ...]:
         """Return the command that replays one run of each given scenario, with ``K`` as the replication number."""
@@ -62,7 +65,7 @@ def replay_commands(stored: ResultsFolder) -> ReplayCommands:
     sweep = without_folders(sweep_again(stored.study), stored.study)
     folder = "DIR" if sweep == FROM_FILE else f"results/{stored.study.name}-seed{stored.seed}"
     report = shell_join(["ceasefire", "report", folder])
-    return ReplayCommands(sweep, report, runs, design, few and design is None)
+    return ReplayCommands(sweep, report, runs, design, few and design is None, folder)
 
 
 def _same_design(stored: ResultsFolder) -> Design | None:

@@ -7,7 +7,7 @@ import io
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 import pandas as pd
 
@@ -29,6 +29,7 @@ from analysis.effects.deterrence import arms_by_point, as_improvements, has_part
 from analysis.effects.spread import notable_runs
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimates import Estimate
 from analysis.labels import describe_key, improvement_sign
 from analysis.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.point_columns import joined, own_name, place_cells, place_columns
@@ -44,7 +45,7 @@ from analysis.released_keys import (
 )
 from analysis.survival.curves import CAUSES, TITLES, ending_shares
 from analysis.tables import MOST_ROWS, Cell, Table, text_table
-from environment.formatting import fixed
+from environment.formatting import BRACKETS, PARENTHESES, between, fixed
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.scenario import UKRAINE_ACTS
@@ -115,9 +116,7 @@ def number_table(
         if number is None:
             return Cell("-")
         shown = number.shown
-        brackets = (
-            f"({shown.interval[1:-1].replace(',', ' to')})" if likely and shown.interval else shown.interval
-        )
+        brackets = between(shown.low, shown.high, shown.digits, PARENTHESES if likely else BRACKETS)
         return Cell(f"{shown.text} {brackets if interval else ''}".strip(), number.name)
 
     each = [intervals] * measured if isinstance(intervals, bool) else intervals
@@ -178,13 +177,13 @@ def place_words(data: ReportContext, row: Mapping[Any, Any]) -> str:
     return data.naming.place_words(row)
 
 
-GUESSED, GAIN = "likely", "gain"
+POSTERIOR_TABLE, GAIN = "likely", "gain"
 """Names of the tables with 90% intervals over parameter sets and with Monte Carlo intervals."""
-RESTS_ON = {f"{OWN}{GUESSED}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
+RESTS_ON = {f"{OWN}{POSTERIOR_TABLE}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
 """The additional input file that each survival table needs in a results folder of model version 7."""
 REFERENCES = {HOLDS + BEFORE: MONITORING_ONLY, HOLDS + UKRAINE_ALONE_COLUMN: UKRAINE_ALONE}
 """The baselines' survival columns, which are shown as rows if all design points share their values."""
-GUESSES = {
+POSTERIOR_COLUMNS = {
     HOLDS + BEFORE: HOLDS + MONITORING_ONLY_SUFFIX,
     HOLDS + UKRAINE_ALONE_COLUMN: HOLDS + UKRAINE_ALONE_SUFFIX,
     HOLDS: HOLDS,
@@ -201,9 +200,9 @@ def likely_tables(data: ReportContext) -> list[Table]:
     Model version 7 stored posterior means from other runs beside its runs at fixed parameters. They keep this table.
     """
     study, rows = data.study, []
-    means = dict(_calibrated_means(data) if data.calibrated else _stored_means(data))
+    means = list(_calibrated_means(data) if data.calibrated else _stored_means(data))
     values = study.rows() if means else []
-    for point, (runs, estimates) in means.items():
+    for point, runs, estimates in means:
         framework = own_name(study.settings_at(values[point])[0], study)
         place = values[point] | {"framework": framework}
         row: dict[str, Any] = {
@@ -212,33 +211,37 @@ def likely_tables(data: ReportContext) -> list[Table]:
             "point": point,
             "runs": runs,
         }
-        for column, ends in zip(GUESSES, estimates, strict=True):
+        for column, estimate in zip(POSTERIOR_COLUMNS, estimates, strict=True):
+            ends = (estimate.value, estimate.p05, estimate.p95)
             row |= {column + end: x for end, x in zip(ENDS, ends, strict=True)}
         rows.append(row)
     if not rows:
         return []
-    about = DECLARED["tables"][GUESSED if data.calibrated else "likely-version-7"]
+    about = DECLARED["tables"][POSTERIOR_TABLE if data.calibrated else "likely-version-7"]
     caption = about["caption"].format(sets=rows[0]["runs"], study=study.name)
     caption = data.caption(caption, "90% intervals") if data.calibrated else caption
-    return [_gain_table(data, GUESSED, pd.DataFrame(rows), about | {"caption": caption})]
+    return [_gain_table(data, POSTERIOR_TABLE, pd.DataFrame(rows), about | {"caption": caption})]
 
 
-type Means = Iterator[tuple[int, tuple[int, list[tuple[float, ...]]]]]
-"""Design points, each with its sample size and with the mean and the 90% interval of every column of `GUESSES`."""
+class _PointMeans(NamedTuple):
+    """The posterior means at one design point, with one estimate for each column of `POSTERIOR_COLUMNS`."""
+
+    point: int
+    runs: int
+    estimates: Sequence[Estimate]
 
 
-def _calibrated_means(data: ReportContext) -> Means:
-    table, keys = data.results.table, [LIKELY_ROWS[name] for name in GUESSES.values()]
+def _calibrated_means(data: ReportContext) -> Iterator[_PointMeans]:
+    table, keys = data.results.table, [LIKELY_ROWS[name] for name in POSTERIOR_COLUMNS.values()]
     for point, at in table.points.items():
         if UKRAINE_ALONE in at.arms:
             rows = [table.get(key, point, baseline, arm) for key, baseline, arm in keys]
-            yield point, (min(row.runs for row in rows), [(row.value, row.p05, row.p95) for row in rows])
+            yield _PointMeans(point, min(row.runs for row in rows), rows)
 
 
-def _stored_means(data: ReportContext) -> Means:
+def _stored_means(data: ReportContext) -> Iterator[_PointMeans]:
     for point, gain in sorted(data.results.gains.items()):
-        rows = map(gain.estimate, GUESSES.values())
-        yield point, (len(gain), [(row.value, row.p05, row.p95) for row in rows])
+        yield _PointMeans(point, len(gain), [gain.estimate(name) for name in POSTERIOR_COLUMNS.values()])
 
 
 def gain_tables(data: ReportContext) -> list[Table]:
@@ -263,8 +266,10 @@ def _gain_table(data: ReportContext, name: str, frame: pd.DataFrame, about: Mapp
     period = periods.pop() if len(periods) == 1 else "to the horizon"
     columns = [
         replace(each, what=f"{each.what}; {about['basis']}", interval=[each.key + end for end in ENDS[1:]])
-        for each in columns_of(GAIN, percent=True, likely=name == GUESSED, digits=2 if name == GUESSED else 3)
-        if each.key in frame and (name == GUESSED or each.key != "war")
+        for each in columns_of(
+            GAIN, percent=True, likely=name == POSTERIOR_TABLE, digits=2 if name == POSTERIOR_TABLE else 3
+        )
+        if each.key in frame and (name == POSTERIOR_TABLE or each.key != "war")
     ]
     table = measured_table(
         data,

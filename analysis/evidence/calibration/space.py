@@ -13,7 +13,7 @@ import numpy as np
 from scipy import stats
 
 from analysis.evidence.pattern_estimators import MEASURES, STRONG_DAYS
-from analysis.evidence.pattern_runs import COUNTED, EARLY_DAYS, LOOSE, STRONG, Floats, Record
+from analysis.evidence.pattern_runs import DONBAS_LINE, EARLY_DAYS, LOOSE, STRONG, Floats, Record
 from analysis.evidence.patterns import record_run, targets
 from environment.frameworks import Framework
 from environment.parameters import Value, defaults, patched
@@ -139,7 +139,7 @@ def summaries(task: tuple[Setting, int]) -> Floats:
 
 def recorded(chosen: Setting, seed: int, runs: int) -> list[Record]:
     """Simulate runs with monitoring only and return their records, including daily counts of violations."""
-    one = scenario("observe-only", {**COUNTED, **chosen})
+    one = scenario("observe-only", {**DONBAS_LINE, **chosen})
     return [record_run((one, seed, i)) for i in range(runs)]
 
 

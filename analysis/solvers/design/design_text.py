@@ -11,7 +11,7 @@ from analysis.solvers.design.pipeline import SearchResult
 from analysis.solvers.design.robustness import ALL
 from analysis.solvers.design.wording import changed_clauses, describe_changes, gains
 from analysis.tables import text_table
-from environment.formatting import estimated, filled, listed
+from environment.formatting import counted, estimated, filled, listed
 from environment.framework_text import describe
 
 NOTE = (
@@ -39,7 +39,7 @@ def sentence(result: SearchResult) -> str:
     better = [n for n in names if getattr(improvement.entry.objectives, n) < getattr(own.objectives, n)]
     same = [SHORT[n] for n in names if n not in better]
     unchanged = f", and leave {listed(same)} as {'they are' if len(same) > 1 else 'it is'}" if same else ""
-    count = f"{len(improvement.changes)} change{'s' * (len(improvement.changes) > 1)}"
+    count = counted(len(improvement.changes), "change")
     text = (
         f"{count} would make {own.framework.name} better in {listed([SHORT[n] for n in better])}{unchanged}: "
         f"{describe_changes(improvement.changes)}. "

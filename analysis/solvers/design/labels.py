@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 from matplotlib.patheffects import withStroke
@@ -35,6 +35,15 @@ BESIDE = 12.0
 """Distance in points beyond which a label is joined to its marker by a leader line."""
 
 
+class _Placement(NamedTuple):
+    """A possible place for a label, with the line to its marker and the cost of what it would cover."""
+
+    cost: float
+    offset: tuple[float, float]
+    box: BboxBase
+    line: NDArray[np.float64]
+
+
 def place_labels(
     figure: Figure, axes: Axes, places: NDArray[np.float64], names: Sequence[str], marks: NDArray[np.float64]
 ) -> list[BboxBase]:
@@ -62,7 +71,7 @@ def place_labels(
     boxes: list[BboxBase] = []
     lines: list[NDArray[np.float64]] = []
     for place, name in sorted(zip(map(tuple, places), names, strict=True), key=lambda each: each[0][::-1]):
-        tried: list[tuple[float, int, tuple[float, float], BboxBase, NDArray[np.float64]]] = []
+        tried: list[_Placement] = []
         for offset in _tries():
             box = _extent(axes, place, name, *offset)
             line = _line(axes.transData.transform(place), box, offset)
@@ -71,13 +80,13 @@ def place_labels(
             cost += CROSSED * sum(_within(line, other) for other in boxes)
             cost += CROSSED * sum(_within(other, box) for other in lines)
             cost += CROSSED * sum(_within(line, other) for other in _others(squares, marks, place)) / 4
-            tried.append((cost, len(tried), offset, box, line))
+            tried.append(_Placement(cost, offset, box, line))
             if cost == 0.0:
                 break
-        _, _, offset, box, line = min(tried, key=lambda each: each[:2])
-        boxes.append(box)
-        lines.append(line)
-        _written(axes, place, name, *offset, line=np.hypot(*offset) > BESIDE)
+        best = min(tried, key=lambda each: each.cost)
+        boxes.append(best.box)
+        lines.append(best.line)
+        _written(axes, place, name, *best.offset, line=np.hypot(*best.offset) > BESIDE)
     return boxes
 
 

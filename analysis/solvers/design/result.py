@@ -21,7 +21,7 @@ from analysis.solvers.design.pipeline import Question, SearchResult
 from analysis.solvers.design.robustness import POSTERIOR
 from analysis.solvers.design.wording import describe_changes
 from analysis.table_files import with_copies
-from environment.formatting import listed
+from environment.formatting import counted, listed
 from environment.frameworks import Framework
 from environment.platforms import shell_join
 from environment.user_files import write_files
@@ -239,9 +239,7 @@ class DesignResult(Result):
             )
         changes = self.search.improvement.changes
         words = f": {describe_changes(changes)}" if len(changes) <= MOST_CHANGES else ""
-        return [
-            f"The smallest improvement found makes {len(changes)} change{'s' * (len(changes) > 1)} to the plan{words}."
-        ]
+        return [f"The smallest improvement found makes {counted(len(changes), 'change')} to the plan{words}."]
 
 
 def _label(objective: str) -> str:

@@ -24,6 +24,7 @@ from analysis.solvers.design.variables import (
 )
 from environment import frameworks
 from environment.errors import BadInput, nearest
+from environment.formatting import counted
 from environment.frameworks import TIER_KEYS, Framework
 from packaging_support.names import former_names
 
@@ -232,7 +233,7 @@ def _summary(fit: Mapping[str, Value]) -> str:
     for tier in TIER_KEYS[: int(fit["tiers"])]:
         due = float(fit[f"{tier}.opens"]) + float(fit[f"{tier}.length"])
         parts.append(f"{called_options()[str(fit[f'{tier}.called'])].words} by {due:g} h")
-    return f"A framework found by search, with {len(parts)} tier{'s' * (len(parts) > 1)}: {'; '.join(parts)}."
+    return f"A framework found by search, with {counted(len(parts), 'tier')}: {'; '.join(parts)}."
 
 
 def parse_excluded(text: str | None) -> tuple[str, ...]:

@@ -152,15 +152,11 @@ def _durations(solution: Solution, reader: PolicyReader, begun: Sequence[Violati
     own = [reader.taken_after(s, s.place) for s in begun]
     other = [reader.taken_after(s, p) for s in begun for p in range(len(_places(solution))) if p != s.place]
     if _share(own, 2) > RARE:
-        sentences.append(
-            f"While a sector's case is open, {_taken(own)}"
-            + (f": wait out the {quiet:g} quiet hours." if _ratio(own) <= FEW else ".")
-        )
+        advice = f": wait out the {quiet:g} quiet hours" if _ratio(own) <= FEW else ""
+        sentences.append(f"While a sector's case is open, {_taken(own)}{advice}.")
     if _share(other, 2) > RARE:
-        sentences.append(
-            f"In the other sector meanwhile, {_taken(other)}"
-            + (": move on to it." if _ratio(other) > FEW else ".")
-        )
+        advice = ": move on to it" if _ratio(other) > FEW else ""
+        sentences.append(f"In the other sector meanwhile, {_taken(other)}{advice}.")
     return sentences
 
 

@@ -19,7 +19,7 @@ from analysis.solvers.exact.solution import as_arrays
 from analysis.solvers.exact.solution_text import SolvedFramework, as_json, as_text
 from analysis.solvers.exact.state_tables import moves_csv, states_csv
 from analysis.table_files import with_copies
-from environment.formatting import PARENTHESES, estimated, fixed, format_points, listed
+from environment.formatting import PARENTHESES, counted, estimated, fixed, format_points, listed
 from environment.frameworks import caveats
 from environment.user_files import output_folder, write_files
 
@@ -214,7 +214,7 @@ def _behaviour(solved: SolvedFramework) -> list[str]:
         return ["While the line is quiet, it complies."]
     sentences = [f"While the line is quiet, it orders {listed([level_name(n) for n in levels], 'or')}."]
     if count := sum(text.startswith("Loophole") for text in policy_sentences(solved.solution)):
-        sentences.append(f"It uses {count} loophole{'s' * (count > 1)} in the framework.")
+        sentences.append(f"It uses {counted(count, 'loophole')} in the framework.")
     return sentences
 
 

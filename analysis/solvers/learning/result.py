@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
@@ -42,20 +42,29 @@ if TYPE_CHECKING:
 ESTIMATES, POLICIES = "learning.csv", "policies.csv"
 RUSSIAS = {BUILT_IN: "built-in", LEARNED: "learned", WAR_PAYS: "learned, war pays"}
 """Display labels for the built-in Russia and the two learned policies."""
+
+
+class _Format(NamedTuple):
+    label: str
+    scale: int
+    digits: int
+    unit: str
+
+
 SHOWN = {
-    HOLDS: ("Lasts {period}", 100, 0, "%"),
-    QUIET: ("Lasts and is quiet", 100, 0, "%"),
-    "attacks": ("Major attacks a year", 1, 2, ""),
-    "war": ("Risk of direct war", 100, 2, "%"),
-    UTILITY: ("Russia's utility", 1, 0, ""),
+    HOLDS: _Format("Lasts {period}", 100, 0, "%"),
+    QUIET: _Format("Lasts and is quiet", 100, 0, "%"),
+    "attacks": _Format("Major attacks a year", 1, 2, ""),
+    "war": _Format("Risk of direct war", 100, 2, "%"),
+    UTILITY: _Format("Russia's utility", 1, 0, ""),
 }
-"""The quantities of the summary, and of the printed table under model version 9: label, scale, decimals and unit."""
+"""The quantities of the summary, and of the printed table under model version 9."""
 WITH_PROFILE = {
     HOLDS: SHOWN[HOLDS],
-    SHORTFALL: ("Payoff below the best", 100, 1, "%"),
+    SHORTFALL: _Format("Payoff below the best", 100, 1, "%"),
     "attacks": SHOWN["attacks"],
     "war": SHOWN["war"],
-    PAYOFF: ("Russia's payoff", 1, 0, ""),
+    PAYOFF: _Format("Russia's payoff", 1, 0, ""),
 }
 """The quantities of the printed table."""
 
@@ -301,12 +310,12 @@ class LearningResult(Result):
                 cells = (_text(self.row(quantity, russia, arm), scale, digits, unit) for arm in ARMS)
                 rows.append([first, words, *cells])
         for russia, objective in self.objectives.items():
-            gains = (
-                _text(self.row(objective, russia, arm, BUILT_IN), 1, 0, "")
-                + " failed" * (arm in self.failed(russia))
-                for arm in ARMS
-            )
-            rows.append(["Gain from learning" * (russia == LEARNED), RUSSIAS[russia], *gains])
+            gains = []
+            for arm in ARMS:
+                gain = _text(self.row(objective, russia, arm, BUILT_IN), 1, 0, "")
+                gains.append(f"{gain} failed" if arm in self.failed(russia) else gain)
+            first = "Gain from learning" if russia == LEARNED else ""
+            rows.append([first, RUSSIAS[russia], *gains])
         return ["", "Russia", *(self._label(arm) for arm in ARMS)], rows
 
     def plot(self, ax: Axes | None = None) -> Axes:
@@ -340,9 +349,8 @@ class LearningResult(Result):
             row, colour = self.row(HOLDS, russia, arm), COLOURS.get(arm, Colour.PLAN)
             axes.hlines(y, 100 * row.low, 100 * row.high, color=colour, lw=5, alpha=0.3)
             axes.plot(100 * row.value, y, "o", color=colour, clip_on=False)
-            label_row(
-                axes, y, _text(row, 100, 0, "%") + " search failed" * (arm in self.failed(russia)), colour
-            )
+            share = _text(row, 100, 0, "%")
+            label_row(axes, y, f"{share} search failed" if arm in self.failed(russia) else share, colour)
         axes.set_xlim(0, 100)
         label = f"Cease-fires that last {describe_period(self.days)} (%), with 95% Monte Carlo intervals"
         notes = [f"{label}.", *self._fragility(), *caveats([self.framework])]
@@ -366,13 +374,12 @@ class LearningResult(Result):
                 f"and between {least} and {most} against a learned one, depending on its weight on a collapse"
             )
         against = {
-            BUILT_IN: "the built-in Russia",
-            LEARNED: "the learned one",
-            WAR_PAYS: "a learned one for which war pays",
+            BUILT_IN: "percentage points against the built-in Russia",
+            LEARNED: "against the learned one",
+            WAR_PAYS: "against a learned one for which war pays",
         }
         parts = [
-            f"{_text(self.row(HOLDS, russia, baseline=UKRAINE_ALONE), 100, 1, '')} "
-            f"{'percentage points ' * (russia == BUILT_IN)}against {words}"
+            f"{_text(self.row(HOLDS, russia, baseline=UKRAINE_ALONE), 100, 1, '')} {words}"
             for russia, words in against.items()
             if {*self.failed(russia)} <= {MONITORING_ONLY}
         ]

@@ -33,9 +33,15 @@ from analysis.documents.paper.claims import (
 )
 from analysis.documents.paper.paper_numbers import likely_numbers, study_numbers
 from analysis.documents.paper.plan import SOURCES, PaperResults, load_plan
-from analysis.documents.paper.selections import SELECTIONS, TABLED, open_study, point_at
+from analysis.documents.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
 from analysis.documents.paper.table_numbers import main_drivers, other_numbers
-from analysis.documents.paper.working_paper import MAIN, NAMED, build_paper, read_studies, refuse_other_model
+from analysis.documents.paper.working_paper import (
+    MAIN,
+    NAME_PATTERNS,
+    build_paper,
+    read_studies,
+    refuse_other_model,
+)
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
@@ -707,7 +713,7 @@ def test_there_is_no_digit_in_title_contrasts_or_claims():
 def test_every_name_in_the_text_exists(built):
     data = json.loads(built.files["text/data.json"])
     for kind in ASKED:
-        used = [name for text in TEXTS.values() for name in NAMED[kind].findall(text)]
+        used = [name for text in TEXTS.values() for name in NAME_PATTERNS[kind].findall(text)]
         assert used, f"the text asks for no {kind}"
         absent = {name for name in used if name.split(".")[0] not in data["there"] and name not in data[kind]}
         assert {name.split(".")[0] for name in absent} <= {
@@ -719,7 +725,7 @@ def test_every_name_in_the_text_exists(built):
 
 
 def test_every_claim_is_made_in_the_text_or_in_the_main_result():
-    made = {name for text in TEXTS.values() for name in NAMED["claims"].findall(text)}
+    made = {name for text in TEXTS.values() for name in NAME_PATTERNS["claims"].findall(text)}
     assert made | set(main_claims()) == set(load_claims(SOURCES))
 
 
@@ -811,12 +817,12 @@ def test_a_difference_between_points_is_paired(built):
 
 
 def test_every_quantity_can_be_estimated(reliability):
-    for name in (*TABLED, *SELECTIONS):
+    for name in (*EFFECT_COLUMNS, *SELECTIONS):
         estimate = reliability.estimate(name, 4)
         if not math.isfinite(estimate.value):  # a few runs may lack the events that a ratio divides by
             key, *cases = SELECTIONS[name]
             assert re.search("is 0|denominator of 0", reliability.results.table.why_unknown(key, 4, *cases))
-        elif name not in TABLED and "Ukraine alone" not in SELECTIONS[name]:
+        elif name not in EFFECT_COLUMNS and "Ukraine alone" not in SELECTIONS[name]:
             assert reliability.paired(name, 4).value == pytest.approx(estimate.value, abs=1e-9), name
 
 

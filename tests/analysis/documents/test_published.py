@@ -103,9 +103,9 @@ def test_a_table_that_was_edited_is_outdated_but_other_line_ends_do_not_matter(c
 
 
 def test_reworded_reasons_reach_the_published_table(tmp_path, monkeypatch):
-    file = Path(shutil.copy(committed.QUOTED["signs.csv"], tmp_path))
+    file = Path(shutil.copy(committed.PROSE_SOURCES["signs.csv"], tmp_path))
     edit(file, 'reason = "', 'reason = "In short, ')
-    monkeypatch.setitem(committed.QUOTED, "signs.csv", file)
+    monkeypatch.setitem(committed.PROSE_SOURCES, "signs.csv", file)
     files = PUBLISHED.files("signs")
     assert (
         files["signs.csv"].replace(b"In short, ", b"").count(b"\n") > 100

@@ -13,13 +13,13 @@ import pytest
 
 from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import (
-    AGAIN,
     DIVIDED,
     FILE,
     NOTHING,
     OUTCOMES,
+    RETEST_MULTIPLE,
     RIGHT,
-    TESTED,
+    TESTED_INCENTIVES,
     UNCLEAR,
     WRONG,
     Sign,
@@ -86,7 +86,9 @@ def test_the_verdict_matches_the_planted_effect(engine, expected, verdict):
 
 def test_false_alarms_are_rare_without_any_effect(monkeypatch):
     many = read_signs({f"row-{k}": ROW for k in range(30)}, "test")
-    arms = {violator: many[0].scenarios(violator) for violator in TESTED}  # the same for every prediction
+    arms = {
+        violator: many[0].scenarios(violator) for violator in TESTED_INCENTIVES
+    }  # the same for every prediction
     monkeypatch.setattr(Sign, "scenarios", lambda _, violator: arms[violator])
     wrong = 0
     for trial in range(20):
@@ -103,7 +105,7 @@ def test_false_alarms_are_rare_without_any_effect(monkeypatch):
 def test_a_prediction_that_sets_the_incentive_is_run_once():
     (sign,) = read_signs({"one": ROW | {"from": {LOSS: 2.0}, "to": {LOSS: 4.0}}}, "test")
     assert sign.violators() == ("",)
-    assert read_signs({"one": ROW}, "test")[0].violators() == TESTED
+    assert read_signs({"one": ROW}, "test")[0].violators() == TESTED_INCENTIVES
 
 
 @pytest.mark.parametrize(
@@ -132,7 +134,11 @@ def test_only_a_clear_effect_stops_a_test_early():
     found = table.groupby("name", sort=False)[["pairs", "verdict"]].first().to_numpy().tolist()
     assert found == [[100, RIGHT], [800, DIVIDED], [800, NOTHING]]
     assert "2 of 6 tests stopped early, at p < 0.001" in signs_text(table, 800, 1)
-    assert (looks(800), looks(AGAIN * 800, 800), looks(60)) == ([100, 200, 400, 800], [800, 1600, 3200], [60])
+    assert (looks(800), looks(RETEST_MULTIPLE * 800, 800), looks(60)) == (
+        [100, 200, 400, 800],
+        [800, 1600, 3200],
+        [60],
+    )
 
 
 def test_interim_analyses_keep_the_overall_significance_level():

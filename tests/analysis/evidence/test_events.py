@@ -21,7 +21,7 @@ from analysis.evidence.event_columns import CHUNK, GED, GED_WIDTH
 from analysis.evidence.event_files import frame_columns, read_events_file
 from analysis.evidence.events import Events, interpret_events
 from analysis.evidence.measures import KINDS, Tally, by_kind, levels, measures
-from analysis.evidence.outlook import LEAST, standing
+from analysis.evidence.outlook import FEWEST_SIMILAR, standing
 from analysis.evidence.simulated_events import SimulatedCeasefire
 from benchmarks.events import ACLED, START, acled, compared, published
 from ceasefire import compare_events
@@ -407,7 +407,7 @@ def test_survival_is_estimated_from_similar_simulated_cease_fires():
     assert year.chance == pytest.approx(0.8, abs=0.03) and year.low < year.chance < year.high
     assert band["observed"].between(band["low"], band["high"]).mean() > 0.9
     few = standing(np.full(28, 5.0), np.ones((100, 28)), np.full(100, 400.0), np.arange(100))
-    assert (few.alike, few.held) == (0, []) and LEAST == 20
+    assert (few.alike, few.held) == (0, []) and FEWEST_SIMILAR == 20
 
 
 @pytest.mark.usefixtures("svg_only")
