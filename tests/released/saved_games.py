@@ -1,4 +1,4 @@
-"""Save games, talks and web links with a release, and what that release does when it replays and continues them.
+"""Save games, talks, exercises and links with a release, and what that release does when it continues them.
 
     cd CHECKOUT_OF_THE_RELEASE && python PATH/saved_games.py PATH/games/VERSION
 
@@ -68,6 +68,15 @@ DRAFTS = [
     {"line": "current", "deployment": "forward", "army": "uncapped", "sanctions": "kept"},
     {"line": "current", "deployment": "none", "army": "600", "sanctions": "lifted"},
 ]
+EXERCISES = {
+    "exercise-precomputed": (26, False),
+    "exercise-precomputed-firm": (26, True),
+    "exercise-simulated": (2**40 + 1, False),
+    "exercise-simulated-firm": (2, True),
+}
+"""The seed of each exercise, and whether Russia is firm. Each is saved after two choices, after four, and at its end."""
+RESPONSES = ("decline", "support", "force")
+DEBRIEF_RUNS = 8
 
 
 def pick(way, options, number):
@@ -111,6 +120,84 @@ def continued_talks(talks):
     return {"rounds": rounds, "game": talks.game and continued(talks.game)}
 
 
+def draft_of(talks, digits):
+    """Return the options that a draft's digits in a link stand for."""
+    return [options[int(digit)] for options, digit in zip(talks.issues.values(), digits, strict=True)]
+
+
+def _stakes_path(talks):
+    return f"{'firm' if talks.firm else 'flexible'}/{talks.seed}"
+
+
+def exercise_steps(talks, exercise):
+    """Play the exercise on from any point, and yield after each choice.
+
+    The first two drafts are refused. The third is the first that both sides accept, if there is one.
+    """
+    from game import crises
+
+    rounds = exercise.part(f"talks/{_stakes_path(talks)}")["rounds"]
+    while talks.rounds_left and not (talks.replies and talks.replies[-1].agreed):
+        number = len(talks.replies)
+        accepted = [digits for digits, reply in rounds[number]["replies"].items() if reply["agreed"]]
+        talks.propose(*draft_of(talks, accepted[0] if accepted and number > 1 else str(number % 2 * 2) * 4))
+        yield
+    if talks.replies[-1].agreed and not talks.game:
+        talks.sign(lesser="support", major="force")
+    while talks.game and crises.run_to_crisis(talks.game):
+        talks.game.choose(RESPONSES[(len(crises.crises_decided(talks.game)) + 1) % 3])
+        yield
+
+
+def exercise_numbers(talks, exercise):
+    """Return what a finished exercise has shown, whatever its wording. Margins may change with the estimators."""
+    from game import crises
+    from game.exercise.facts import draft_digits, response_digits
+
+    stakes = exercise.part(f"talks/{_stakes_path(talks)}")
+    drafts = [draft_digits(reply.treaty) for reply in talks.replies]
+    replies = [
+        {
+            digits: [*reply["gains"], *(side["issue"] for side in reply["sides"])]
+            for digits, reply in each["replies"].items()
+        }
+        for each in stakes["rounds"]
+    ]
+    found = {
+        "replies": [[digits, *replies[number][digits]] for number, digits in enumerate(drafts)],
+        "all_replies": hashlib.sha256(json.dumps(replies).encode()).hexdigest()[:16],
+        "signable": stakes["zone"]["drafts"],
+        "lost": round(talks.lost, 2),
+    }
+    if not talks.game:
+        return found
+    orders = response_digits([each.choice for each in crises.crises_decided(talks.game)])
+    ceasefire = f"{talks.seed}/1/{drafts[-1]}/{response_digits(talks.doctrine)}"
+    stories = [
+        exercise.part(f"story/{ceasefire}/{orders[:count] or '-'}") for count in range(len(orders) + 1)
+    ]
+    debrief = exercise.part(f"debrief/{'firm' if talks.firm else 'flexible'}/{ceasefire}/{orders or '-'}")
+    return found | {
+        "replication": talks.game.replication,
+        "orders": orders,
+        "crises": [[each["day"], *(x["share"] for x in each["crisis"]["gauges"])] for each in stories[:-1]],
+        "attacks": stories[-1]["attacks"],
+        "game": continued(talks.game),
+        "doctrine_survival": talks.doctrines(DEBRIEF_RUNS)["survival"].round(4).tolist(),
+        "debrief": {
+            section["key"]: sorted([cell["value"] for cell in row["cells"]] for row in section["rows"])
+            for section in debrief["sections"][:2]
+        },
+    }
+
+
+def continued_exercise(talks, exercise):
+    """Play the exercise to its end, and return its `exercise_numbers`."""
+    for _ in exercise_steps(talks, exercise):
+        pass
+    return exercise_numbers(talks, exercise)
+
+
 def outline(screen):
     """Return what identifies a screen of the web app, whatever its wording."""
     if decision := screen.get("decision"):
@@ -149,6 +236,22 @@ def _save_talks(folder):
         talks.save(folder / f"{name}.json")
 
 
+def save_exercises(folder):
+    """Save the `EXERCISES`, and return the numbers that each of their files must lead to."""
+    import ceasefire
+    from game.exercise.parts import Exercise
+
+    exercise, expected = Exercise(runs=DEBRIEF_RUNS), {}
+    for name, (seed, firm) in EXERCISES.items():
+        talks = ceasefire.TalksGame(seed, firm=firm)
+        for count, _ in enumerate(exercise_steps(talks, exercise), 1):
+            if count == 2 or (count == 4 and talks.game):
+                talks.save(folder / f"{name}-{'signed' if talks.game else 'unsigned'}.json")
+        talks.save(folder / f"{name}-finished.json")
+        expected[name] = exercise_numbers(talks, exercise)
+    return expected
+
+
 def _link(seat, way, given):
     from page.seat import play
 
@@ -170,11 +273,13 @@ def main(folder):
     folder.mkdir(parents=True, exist_ok=True)
     _save_games(folder)
     _save_talks(folder)
-    paths = sorted(path for path in folder.glob("*.json") if path.name != EXPECTED and path.stem not in TALKS)
+    others = (EXPECTED, *TALKS, *EXERCISES)
+    paths = sorted(path for path in folder.glob("*.json") if not path.name.startswith(others))
     expected = {
         "games": {path.stem: continued(ceasefire.Game.load(path)) for path in paths},
         "talks": {name: continued_talks(ceasefire.TalksGame.load(folder / f"{name}.json")) for name in TALKS},
         "links": {seat: _link(seat, *rest) for seat, rest in LINKS.items()},
+        "exercises": save_exercises(folder),
     }
     (folder / EXPECTED).write_text(json.dumps(expected, indent=1) + "\n", "utf-8", newline="\n")
 
