@@ -10,6 +10,7 @@ from typing import Any
 from environment.errors import BadInput
 from environment.formatting import aligned, counted, filled
 from environment.platforms import shell_join
+from experiments.identity import SEMANTICS
 from game import crises
 from game.core import Game
 from game.decision import wrapped
@@ -43,10 +44,10 @@ class Sitting:
     def __init__(self, talks: TalksGame, path: Path, runs: int, ask: Ask) -> None:
         self.talks, self.path, self._ask = talks, path, ask
         self.russia = "firm" if talks.firm else "flexible"
-        self.is_stored = (
-            runs == RUNS and talks.seed in precomputed.stakes() and not precomputed.why_outdated()
-        )
-        self.exercise = Exercise(precomputed.known() if self.is_stored else {}, runs)
+        is_usual = runs == RUNS and talks.seed in precomputed.stakes()
+        known = precomputed.known(model_version=talks.model_version) if is_usual else {}
+        self.is_stored = bool(known)
+        self.exercise = Exercise(known, runs, talks.model_version)
         self.opening = self._part("opening")
         self.stakes = self._part(f"talks/{self.russia}/{talks.seed}")
         if talks.game and not self._is_as_in_the_exercise(talks.game):
@@ -114,6 +115,8 @@ class Sitting:
         )
         _say(brief["text"])
         _say(brief["assumptions"][self.russia])
+        if self.talks.model_version != SEMANTICS:
+            _say(opening["earlier_model"].format(model=self.talks.model_version))
         _say(
             "Type `quit` at any question to stop for now."
             + " The estimates are precomputed." * self.is_stored

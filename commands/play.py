@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from itertools import count
 from pathlib import Path
 from typing import Any
@@ -16,7 +16,7 @@ from environment.errors import BadInput
 from environment.formatting import listed
 from environment.log import write
 from environment.platforms import shell_join
-from environment.user_files import note_input, output_file, same_file
+from environment.user_files import claim_file, note_input, output_file, same_file
 from game import orders, records, wording
 from game.core import Game
 from game.decision import Decision, wrapped
@@ -116,7 +116,10 @@ def _play_exercise(
     if resume is None:
         _check_input()
         seed = seed if _is_given("seed") else next(iter(stakes()), seed)
-    talks = TalksGame(seed, firm=firm) if resume is None else TalksGame.load(resume)
+        talks = TalksGame(seed, firm=firm)
+    else:
+        with _described_if_refused(resume, TalksGame.describe):
+            talks = TalksGame.load(resume)
     path = _save_file("exercise", save, resume)
     sitting = Sitting(talks, path, runs, _ask)
     if not (resume and same_file(path, Path(resume))):
@@ -126,14 +129,20 @@ def _play_exercise(
         write(talks.game.rows, log_file)
 
 
-def _resumed(path: str) -> Game:
-    """Load a saved game. If it cannot be replayed, print what its record says before the error."""
+@contextmanager
+def _described_if_refused(path: str, describe: Callable[[str], str]) -> Iterator[None]:
+    """If a saved game cannot be replayed, print what its record says before the error."""
     try:
-        game = Game.load(path)
+        yield
     except BadInput:
         with suppress(BadInput):
-            print(Game.describe(path), flush=True)
+            print(describe(path), flush=True)
         raise
+
+
+def _resumed(path: str) -> Game:
+    with _described_if_refused(path, Game.describe):
+        game = Game.load(path)
     if game.decision:
         _check_input()
     return game
@@ -174,9 +183,8 @@ def _save_file(name: str, save: str | None, resume: str | None) -> Path:
     if resume is not None and same_file(Path(save or resume), Path(resume)):
         return Path(save or resume)
     if save is None:
-        names = (f"game-{name}-{number}.json" for number in count(1))
-        save = next(each for each in names if not Path(each).exists())
-    elif Path(save).exists():
+        return claim_file((Path(f"game-{name}-{number}.json") for number in count(1)), "--save")
+    if Path(save).exists():
         raise BadInput("--save", save, "a new file; to continue the game in this one, use --resume")
     return output_file(save, "--save")
 

@@ -2,7 +2,8 @@
 
 There is one engine. A rule that changes gets a parameter, and one value of that parameter gives the earlier rule. An
 earlier version is therefore data, in ``model_versions/``: its defaults (``N.json``), its posterior draws (``N.csv``),
-and its presets and ranges, with its values of the later parameters (``N.toml``).
+its presets and ranges, with its values of the later parameters (``N.toml``), and the values of the exercise's treaties
+(``N.npy``, see `game.treaties.package_values`).
 """
 
 from __future__ import annotations
@@ -90,6 +91,11 @@ def selected_version(settings: Mapping[str, Any], where: str | None = None) -> i
         if str(settings[KEY]).removesuffix(".0") == str(number):
             return None if number == identity.SEMANTICS else number
     raise BadInput(KEY, settings[KEY], _allowed(), where=where)
+
+
+def checked_version(given: object, where: str | None = None) -> int:
+    """Return the number of a current or earlier model version; raise `BadInput` if this release does not include it."""
+    return selected_version({KEY: given}, where) or identity.SEMANTICS
 
 
 def explain() -> str:

@@ -14,7 +14,6 @@ from environment.formatting import listed
 from environment.log import Row
 from environment.outcomes import Outcome
 from environment.plain_values import plain_arguments, whole_number
-from environment.user_files import write_file
 from experiments.scenario import Scenario
 from game import orders, records, wording
 from game.debrief import Course, Debrief, debrief
@@ -497,7 +496,7 @@ class Game:
         ...     Game.load(f"{folder}/game.json").seats
         ('russia',)
         """
-        write_file(path, json.dumps(self.record()) + "\n")
+        records.write_record(path, self.record())
 
     @classmethod
     @names_arguments

@@ -32,22 +32,22 @@ TRIED = (
 STARTS, STOPS = (Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES), (Event.HALTED, Event.VIOLATION_ENDS)
 
 
-def start(regime: Regime, seed: int, replication: int) -> Game:
+def start(regime: Regime, seed: int, replication: int, model_version: int) -> Game:
     """Return a regime's cease-fire as a game in the seat of the United States."""
-    scenario = regime.scenario
+    scenario = regime.scenario(model_version)
     name = scenario.framework.name
     return Game("usa", seed=seed, replication=replication, framework=name, settings=scenario.settings)
 
 
 @cache
-def picked_replication(seed: int, number: int) -> int:
+def picked_replication(seed: int, number: int, model_version: int) -> int:
     """Return the replication of a seed's first, second, ... cease-fire that reaches a crisis under the `TRIED` regimes.
 
     Nothing after the first crisis is looked at, so the ending plays no part. Each has a parameter set of its own.
     """
-    first = 0 if number == 1 else (picked_replication(seed, number - 1) // BLOCK + 1) * BLOCK
+    first = 0 if number == 1 else (picked_replication(seed, number - 1, model_version) // BLOCK + 1) * BLOCK
     for replication in range(first, first + SEARCHED):
-        if all(_meets_an_attack(start(regime, seed, replication)) for regime in TRIED):
+        if all(_meets_an_attack(start(regime, seed, replication, model_version)) for regime in TRIED):
             return replication
     raise BadInput("seed", seed, f"a seed with a crisis; none of {SEARCHED} cease-fires has one")
 

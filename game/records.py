@@ -14,7 +14,7 @@ from environment.formatting import listed
 from environment.outcomes import Outcome
 from environment.plain_values import plain_settings
 from environment.rules.draws import HOUR
-from environment.user_files import user_path
+from environment.user_files import check_suffix, user_path, write_file
 from experiments import scenario as scenarios
 from experiments.identity import SELECTABLE, SEMANTICS
 from experiments.keys import overridden
@@ -122,6 +122,24 @@ def read_record(source: Source, *formats: str) -> Record:
     return dict(record)
 
 
+def write_record(path: str | Path, record: Record) -> None:
+    """Write a record as JSON. A name with the suffix of another format is refused, unless it holds a game already."""
+    try:
+        check_suffix(path, "path", ".json")
+    except BadInput:
+        if not _holds_a_game(path):
+            raise
+    write_file(path, json.dumps(record) + "\n")
+
+
+def _holds_a_game(path: str | Path) -> bool:
+    try:
+        read_record(path, *OPENERS)
+    except BadInput:
+        return False
+    return True
+
+
 def _read_json(source: str | Path) -> Any:
     try:
         with user_path(source, "record").open("rb") as file:
@@ -222,11 +240,34 @@ def _check_unversioned(record: Record, asked: Sequence[Question], scenario: scen
 
 
 def account(record: Record) -> list[str]:
-    """Return the lines that tell a saved game from its record alone, whatever its version."""
+    """Return the lines that tell a saved game or saved talks from the record alone, whatever its version."""
     try:
-        return _account(record)
-    except (LookupError, TypeError, ValueError, OverflowError):
+        return _talks_account(record) if record["format"] == TALKS_FORMAT else _account(record)
+    except (AttributeError, LookupError, TypeError, ValueError, OverflowError):
         raise BadInput("record", "incomplete", "a game as it was saved; the record is damaged") from None
+
+
+def _talks_account(record: Record) -> list[str]:
+    russia = "firm" if record["firm"] else "flexible"
+    lines = [
+        f"Talks with a {russia} Russia, with seed {record['seed']} of model version {record['model_version']}."
+    ]
+    for number, entry in enumerate(record["rounds"], 1):
+        terms = ", ".join(f"{issue} = {option}" for issue, option in entry["draft"].items())
+        replies = entry.get("replies") or [
+            f"{side} objects to the term on {issue}." if issue else f"{side} accepts."
+            for side, issue in entry["objections"].items()
+        ]
+        lines.append(f"  Round {number}: {terms}. {' '.join(replies)}")
+    if record.get("ending"):
+        lines.append(record["ending"]["text"])
+    elif not record["game"]:  # version 1 does not say whether unsigned talks are over
+        lines.append("The talks are not finished." if "ending" in record else "No treaty was signed.")
+    if record["game"]:
+        lesser, major = record["doctrine"]["lesser"], record["doctrine"]["major"]
+        lines.append(f"Promised response to a lesser violation: {lesser}; to a major attack: {major}.")
+        lines += _account(record["game"])
+    return lines
 
 
 def _account(record: Record) -> list[str]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -18,7 +17,7 @@ from environment.formatting import listed
 from environment.plain_values import whole_number
 from environment.talks.front import WEEK, Front
 from environment.talks.packages import PRINCIPALS
-from environment.user_files import write_file
+from experiments.earlier_versions import checked_version
 from experiments.identity import SEMANTICS
 from experiments.running.warmup import warm_at_first_use
 from experiments.talks.one_package import drawn_preferences, draws_of
@@ -35,6 +34,7 @@ from game.treaties import (
     checked_doctrine,
     checked_treaty,
     measures,
+    package_values,
     setting_of,
     treaty_places,
     treaty_space,
@@ -44,8 +44,10 @@ if TYPE_CHECKING:
     import pandas as pd
 
 ROUNDS, WEEKS_APART = 4, 2
-VERSION = 1
-"""The version of the talks' record. It fixes the issues, the rounds and the replies."""
+VERSION = 2
+"""The version of new records of talks. It fixes the rules of play; ``model_version`` fixes the model and its values."""
+PLAYABLE = (1, 2)
+"""The versions that `TalksGame.load` replays. Their rules are equal; version 2 adds the replies and the ending."""
 DECIMALS = 3
 """Gains are rounded down to so many decimals, so that stored gains give the same replies on every machine."""
 FIELDS: dict[str, type | tuple[type, ...]] = {
@@ -74,8 +76,13 @@ class Reply:
         """Whether both sides accept."""
         return all(each.accepts for each in self.verdicts)
 
+    @property
+    def words(self) -> list[str]:
+        """Each side's verdict and its reason, as sentences."""
+        return [". ".join(verdict_words(each)) for each in self.verdicts]
+
     def __repr__(self) -> str:
-        return wrapped(". ".join(verdict_words(each)) for each in self.verdicts)
+        return wrapped(self.words)
 
 
 def reply_to(treaty: Treaty, gains: Floats) -> Reply:
@@ -99,10 +106,12 @@ def verdict_words(said: Verdict) -> tuple[str, str]:
     return f"{said.side} objects to the term on {ISSUES[said.objection].topic}", crossed + enough
 
 
-def rounds_of(seed: int, firm: bool) -> list[tuple[float, Floats]]:
+def rounds_of(seed: int, firm: bool, model_version: int) -> list[tuple[float, Floats]]:
     """Return, for each round, the km2 that Ukraine has lost since the first, and the gains for `reply_to`."""
     warm_at_first_use()
-    preferences = drawn_preferences(setting_of(firm), seed)
+    preferences = drawn_preferences(
+        setting_of(firm, model_version), seed, table=package_values(model_version)
+    )
     front, found = Front(0.0, float(preferences.values["forecast.donetsk_km2"])), []
     for number in range(ROUNDS):
         gains = preferences.gains(front.donetsk)[treaty_places()]
@@ -125,6 +134,8 @@ class TalksGame:
     firm : bool
         Whether Russia refuses to cross its red lines, as it does by default in `ceasefire.talks`. Otherwise it is
         assumed to cross them at a price.
+    model_version : int
+        The version of the model, with its package values. The default is the current one; saved talks keep theirs.
 
     Attributes
     ----------
@@ -144,11 +155,12 @@ class TalksGame:
     (False, 'deployment', 3)
     """
 
-    def __init__(self, seed: int = 1, *, firm: bool = False) -> None:
+    def __init__(self, seed: int = 1, *, firm: bool = False, model_version: int = SEMANTICS) -> None:
         if not isinstance(firm, bool):
             raise BadInput("firm", firm, "True or False")
         self.seed, self.firm = whole_number("seed", seed, 64), firm
-        self._rounds = rounds_of(self.seed, firm)
+        self.model_version = checked_version(model_version)
+        self._rounds = rounds_of(self.seed, firm, self.model_version)
         self.replies: list[Reply] = []
         self.doctrine: Doctrine | None = None
         self.game: Game | None = None
@@ -234,7 +246,7 @@ class TalksGame:
         rows = []
         for doctrine in treaty.doctrines:
             rows.append(row := dict[str, Any](doctrine._asdict()))
-            for name, found in measures(Regime(treaty, doctrine), runs).items():
+            for name, found in measures(Regime(treaty, doctrine), runs, self.model_version).items():
                 row |= {name: found.value, f"{name}_error": found.error}
         return pd.DataFrame(rows).set_index(list(Doctrine._fields))
 
@@ -268,8 +280,10 @@ class TalksGame:
                 "draft", treaty.words, "none, because it is signed already; its cease-fire is `game`"
             )
         doctrine = checked_doctrine(treaty, lesser, major)
-        number = crises.picked_replication(self.seed, 1) if replication is None else replication
-        self.game, self.doctrine = crises.start(Regime(treaty, doctrine), self.seed, number), doctrine
+        if replication is None:
+            replication = crises.picked_replication(self.seed, 1, self.model_version)
+        self.game = crises.start(Regime(treaty, doctrine), self.seed, replication, self.model_version)
+        self.doctrine = doctrine
         return self.game
 
     def record(self) -> dict[str, Any]:
@@ -278,7 +292,8 @@ class TalksGame:
         Returns
         -------
         dict
-            Plain values for JSON.
+            The versions, the seed, each draft with its replies, how the talks ended, the doctrine and the record of
+            the cease-fire, as plain values for JSON.
 
         Examples
         --------
@@ -288,14 +303,23 @@ class TalksGame:
         record = {
             "format": records.TALKS_FORMAT,
             "version": VERSION,
-            "model_version": SEMANTICS,
+            "model_version": self.model_version,
             "seed": self.seed,
             "firm": self.firm,
-            "rounds": [_recorded(reply) for reply in self.replies],
+            "rounds": [_recorded(reply) | {"replies": reply.words} for reply in self.replies],
+            "ending": self._ending(),
             "doctrine": self.doctrine and self.doctrine._asdict(),
             "game": self.game and self.game.record(),
         }
         return record | {"checksum": records.checksum(record)}
+
+    def _ending(self) -> dict[str, str] | None:
+        """Return how the talks ended, or None if a draft can still be proposed or signed."""
+        if self.game:
+            return {"kind": "signed", "text": f"The treaty was signed in round {len(self.replies)}."}
+        if self.rounds_left or self.replies[-1].agreed:
+            return None
+        return {"kind": "no_deal", "text": "The talks ended without agreement."}
 
     def save(self, path: str | Path) -> None:
         """Write the `record` to a JSON file. An interrupted save leaves the earlier file intact.
@@ -310,12 +334,12 @@ class TalksGame:
         BadInput
             If the file cannot be written.
         """
-        write_file(path, json.dumps(self.record()) + "\n")
+        records.write_record(path, self.record())
 
     @classmethod
     @names_arguments
     def load(cls, source: Mapping[str, Any] | str | Path) -> TalksGame:
-        """Replay saved talks, and their cease-fire up to its next decision.
+        """Replay saved talks, and their cease-fire up to its next decision, under the model version that recorded them.
 
         Parameters
         ----------
@@ -329,7 +353,8 @@ class TalksGame:
         Raises
         ------
         BadInput
-            If the record is damaged, is of another version, or does not replay as it was played.
+            If the record is damaged, is of a later release, or does not replay as it was played. `describe` can still
+            read it.
 
         Examples
         --------
@@ -338,9 +363,10 @@ class TalksGame:
         """
         record = records.read_record(source, records.TALKS_FORMAT)
         _check_fields(record)
-        talks = cls(record["seed"], firm=record["firm"])
+        talks = cls(record["seed"], firm=record["firm"], model_version=record["model_version"])
         for number, saved in enumerate(record["rounds"], 1):
-            if _recorded(talks.propose(*_named(saved, "draft", Treaty._fields))) != saved:
+            replayed = _recorded(talks.propose(*_named(saved, "draft", Treaty._fields)))
+            if any(saved.get(key) != value for key, value in replayed.items()):
                 raise BadInput(f"round {number}", saved, records.EDITED, where="record")
         if record["game"] is not None:
             talks.doctrine = checked_doctrine(
@@ -349,12 +375,39 @@ class TalksGame:
             talks.game = Game.load(record["game"])
         return talks
 
+    @staticmethod
+    def describe(source: Mapping[str, Any] | str | Path) -> str:
+        """Tell saved talks from their record alone, even if this release cannot replay them.
+
+        Parameters
+        ----------
+        source : mapping, str or Path
+            The result of `record`, or a file written by `save`.
+
+        Returns
+        -------
+        str
+            Each draft with its replies, how the talks ended, and the course of the cease-fire.
+
+        Raises
+        ------
+        BadInput
+            If it is not a record of talks.
+
+        Examples
+        --------
+        >>> TalksGame.describe(TalksGame(seed=7).record()).splitlines()[-1]
+        'The talks are not finished.'
+        """
+        return wrapped(records.account(records.read_record(source, records.TALKS_FORMAT)))
+
     def __repr__(self) -> str:
         status = "signed" if self.game else f"{len(self.replies)} of {ROUNDS} rounds played"
         return f"<TalksGame with a {'firm' if self.firm else 'flexible'} Russia: seed {self.seed}, {status}>"
 
 
 def _recorded(reply: Reply) -> dict[str, Any]:
+    """Return the part of a round's record that a replay must reproduce. The wording of the replies may differ."""
     return {
         "draft": reply.treaty._asdict(),
         "objections": {each.side: each.objection for each in reply.verdicts},
@@ -370,10 +423,10 @@ def _named(entry: Any, key: str, names: Sequence[str]) -> list[Any]:
 
 
 def _check_fields(record: records.Record) -> None:
-    for key, playable in (("version", VERSION), ("model_version", SEMANTICS)):
-        if record.get(key) != playable:
-            allowed = f"{playable}; only a release with the version that recorded the talks replays them"
-            raise BadInput(key, record.get(key), allowed, where="record")
+    if record.get("version") not in PLAYABLE:
+        allowed = f"{listed([*map(str, PLAYABLE)], 'or')}; a later version of the talks needs a later release"
+        raise BadInput("version", record.get("version"), allowed, where="record")
+    checked_version(record.get("model_version"), "record")
     for key, kind in FIELDS.items():
         if key not in record or not isinstance(record[key], kind):
             raise records.damaged(key, record.get(key))

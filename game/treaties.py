@@ -1,21 +1,31 @@
-"""The treaties and doctrines that a mediator can choose, and the cease-fires that follow from them."""
+"""The treaties and doctrines that a mediator can choose, and the cease-fires that follow from them.
+
+``python -m game.treaties`` stores the current model version's `package_values`, before its first release.
+"""
 
 from __future__ import annotations
 
 from functools import cache, lru_cache
 from itertools import product
+from pathlib import Path
 from typing import NamedTuple
 
+import numpy as np
+
+from agents.talks.preferences import Floats
 from analysis.estimates import Estimate
 from analysis.quantities import ATTACKS, LASTS, QUANTITIES, Arm, columns_needed, estimate, estimate_change
 from analysis.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
 from environment.formatting import listed
 from environment.talks.packages import Space, code_of
+from experiments import earlier_versions
+from experiments.identity import SEMANTICS
 from experiments.parameter_sets import COLUMN
 from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED
 from experiments.talks import terms
+from experiments.talks.engine import worth_of
 from experiments.talks.one_package import FLEXIBLE, calibrated_runs
 from experiments.talks.setting import Setting, resolve_talks
 
@@ -130,9 +140,8 @@ class Regime(NamedTuple):
     doctrine: Doctrine
     conduct: str | None = None
 
-    @property
-    def scenario(self) -> Scenario:
-        """The scenario of the regime's cease-fires."""
+    def scenario(self, model_version: int) -> Scenario:
+        """Return the scenario of the regime's cease-fires under a model version."""
         settings = {
             "scenario.days": DAYS,
             "us.changes_per_year": 0,  # the player is the United States, whose stance is therefore not random
@@ -140,7 +149,7 @@ class Regime(NamedTuple):
             "doctrine.major": self.doctrine.major,
         }
         broken = {"conduct.major": self.conduct} if self.conduct else {}
-        return terms.ceasefire(setting_of(firm=True), self.treaty.code, settings | broken)
+        return terms.ceasefire(setting_of(True, model_version), self.treaty.code, settings | broken)
 
 
 def checked_treaty(*options: object) -> Treaty:
@@ -166,29 +175,48 @@ def _one_of(field: str, given: object, names: list[str] | tuple[str, ...]) -> st
 
 
 @cache
-def setting_of(firm: bool) -> Setting:
-    """Return the talks over the `ISSUES`, with a firm or a flexible Russia."""
-    return resolve_talks(settings={"talks.on_the_table": " ".join(ISSUES), **({} if firm else FLEXIBLE)})
+def setting_of(firm: bool, model_version: int) -> Setting:
+    """Return the talks over the `ISSUES` under a model version, with a firm or a flexible Russia."""
+    settings = {"talks.on_the_table": " ".join(ISSUES), earlier_versions.KEY: model_version}
+    return resolve_talks(settings=settings if firm else settings | FLEXIBLE)
+
+
+def values_file(model_version: int) -> Path:
+    """Return the path of a model version's stored `package_values`."""
+    return earlier_versions.FOLDER / f"{model_version}.npy"
+
+
+@cache
+def package_values(model_version: int) -> Floats:
+    """Return the table of package values by which the sides judge drafts, in the order of `setting_of`.
+
+    A released model version keeps its table, so that its talks replay however later releases value packages.
+    """
+    if values_file(model_version).is_file():
+        return np.asarray(np.load(values_file(model_version), allow_pickle=False))
+    return worth_of(setting_of(True, model_version)).table()
 
 
 @cache
 def treaty_places() -> list[int]:
     """Return the index of each of the `TREATIES` among the packages of `setting_of`."""
-    space = setting_of(firm=True).space
+    space = setting_of(True, SEMANTICS).space
     return [space.place(treaty.code) for treaty in TREATIES]
 
 
 @cache
 def treaty_space() -> Space:
     """Return the packages of the `TREATIES`, in their order."""
-    return Space(setting_of(firm=True).space.choices[treaty_places()])
+    return Space(setting_of(True, SEMANTICS).space.choices[treaty_places()])
 
 
-def measures(regime: Regime, runs: int, baseline: Regime | None = None) -> dict[str, Estimate]:
+def measures(
+    regime: Regime, runs: int, model_version: int, baseline: Regime | None = None
+) -> dict[str, Estimate]:
     """Estimate the `MEASURES` of a regime, or its paired differences from a baseline, with Monte Carlo errors."""
-    arm = _arm(regime, runs)
+    arm = _arm(regime, runs, model_version)
     return {
-        name: estimate_change(QUANTITIES[key], arm, _arm(baseline, runs))
+        name: estimate_change(QUANTITIES[key], arm, _arm(baseline, runs, model_version))
         if baseline
         else estimate(QUANTITIES[key], arm)
         for name, key in MEASURES.items()
@@ -196,8 +224,13 @@ def measures(regime: Regime, runs: int, baseline: Regime | None = None) -> dict[
 
 
 @lru_cache(maxsize=512)
-def _arm(regime: Regime, runs: int) -> Arm:
+def _arm(regime: Regime, runs: int, model_version: int) -> Arm:
     """Simulate a regime. All regimes share their parameter sets and random numbers, whatever the seed of the talks."""
-    columns = calibrated_runs(regime.scenario, DEFAULT_SEED, runs)
+    columns = calibrated_runs(regime.scenario(model_version), DEFAULT_SEED, runs)
     kept = {*columns_needed(MEASURES.values()), *RESIDUAL_COLUMNS, "replication", COLUMN}
     return Arm({name: columns[name] for name in kept}, DAYS)
+
+
+if __name__ == "__main__":
+    np.save(values_file(SEMANTICS), package_values(SEMANTICS))
+    print(values_file(SEMANTICS))

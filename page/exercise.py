@@ -3,34 +3,42 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import cached_property
 from typing import Any
 
+from experiments.earlier_versions import checked_version
+from experiments.identity import SEMANTICS
 from game.exercise import precomputed
 from game.exercise.parts import Exercise
 from game.exercise.screens import Part
 
-MOST_KEPT = 4000
-"""Simulated facts that are kept for other visitors, beside the precomputed ones."""
+MOST_FACTS = 4000
+"""Simulated facts of each model version that are kept for other visitors, beside the precomputed ones."""
 
 
 class Parts:
-    """The exercise's parts for any seed, shared by all visitors. The stored numbers are read at the first request."""
+    """The exercise's parts for any seed, shared by all visitors. The stored numbers are read at the first request.
 
-    @cached_property
-    def _stored(self) -> dict[str, Any]:
-        return precomputed.known()
+    A request has a ``path`` and, optionally, the ``model_version`` of its link.
+    """
 
-    @cached_property
-    def _exercise(self) -> Exercise:
-        return Exercise(dict(self._stored))
+    def __init__(self) -> None:
+        self._exercises: dict[int, Exercise] = {}
+        self._limits: dict[int, int] = {}
+
+    def _exercise(self, data: Mapping[str, Any]) -> Exercise:
+        """Return the exercise of a request's model version. One that holds too many facts is started afresh."""
+        version = checked_version(data.get("model_version", SEMANTICS))
+        exercise = self._exercises.get(version)
+        if exercise is None or len(exercise.facts.known) > self._limits[version]:
+            known = precomputed.known(model_version=version)
+            self._limits[version] = len(known) + MOST_FACTS
+            exercise = self._exercises[version] = Exercise(known, model_version=version)
+        return exercise
 
     def quick(self, data: Mapping[str, Any]) -> Part | None:
-        """Return the part at a request's ``path``, or None if its estimates must first wait in the queue."""
-        return None if self._exercise.is_slow(str(data["path"])) else self.simulated(data)
+        """Return the part that a request names, or None if its estimates must first wait in the queue."""
+        return None if self._exercise(data).is_slow(str(data["path"])) else self.simulated(data)
 
     def simulated(self, data: Mapping[str, Any]) -> Part:
-        """Return the part at a request's ``path``, simulating whatever it needs."""
-        if len(self._exercise.facts.known) > len(self._stored) + MOST_KEPT:
-            self._exercise = Exercise(dict(self._stored))
-        return self._exercise.part(str(data["path"]))
+        """Return the part that a request names, simulating whatever it needs."""
+        return self._exercise(data).part(str(data["path"]))

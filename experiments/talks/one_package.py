@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from agents.talks.preferences import Draw, Preferences, drawn
+from agents.talks.preferences import Draw, Floats, Preferences, drawn
 from environment.rules.draws import uniforms
 from experiments.compiled import simulate_many
 from experiments.parameter_sets import COLUMN, over_sets, set_index
@@ -24,10 +24,15 @@ def draws_of(seed: int, replication: int = 0) -> Draw:
     return partial(uniforms, seed & 0xFFFFFFFF, seed >> 32, replication)
 
 
-def drawn_preferences(setting: Setting, seed: int, replication: int = 0) -> Preferences:
-    """Return the parties' preferences at the start of the negotiation with this seed and replication."""
+def drawn_preferences(
+    setting: Setting, seed: int, replication: int = 0, table: Floats | None = None
+) -> Preferences:
+    """Return the parties' preferences at the start of the negotiation with this seed and replication.
+
+    A `table` of package values takes the place of the setting's own.
+    """
     values = drawn(setting.values, setting.fixed, draws_of(seed, replication))
-    return Preferences(setting.space, values, worth_of(setting).table())
+    return Preferences(setting.space, values, worth_of(setting).table() if table is None else table)
 
 
 def calibrated_runs(scenario: Scenario, seed: int, runs: int) -> dict[str, Any]:

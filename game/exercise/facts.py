@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, MutableMapping
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -11,6 +11,7 @@ import numpy as np
 from agents.talks.preferences import Floats
 from environment.errors import BadInput
 from environment.talks.packages import PRINCIPALS
+from experiments.identity import SEMANTICS
 from game import crises
 from game.core import Game
 from game.talks_game import rounds_of
@@ -80,10 +81,12 @@ class Facts:
         Numbers that were simulated before. New ones are added.
     runs
         Cease-fires behind each estimate. `known` must have been made with the same number.
+    model_version
+        The version of the model. `known` must have been made with the same version.
     """
 
-    def __init__(self, known: Known, runs: int = RUNS) -> None:
-        self.known, self.runs = known, runs
+    def __init__(self, known: Known, runs: int = RUNS, model_version: int = SEMANTICS) -> None:
+        self.known, self.runs, self.model_version = known, runs, model_version
 
     def _kept(self, name: str, simulate: Callable[[], Any]) -> Any:
         if name not in self.known:
@@ -94,7 +97,9 @@ class Facts:
         """Return each round's km2 lost so far, and the four parties' gains from the treaties."""
         rounds = self._kept(
             f"talks {seed} {'firm' if firm else 'flexible'}",
-            lambda: [[round(lost), gains.tolist()] for lost, gains in rounds_of(seed, firm)],
+            lambda: [
+                [round(lost), gains.tolist()] for lost, gains in rounds_of(seed, firm, self.model_version)
+            ],
         )
         return [(lost, np.array(gains)) for lost, gains in rounds]
 
@@ -126,7 +131,7 @@ class Facts:
         """Return the `game.treaties.MEASURES` of a regime, or its paired differences from a baseline."""
 
         def simulate() -> dict[str, list[float]]:
-            found = measures(regime, self.runs, baseline).items()
+            found = measures(regime, self.runs, self.model_version, baseline).items()
             return {
                 name: [round(each.value, DECIMALS), round(Z * each.error, DECIMALS)] for name, each in found
             }
@@ -136,15 +141,15 @@ class Facts:
 
     def replication(self, seed: int, ceasefire: int) -> int:
         """Return the replication of one of a seed's cease-fires."""
-        return int(
-            self._kept(f"replication {seed} {ceasefire}", lambda: crises.picked_replication(seed, ceasefire))
-        )
+        pick = partial(crises.picked_replication, seed, ceasefire, self.model_version)
+        return int(self._kept(f"replication {seed} {ceasefire}", pick))
 
     def situation(self, play: Play) -> dict[str, Any]:
         """Return the `game.crises.situation` after a play's orders; raise `BadInput` if it has too many."""
 
         def simulate() -> dict[str, Any]:
-            game = _first_game(play.regime, play.seed, self.replication(play.seed, play.ceasefire)).copy()
+            replication = self.replication(play.seed, play.ceasefire)
+            game = _first_game(play.regime, play.seed, replication, self.model_version).copy()
             for number, order in enumerate(play.orders):
                 if not crises.run_to_crisis(game):
                     raise BadInput(
@@ -164,7 +169,7 @@ class Facts:
         return play
 
 
-_first_game: Callable[[Regime, int, int], Game] = lru_cache(maxsize=2)(crises.start)
+_first_game: Callable[[Regime, int, int, int], Game] = lru_cache(maxsize=2)(crises.start)
 
 
 def with_doctrine(treaty: Treaty, doctrine: Doctrine) -> Regime:

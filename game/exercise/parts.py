@@ -8,7 +8,7 @@
 - ``debrief/RUSSIA/SEED/CEASEFIRE/DRAFT/DOCTRINE/ORDERS``: the debrief after an ending.
 
 RUSSIA is ``flexible`` or ``firm``, and CEASEFIRE is 1 or 2. A draft, a doctrine and the orders have a digit from 0 to 2
-for each option; ``-`` stands for no orders.
+for each option; ``-`` stands for no orders. A path is read under the model version of its `Exercise`.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ from typing import Any
 
 from environment.errors import BadInput
 from environment.plain_values import whole_number
+from experiments.identity import SEMANTICS
 from game.crises import MOST_CRISES
 from game.exercise import screens
 from game.exercise.cards import cards
@@ -63,10 +64,12 @@ class Exercise:
         Numbers that need not be simulated, such as `game.exercise.precomputed.known`. New ones are added.
     runs
         Cease-fires behind each estimate.
+    model_version
+        The version of the model, which a saved game or a link states.
     """
 
-    def __init__(self, known: Known | None = None, runs: int = RUNS) -> None:
-        self.facts = Facts({} if known is None else known, runs)
+    def __init__(self, known: Known | None = None, runs: int = RUNS, model_version: int = SEMANTICS) -> None:
+        self.facts = Facts({} if known is None else known, runs, model_version)
 
     def part(self, path: str) -> Part:
         """Return the content at a path as plain data for JSON; raise `BadInput` if no play can reach it."""
@@ -75,7 +78,7 @@ class Exercise:
     def is_stored(self, path: str) -> bool:
         """Return whether a path can be answered, or refused, without simulating."""
         try:
-            _part(_StoredFacts(self.facts.known, self.facts.runs), path)
+            _part(_StoredFacts(self.facts.known, self.facts.runs, self.facts.model_version), path)
         except _Unknown:
             return False
         except BadInput:

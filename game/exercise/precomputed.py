@@ -15,6 +15,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
+from experiments.identity import SEMANTICS
 from experiments.outdated import Key, current_key, describe
 from experiments.running.progress import bar
 from experiments.storage.journal import journal, write_whole
@@ -41,8 +42,10 @@ def stakes(path: Path = FILE) -> list[int]:
     return list(_read(path).get("stakes", ()))
 
 
-def known(path: Path = FILE) -> dict[str, Any]:
-    """Return the stored numbers for `Exercise`, or none if they are outdated."""
+def known(path: Path = FILE, model_version: int = SEMANTICS) -> dict[str, Any]:
+    """Return the stored numbers for `Exercise`, or none if they are outdated or of another model version."""
+    if model_version != SEMANTICS:
+        return {}
     stored = _read(path)
     return {} if _key(RUNS, STAKES).why_outdated(stored.get("key")) else dict(stored["facts"])
 
@@ -63,8 +66,9 @@ def _key(runs: int, count: int) -> Key:
         MOST_CRISES,
         CEASEFIRES,
     ]
-    talks = [describe(setting_of(firm)) for firm in RUSSIAS.values()]
-    return current_key([design, MEASURES, talks, [describe(regime.scenario) for regime in TRIED]], runs)
+    talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
+    ceasefires = [describe(regime.scenario(SEMANTICS)) for regime in TRIED]
+    return current_key([design, MEASURES, talks, ceasefires], runs)
 
 
 def suitable_seeds() -> Iterator[int]:

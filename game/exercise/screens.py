@@ -89,6 +89,8 @@ def opening() -> Part:
         "acts": [{"name": name, "text": text} for name, text in ACTS.items()],
         "note": "This exercise is about a real war. It has no score and no winner. Its events are simulated, and its "
         "numbers hold only for the model and its assumptions.",
+        "earlier_model": "This game continues under model version {model}, with which it began. A new game uses the "
+        "current version, whose replies and estimates may differ.",
         "rounds": ROUNDS,
         "brief": {
             "title": "Both sides have stated red lines",

@@ -3,7 +3,7 @@
 import { $, all, optional, waiting } from "./dom.js";
 import { showCards, showResults } from "./exercise_class.js";
 import { STAKES, load, opening, read, write } from "./exercise_play.js";
-import { ACTS, failure } from "./exercise_screens.js";
+import { ACTS, failure, versionNote } from "./exercise_screens.js";
 import { theme } from "./theme.js";
 
 const TEACHING = ["class", "cards", "results"];
@@ -20,7 +20,8 @@ async function screen(address) {
   try {
     const play = read(address);
     const act = ACTS.findIndex((each) => play.at in each);
-    return [act, await ACTS[act][play.at](await load(play), (next) => visit(write(next)))];
+    const elements = await ACTS[act][play.at](await load(play), (next) => visit(write(next)));
+    return [act, [...elements, versionNote(play)]];
   } catch (error) {
     return [-1, failure(error, () => show(address))];
   }

@@ -3,7 +3,7 @@
 import { $, files, make } from "./dom.js";
 import { POINTS, box, gainsChart, note, scatter, stacked, text } from "./exercise_charts.js";
 import { findLinks } from "./exercise_links.js";
-import { capital, linkTo, load, opening, part, promiseOf, read, termsOf } from "./exercise_play.js";
+import { MODEL, capital, linkTo, load, opening, part, promiseOf, read, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
 /** Whether students cannot simply open this address: it is local, or a server's, which needs its token. */
@@ -80,9 +80,12 @@ function fate({ ending, day }) {
   return ending.kind === "survived" ? "Lasts" : `${ending.title} on day ${day}`;
 }
 
+/** Return what fixes a play's hidden stakes, apart from its Russia. */
+const seedOf = ({ seed, model }) => (model === MODEL ? `Seed ${seed}` : `Seed ${seed} of model version ${model}`);
+
 function summary(game) {
   const { play, last, story, estimates, replies, label, name } = game;
-  const who = box("", make("b", {}, name === `Table ${label}` ? name : `${label}. ${name}`), make("small", {}, `Seed ${play.seed}${play.russia === "firm" ? ", firm Russia" : ""}`));
+  const who = box("", make("b", {}, name === `Table ${label}` ? name : `${label}. ${name}`), make("small", {}, `${seedOf(play)}${play.russia === "firm" ? ", firm Russia" : ""}`));
   const terms = game.treaty ? `${capital(termsOf(last.draft))} (round ${replies.length})` : play.at === "debrief" ? "No deal" : "Still negotiating";
   if (!story) return [who, terms, ...Array(6).fill("–")];
   return [who, terms, capital(promiseOf(game)), box("", estimates.survival.text, make("small", {}, play.guess && `Guessed ${play.guess}%`)),
@@ -92,15 +95,17 @@ function summary(game) {
 function outlook(games) {
   const ranked = games.map((each) => Math.round(100 * each.estimates.survival.value)).sort((a, b) => a - b);
   const { labels, note: method } = games[0].treaty;
+  const isMixed = new Set(games.map(({ play }) => play.model)).size > 1;
+  const caveat = isMixed ? text("These games were played with different versions of the model, so their estimates are not comparable.", "caveat") : "";
   const dots = games.map(({ label, name, estimates: { survival, war_risk: risk } }) => (
     { x: 100 * risk.value, y: 100 * survival.value, margins: [100 * risk.margin, 100 * survival.margin], label, title: name, style: "pa f" }));
-  return make("section", {}, make("h2", {}, `These treaties and doctrines give ${[...new Set([ranked[0], ranked.at(-1)])].join("% to ")}% survival`),
+  return make("section", {}, make("h2", {}, `These treaties and doctrines give ${[...new Set([ranked[0], ranked.at(-1)])].join("% to ")}% survival`), caveat,
     scatter(dots, { across: labels.war_risk, up: labels.survival, unit: "%", include: [0, 100], description: "Each table’s survival and risk. The table below has the numbers." }),
     note(`Lines show the margins. ${method}`));
 }
 
 function concessions(games) {
-  const stakesOf = ({ play }) => `Seed ${play.seed}, ${play.russia} Russia`;
+  const stakesOf = ({ play }) => `${seedOf(play)}, ${play.russia} Russia`;
   return make("section", {}, make("h2", {}, "Who conceded?"), box("two", ...[...new Set(games.map(stakesOf))].map((title) => {
     const same = games.filter((each) => stakesOf(each) === title);
     return box("", make("h3", {}, title), gainsChart(same[0].talks, same[0].talks.zone.drafts, same.map(({ last, label }) => ({ ...last, label }))));

@@ -2,7 +2,7 @@
 
 import { $, link, make } from "./dom.js";
 import { POINTS, bar, box, gainsChart, gauge, note, squares, stacked, text, timeline } from "./exercise_charts.js";
-import { STAKES, capital, linkTo, opening, part, promiseOf, termsOf } from "./exercise_play.js";
+import { MODEL, STAKES, capital, linkTo, opening, part, promiseOf, termsOf } from "./exercise_play.js";
 
 const COLOURS = { Russia: "ru", Ukraine: "ua" };
 export const heading = (step, title) => box("", text(step, "step"), make("h1", { tabIndex: -1 }, title));
@@ -11,7 +11,7 @@ const row = (...inside) => make("p", { className: "row actions" }, ...inside);
 const list = (items, className = "") => make("ul", { className }, ...items.map((item) => make("li", {}, item)));
 const side = (name, title, ...inside) => box(`side ${COLOURS[name]}`, make("h2", {}, title), ...inside);
 const verdicts = (reply) => box("sides", ...reply.sides.map((each) => side(each.side, each.title, text(each.text))));
-const source = (play) => (STAKES.includes(play.seed) ? "The estimates are precomputed." : "");
+const source = (play) => (play.model === MODEL && STAKES.includes(play.seed) ? "The estimates are precomputed." : "");
 
 /** Return a group of radio buttons, whose values are the positions of its options. */
 function choice({ key, name, hint, options }, chosen, ...remarks) {
@@ -125,12 +125,12 @@ function sharing(play) {
 }
 
 function again(play, go) {
-  const { seed, russia, table } = play;
+  const { model, seed, russia, table } = play;
   const other = russia === "firm" ? "flexible" : "firm";
   const plays = {
-    [other]: { seed, table, russia: other },
+    [other]: { model, seed, table, russia: other },
     stakes: { seed: STAKES[(STAKES.indexOf(seed) + 1) % STAKES.length], table },
-    talks: { seed, russia, table, at: "draft" },
+    talks: { model, seed, russia, table, at: "draft" },
     ...(play.doctrine && {
       doctrine: { ...play, doctrine: "", guess: "", orders: "", at: "doctrine" },
       ceasefire: { ...play, ceasefire: play.ceasefire === "1" ? "2" : "1", orders: "", at: "story" },
@@ -145,13 +145,16 @@ async function debrief(game, go) {
     const found = game.replies.some((each) => each.agreed) ? talks.unsigned : talks.no_deal;
     return [heading("The talks end without agreement", found.title), ...found.text.map((each) => text(each)), sharing(play), stakes(game), again(play, go)];
   }
-  const { lessons, sections, note: limits } = await part(`debrief/${play.russia}/${game.path}`);
+  const { lessons, sections, note: limits } = await part(`debrief/${play.russia}/${game.path}`, play.model);
   const guessed = play.guess && opening.guess.reply.replace("{guess}", play.guess);
   return [heading("Debrief", "What this game shows"), text(`Your treaty: ${termsOf(last.draft)}. Your doctrine: ${promiseOf(game)}.`),
     box("lessons", ...lessons.map((each) => box("", make("h2", {}, each.title), text(each.text)))), note(`${limits} ${source(play)}`), sharing(play), stakes(game),
     ...sections.map((each) => section(each.step, each.title, text([...each.text, "share" in each ? guessed : ""].join(" ").trim()),
       "share" in each ? squares(each.share) : comparison(each), note(each.note))), again(play, go)];
 }
+
+/** Return a note for a play of an earlier model version, or nothing. */
+export const versionNote = ({ model }) => (model === MODEL ? "" : note(opening.earlier_model.replace("{model}", model)));
 
 export function failure(error, retry) {
   return [heading("", "This game cannot be shown"), text(error.message, "error"), row(make("a", { href: "#start" }, "Start a new game"), link("Try again", retry))];

@@ -142,3 +142,20 @@ def test_talks_without_a_deal_end_with_a_debrief(tmp_path: Path) -> None:
     done = play(tmp_path, "1\n" * 4 + "\n" * 12, "--exercise", "--firm", "--seed", "5")
     assert done.exit_code == 0 and "The talks end without agreement" in done.stdout
     assert TalksGame.load(tmp_path / "game-exercise-1.json").rounds_left == 0
+
+
+def test_an_exercise_of_an_earlier_model_is_resumed_under_it(tmp_path: Path) -> None:
+    talks = TalksGame(26, model_version=9)
+    talks.propose("zone", "rear", "uncapped", "phased")  # which both sides accept under version 10
+    talks.save(tmp_path / "old.json")
+    shown = play(tmp_path, "\n" * 12, "--resume", "old.json").stdout
+    assert "model version 9" in shown and "would have signed 3 of the 81" in shown
+    assert "precomputed" not in shown and TalksGame.load(tmp_path / "old.json").model_version == 9
+
+
+def test_an_exercise_of_a_later_release_is_told_before_it_is_refused(tmp_path: Path) -> None:
+    talks = TalksGame(1, firm=True)
+    talks.propose("current", "rear", "800", "kept")
+    (tmp_path / "new.json").write_text(json.dumps(talks.record() | {"version": 99}), "utf-8")
+    done = play(tmp_path, "", "--resume", "new.json")
+    assert done.exit_code == 2 and "Russia objects" in done.stdout and "a later release" in done.stderr

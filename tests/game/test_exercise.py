@@ -9,6 +9,7 @@ from collections import Counter
 import pytest
 
 from ceasefire import BadInput, TalksGame
+from experiments.identity import SEMANTICS
 from game import crises
 from game.exercise import precomputed
 from game.exercise.debrief import debrief, dominant
@@ -30,7 +31,7 @@ def signed(facts, seed, treaty, doctrine, ceasefire):
     talks = TalksGame(seed)
     while not talks.propose(*treaty).agreed:
         pass
-    return talks.sign(*doctrine, replication=crises.picked_replication(seed, ceasefire))
+    return talks.sign(*doctrine, replication=crises.picked_replication(seed, ceasefire, SEMANTICS))
 
 
 def test_six_stored_stakes_allow_a_deal_and_no_draft_suits_more_than_three(stored):
@@ -68,7 +69,7 @@ def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
     seed = precomputed.stakes()[0]
     regime = Regime(stored.facts.signable(seed, False)[0], Doctrine("support", "force"))
     play = stored.facts.finished(Play(seed, 1, regime))
-    found = measures(regime, stored.facts.runs)
+    found = measures(regime, stored.facts.runs, SEMANTICS)
     for section in stored.part(f"debrief/flexible/{play.path}")["sections"][:2]:
         [row] = [row for row in section["rows"] if row["mine"]]
         for cell, name in zip(row["cells"], ("survival", "war_risk", "cost"), strict=True):

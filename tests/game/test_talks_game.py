@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 
 from ceasefire import BadInput, Game, TalksGame
+from experiments.identity import SEMANTICS
 from experiments.talks.engine import course
 from experiments.talks.one_package import calibrated_runs
 from game import records
@@ -20,7 +21,7 @@ from game.treaties import TREATIES, Doctrine, Regime, setting_of, treaty_places
 def agreed_talks():
     """Return talks in which both sides have accepted the first draft, which has no troops."""
     for seed in range(1, 100):
-        gains = rounds_of(seed, False)[0][1]
+        gains = rounds_of(seed, False, SEMANTICS)[0][1]
         for treaty in TREATIES:
             if treaty.deployment == "none" and reply_to(treaty, gains).agreed:
                 talks = TalksGame(seed)
@@ -31,13 +32,17 @@ def agreed_talks():
 
 @pytest.mark.parametrize("firm", [False, True])
 def test_the_stakes_are_those_of_the_simulated_delegations(firm):
-    simulated = course(setting_of(firm), 3, 0, "compiled", keep_log=False).meetings[0].gains[treaty_places()]
-    assert rounds_of(3, firm)[0][1] == pytest.approx(simulated, abs=0.001)
+    simulated = (
+        course(setting_of(firm, SEMANTICS), 3, 0, "compiled", keep_log=False)
+        .meetings[0]
+        .gains[treaty_places()]
+    )
+    assert rounds_of(3, firm, SEMANTICS)[0][1] == pytest.approx(simulated, abs=0.001)
 
 
 @pytest.mark.parametrize("firm", [False, True])
 def test_an_objection_is_close_exactly_if_a_change_on_that_issue_wins_the_signature(firm):
-    stakes, seen = [rounds_of(seed, firm)[0][1] for seed in (1, 2, 3, 4)], set()
+    stakes, seen = [rounds_of(seed, firm, SEMANTICS)[0][1] for seed in (1, 2, 3, 4)], set()
     for gains, (place, treaty) in product(stakes, enumerate(TREATIES)):
         for side, verdict in enumerate(reply_to(treaty, gains).verdicts):
             winning = {
@@ -89,7 +94,7 @@ def test_a_game_that_keeps_its_word_is_a_run_behind_the_estimates(doctrine):
     while game.decision:
         game.delegate()
     runs = calibrated_runs(
-        Regime(talks.replies[-1].treaty, doctrine).scenario, game.seed, game.replication + 1
+        Regime(talks.replies[-1].treaty, doctrine).scenario(SEMANTICS), game.seed, game.replication + 1
     )
     assert set(game.choices) == {doctrine.major}
     for name in ("ending", "days_survived", "responder_cost", "war_risk"):
@@ -109,11 +114,49 @@ def test_saved_talks_replay_with_their_cease_fire(tmp_path):
         TalksGame.load(talks.game.record())
 
 
+@pytest.mark.parametrize("start", [TalksGame, lambda: Game("usa", days=2)], ids=["talks", "game"])
+def test_the_suffix_of_another_format_is_refused_unless_the_file_is_a_saved_game(start, tmp_path):
+    played, path = start(), tmp_path / "notes.csv"
+    path.write_text("a,b\n", "utf-8")
+    with pytest.raises(BadInput, match="another format"):
+        played.save(path)
+    assert path.read_text("utf-8") == "a,b\n"
+    path.write_text(json.dumps(TalksGame(2).record()), "utf-8")
+    played.save(path)
+    assert type(played).load(path).record() == played.record()
+
+
+def test_a_record_that_cannot_be_replayed_still_tells_the_replies_and_the_endings():
+    talks = agreed_talks()
+    assert talks.record()["ending"] is None
+    game = talks.sign()
+    while game.decision:
+        game.delegate()
+    told = " ".join(TalksGame.describe(talks.record() | {"version": 99, "model_version": 99}).split())
+    assert all(words in told for words in talks.replies[0].words) and "signed in round 1" in told
+    assert told.endswith(f"The cease-fire {game.record()['ending']['text']}.")
+    with pytest.raises(BadInput, match="the record is damaged"):
+        TalksGame.describe(talks.record() | {"rounds": [{"draft": 3}]})
+
+
+def test_talks_end_without_a_deal_only_after_the_last_round_and_their_wording_may_change():
+    talks = TalksGame(1, firm=True)
+    for _ in range(ROUNDS):
+        assert talks.record()["ending"] is None
+        talks.propose(*TREATIES[0])
+    record = talks.record()
+    assert record["ending"]["kind"] == "no_deal"
+    record["rounds"][0]["replies"] = ["Other words.", "Other words."]
+    assert TalksGame.load(record | {"checksum": records.checksum(record)}).replies == talks.replies
+
+
 @pytest.mark.parametrize(
     ("change", "signed", "message"),
     [
         ({"seed": 99}, False, "checksum"),
         ({"model_version": 3}, True, "model_version"),
+        ({"model_version": None}, True, "model_version"),
+        ({"version": 99}, True, "needs a later release"),
         ({"rounds": "none"}, True, "damaged"),
         ({"rounds": [{"draft": 3}]}, True, "damaged"),
         ({"rounds": [{"draft": TREATIES[0]._asdict(), "objections": {}}]}, True, "round 1"),

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
 
+from experiments.identity import SEMANTICS
 from game.exercise import precomputed
 from game.exercise.parts import Exercise
 from page.document import exercise_page
@@ -121,9 +124,10 @@ def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> Non
     check_accessibility(page)
 
 
-def test_only_new_estimates_wait_in_the_queue() -> None:
+def test_only_new_estimates_wait_in_the_queue(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(precomputed, "known", lambda model_version: {})
+    monkeypatch.setattr("page.exercise.Exercise", partial(Exercise, runs=8))
     parts, request = Parts(), {"path": "doctrine/0200"}
-    parts._stored, parts._exercise = {}, Exercise(runs=8)
     assert parts.quick({"path": "talks/firm/5"}) and parts.quick(request) is None
     assert parts.simulated(request) == parts.quick(request)
 
@@ -135,10 +139,57 @@ def test_a_wrong_link_gets_one_message(context: BrowserContext, one_file: str) -
         "seed=987654": "ceasefire app",
         f"seed={SEED}&drafts=01": "drafts",
         f"seed={SEED}&drafts=0000&doctrine=12&at=story": "not possible",
-        f"seed={SEED}&model=3": "another version",
+        f"seed={SEED}&model=3": "needs a server",
+        f"seed={SEED}&model={SEMANTICS + 1}": "a later release",
     }.items():
         page.goto(f"{one_file}#{address}")
         page.wait_for_selector(f"#screen .error:has-text('{words}')")
+
+
+def test_the_links_of_release_0_5_0_show_their_games(context: BrowserContext, served: Served) -> None:
+    links = (Path(__file__).parents[1] / "released" / "stored-0.5.0" / "links.txt").read_text("utf-8")
+    finished, unfinished = (served.address + line.split()[1] for line in links.splitlines())
+    assert "Day 1023" in open_page(context.new_page(), unfinished).text_content("#screen")
+    page = open_page(context.new_page(), finished)
+    assert "About 93 of 100" in page.inner_text("#screen")
+    page = open_page(context.new_page(), f"{served.address}exercise.html#results")
+    page.fill("#links", links)
+    press(page, "Plot the treaties")
+    first, second = (row.locator("td").all_inner_texts() for row in page.locator("#plotted tbody tr").all())
+    assert [cell.split()[0] for cell in first[2:5]] == ["93%", "0.9%", "43"]
+    assert (first[-1], second[-1]) == ("Lasts", "Still playing")
+
+
+def test_a_link_of_an_earlier_model_continues_under_it_on_a_server(
+    context: BrowserContext, served: Served
+) -> None:
+    link = f"{served.address}exercise.html#seed=26&drafts=1101&at=reply"
+    page = open_page(context.new_page(), link.replace("#", "#model=10&"))
+    assert page.inner_text("#screen h1") == "Both sides accept"
+    page = open_page(context.new_page(), link.replace("#", "#model=9&"))
+    assert "refuse" in page.inner_text("#screen h1") and "model version 9" in page.inner_text("#screen")
+    check_accessibility(page)
+    press(page, "Revise")
+    press(page, "Propose")
+    assert "#model=9&" in page.url and "refuse" in page.inner_text("#screen h1")
+    press(page, "End the talks")
+    assert "would have signed 3 of the 81" in page.inner_text("#screen")
+    earlier = page.url
+    press(page, "Try these talks again")
+    assert "#model=9&" in page.url
+    page = open_page(context.new_page(), f"{served.address}exercise.html#results")
+    page.fill("#links", earlier)
+    press(page, "Plot the treaties")
+    assert "Seed 26 of model version 9" in page.inner_text("#plotted")
+
+
+def test_exported_class_results_say_that_an_earlier_link_needs_a_server(
+    context: BrowserContext, one_file: str
+) -> None:
+    page = open_page(context.new_page(), f"{one_file}#results")
+    page.fill("#links", f"{one_file}#model=9&seed={SEED}&drafts=0000&at=debrief")
+    press(page, "Plot the treaties")
+    assert "needs a server: run `ceasefire app`" in page.inner_text("#unread")
 
 
 def test_the_guide_prints_on_one_sheet_and_24_cards_on_twelve(

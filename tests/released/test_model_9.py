@@ -12,7 +12,7 @@ import pytest
 
 from analysis.documents.report.replay import replay_commands
 from analysis.results_folder import open_unchecked
-from ceasefire import BadInput, Game, Results
+from ceasefire import BadInput, Game, Results, TalksGame
 from experiments import identity, model_record, probe
 from experiments.earlier_versions import earlier_version
 from experiments.parameter_sets import calibrated_digest, replication_scenario
@@ -20,7 +20,11 @@ from experiments.sampling import draw
 from experiments.scenario import resolve
 from experiments.study import load_study, override, parse_study
 from experiments.sweep import design_of
+from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
+from game.exercise.parts import Exercise
+from game.treaties import package_values, setting_of
+from page.exercise import Parts
 from tests.environment.test_golden import difference
 from tests.support.command_line import printed
 from tests.support.scripted_runs import simulate
@@ -103,6 +107,40 @@ def test_a_new_game_with_the_option_is_saved_as_a_game_of_that_model():
     record = game.record()
     assert (record["version"], record["model_version"]) == (2, 9)
     assert Game.load(record).rows == game.rows
+
+
+def test_a_server_replies_to_drafts_with_the_gains_of_the_version_that_is_asked_for():
+    """``gains.json`` has the gains of Russia and Ukraine with seed 26, whose current gains are precomputed."""
+    expected, parts = json.loads((FOLDER / "gains.json").read_text("utf-8")), Parts()
+    request = {"path": "talks/flexible/26"}
+    current, nine = (parts.quick(request | own)["rounds"][0]["replies"] for own in ({}, NINE))
+    for draft, gains in expected.items():
+        assert nine[draft]["gains"] == pytest.approx(gains, abs=0.0011)
+    assert nine != current and parts.quick(request)["rounds"][0]["replies"] == current
+
+
+@pytest.mark.slow
+def test_the_stored_package_values_are_those_that_the_version_simulates():
+    assert worth_of(setting_of(True, 9)).table() == pytest.approx(package_values(9), rel=1e-9)
+
+
+@pytest.mark.slow
+def test_saved_talks_keep_the_version_through_their_replies_cease_fire_and_estimates():
+    draft = ("zone", "rear", "uncapped", "phased")
+    talks, later = TalksGame(26, **NINE), TalksGame(26, model_version=10)
+    assert later.propose(*draft).agreed and not talks.propose(*draft).agreed
+    talks = TalksGame.load(talks.record())
+    for each in (talks, later):
+        assert each.propose("current", "none", "600", "lifted").agreed
+    survival = talks.doctrines(runs=8)["survival"]
+    assert not survival.equals(later.doctrines(runs=8)["survival"])
+    shown = Exercise(runs=8, **NINE).part("doctrine/0222")["doctrines"].values()
+    assert [each["survival"]["value"] for each in shown] == pytest.approx([*survival], abs=1e-4)
+    talks.sign()
+    record = TalksGame.load(talks.record()).record()
+    assert record["model_version"] == record["game"]["model_version"] == 9
+    story = Exercise(**NINE).part("story/26/1/0222/12/-")
+    assert story["day"] == talks.game.decision.situation["hours"] // 24
 
 
 @pytest.mark.slow

@@ -3,16 +3,27 @@
 from __future__ import annotations
 
 import json
+from functools import cache
 from pathlib import Path
 
 import pytest
 
 from ceasefire import BadInput, Game, TalksGame
-from experiments.identity import SEMANTICS
+from experiments.identity import SELECTABLE, SEMANTICS
 from experiments.scenario import Scenario
 from game import records
+from game.exercise.parts import Exercise
+from game.treaties import values_file
 from page import seat
-from tests.released.saved_games import EXPECTED, continued, continued_talks, outline, pick
+from tests.released.saved_games import (
+    DEBRIEF_RUNS,
+    EXPECTED,
+    continued,
+    continued_exercise,
+    continued_talks,
+    outline,
+    pick,
+)
 
 FOLDERS = sorted((Path(__file__).parent / "games").iterdir())
 QUICK = {
@@ -43,6 +54,27 @@ def test_a_saved_game_replays_and_continues_as_in_its_release(path, expected):
 @pytest.mark.parametrize(("path", "expected"), cases("talks", {"talks-signed"}))
 def test_saved_talks_replay_and_continue_as_in_their_release(path, expected):
     assert continued_talks(TalksGame.load(path)) == expected
+
+
+@cache
+def exercise_of(model_version):
+    return Exercise(runs=DEBRIEF_RUNS, model_version=model_version)
+
+
+@pytest.mark.parametrize(("path", "expected"), cases("exercises", {"exercise-precomputed-firm"}))
+def test_a_saved_exercise_continues_from_any_stage_to_the_numbers_of_its_release(path, expected):
+    stages = [path.with_stem(f"{path.stem}-{stage}") for stage in ("unsigned", "signed", "finished")]
+    for saved in stages if "game" in expected else stages[::2]:
+        talks = TalksGame.load(TalksGame.load(saved).record())
+        assert continued_exercise(talks, exercise_of(talks.model_version)) == expected, saved.name
+
+
+def test_every_released_model_version_keeps_its_package_values():
+    saved = [
+        json.loads(path.read_text("utf-8")) for folder in FOLDERS for path in folder.glob("talks-*.json")
+    ]
+    for version in {*SELECTABLE, *(record["model_version"] for record in saved)}:
+        assert values_file(version).is_file(), "store them with that version: python -m game.treaties"
 
 
 @pytest.mark.parametrize("name", ["russia-attacks-unfinished", "coalition-framework-finished"])
