@@ -51,7 +51,10 @@ def test_a_failed_write_under_a_default_name_leaves_no_file(monkeypatch):
     assert not list(Path().iterdir())
 
 
-@pytest.mark.parametrize(("option", "first", "second"), [("--tidy", "tidy.csv", "tidy-2.csv")])
+@pytest.mark.parametrize(
+    ("option", "first", "second"),
+    [("--tidy", "tidy.csv", "tidy-2.csv"), ("--memo", "memo.docx", "memo-2.docx")],
+)
 def test_a_second_extract_leaves_the_first_alone(option, first, second, stored_sweep):
     Path(first).write_bytes(b"edited")
     assert f"Wrote {second}." in printed("report", str(stored_sweep), option)
