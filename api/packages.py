@@ -184,5 +184,7 @@ def _vetoes(preferences: Preferences, place: int) -> list[str]:
 
 
 def _changed(scenario: str, settings: Mapping[str, Any]) -> str:
-    clauses = [f"the scenario is {scenario}" * (scenario != "baseline"), describe_settings(settings)]
-    return f"It is assumed that {listed([*filter(None, clauses)])}." if any(clauses) else ""
+    clauses = [] if scenario == "baseline" else [f"the scenario is {scenario}"]
+    if described := describe_settings(settings):
+        clauses.append(described)
+    return f"It is assumed that {listed(clauses)}." if clauses else ""

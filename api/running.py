@@ -80,9 +80,14 @@ def configured(
     runs = PRECISION_LIMIT if precision and runs is None else runs
     seed = next(each for each in (seed, study.seed, DEFAULT_SEED) if each is not None)
     study = override(
-        study, "command line", runs=runs, seed=seed, days=days, fixed_parameters=fixed_parameters,
+        study,
+        "command line",
+        runs=runs,
+        seed=seed,
+        days=days,
+        fixed_parameters=fixed_parameters,
         arms=NESTED if split else None,
-    )  # fmt: skip
+    )
     check_names(study, study.name)
     return override(study, "--precision", precision=precision)
 
@@ -177,9 +182,17 @@ class Sweep:
         self._warm()
         how = self._execution
         return run_sweep(
-            self.study, self.folder, workers=how.workers, progress=how.progress, resume=self._resume,
-            simulate=self._engine, cluster=how.cluster, recheck=how.recheck, design=self.design, **more,
-        )  # fmt: skip
+            self.study,
+            self.folder,
+            workers=how.workers,
+            progress=how.progress,
+            resume=self._resume,
+            simulate=self._engine,
+            cluster=how.cluster,
+            recheck=how.recheck,
+            design=self.design,
+            **more,
+        )
 
     def _warm(self) -> None:
         from experiments.running.warmup import warm

@@ -100,9 +100,15 @@ def compare(
     given = _settings(settings, keywords)
     study = comparison(chosen, given, name_or_path("scenario", scenario))
     study = configured(
-        study, runs=_count("runs", runs), seed=_seed(seed), days=days, precision=precision, split=split,
-        fixed_parameters=fixed_parameters, typed=given,
-    )  # fmt: skip
+        study,
+        runs=_count("runs", runs),
+        seed=_seed(seed),
+        days=days,
+        precision=precision,
+        split=split,
+        fixed_parameters=fixed_parameters,
+        typed=given,
+    )
     execution = Execution(out, _count("workers", workers), engine, cluster, resume, progress=progress)
     with blamed(study, None, study.settings):
         if changes or assumptions:
@@ -199,10 +205,16 @@ def sweep(
     if replaced := {key: x for key, x in (("framework", framework), ("scenario", scenario)) if x is not None}:
         loaded = study_from_fields(replaced_fields(loaded, replaced))
     loaded = configured(
-        override(loaded, "--set", settings=given), runs=_count("runs", runs), seed=_seed(seed), days=days,
-        precision=precision, posterior=_count("posterior", posterior), split=split, fixed_parameters=fixed_parameters,
+        override(loaded, "--set", settings=given),
+        runs=_count("runs", runs),
+        seed=_seed(seed),
+        days=days,
+        precision=precision,
+        posterior=_count("posterior", posterior),
+        split=split,
+        fixed_parameters=fixed_parameters,
         typed=given,
-    )  # fmt: skip
+    )
     execution = Execution(out, _count("workers", workers), engine, cluster, resume, progress=progress)
     source = study if isinstance(study, str) else "study"
     with blamed(loaded, source, given | replaced), execution.with_folder(loaded) as execution:

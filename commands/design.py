@@ -37,9 +37,18 @@ def design_command(
     with shared("design", workers) as pool:
         try:
             result = design(
-                budget=budget, tiers=tiers, objectives=objectives, without=without, draws=draws, simulated=simulated,
-                runs=runs, scenario=scenario, seed=seed, workers=pool.map, settings=settings,
-            )  # fmt: skip
+                budget=budget,
+                tiers=tiers,
+                objectives=objectives,
+                without=without,
+                draws=draws,
+                simulated=simulated,
+                runs=runs,
+                scenario=scenario,
+                seed=seed,
+                workers=pool.map,
+                settings=settings,
+            )
         except SearchInterrupted as stopped:
             if folder is not None:
                 stopped.result.save(folder)

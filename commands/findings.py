@@ -111,7 +111,7 @@ def findings_command(
 def _command(estimates: CommittedEstimates, everything: bool = True) -> str:
     """Return the command that simulates the estimates, as the documents cite it."""
     size = f"--runs {estimates.runs_of(STUDIES[0])} --seed {estimates.seed}"
-    return f"ceasefire findings {'--all ' * everything}{size}"
+    return f"ceasefire findings --all {size}" if everything else f"ceasefire findings {size}"
 
 
 def _check(published: CommittedEstimates) -> None:

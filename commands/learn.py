@@ -27,9 +27,14 @@ def learn_command(
     folder = check_out(out, names=("learning.csv", "policies.csv"))
     with shared("learn", workers) as pool:
         result = learn(
-            framework, generations=generations, runs=runs, scenario=scenario, seed=seed, workers=pool.map,
+            framework,
+            generations=generations,
+            runs=runs,
+            scenario=scenario,
+            seed=seed,
+            workers=pool.map,
             settings=settings,
-        )  # fmt: skip
+        )
         if folder is not None:
             result.save(folder)
     if form == "json":

@@ -52,9 +52,15 @@ def solve_command(
 
     with stoppable(describe_kept):
         result = solve(
-            chosen, runs=runs, seed=seed, tolerance=tolerance, elsewhere=elsewhere, game=game, callback=keep,
+            chosen,
+            runs=runs,
+            seed=seed,
+            tolerance=tolerance,
+            elsewhere=elsewhere,
+            game=game,
+            callback=keep,
             settings=settings,
-        )  # fmt: skip
+        )
     if folder is not None:
         write_comparison(folder, result.solved)
     if form == "json":

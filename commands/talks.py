@@ -62,9 +62,14 @@ def talks_command(
         return
     if package is not None:
         others = {
-            "--replication": replication, "--engine": engine != "compiled", "--without-guarantees": without_guarantees,
-            "--days": days is not None, "--log": log_file, "--all": everything, "--rounds": rounds,
-        }  # fmt: skip
+            "--replication": replication,
+            "--engine": engine != "compiled",
+            "--without-guarantees": without_guarantees,
+            "--days": days is not None,
+            "--log": log_file,
+            "--all": everything,
+            "--rounds": rounds,
+        }
         for flag in filter(others.get, others):
             raise BadInput(flag, "given", "nothing with --package, which simulates no negotiation")
         _print_package(package, scenario, settings, out, form, seed=seed, **{"runs": runs} if runs else {})
@@ -76,9 +81,14 @@ def talks_command(
     folder = check_out(out, names=figure_names("space"))
     with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
         result = talks(
-            scenario, settings, without_guarantees=without_guarantees, days=days, seed=seed,
-            replication=replication, engine=engine,
-        )  # fmt: skip
+            scenario,
+            settings,
+            without_guarantees=without_guarantees,
+            days=days,
+            seed=seed,
+            replication=replication,
+            engine=engine,
+        )
     if log_file:
         write(result.course.rows, log_file)
     if folder is not None:
@@ -131,9 +141,13 @@ def run_talks(study: Study, options: Options) -> Path:
 
     with claimed_folder(options.out, study, options.resume) as folder, resumable(folder):
         results = sweep_talks(
-            study, out=folder, workers=options.workers, resume=options.resume, cluster=options.cluster,
+            study,
+            out=folder,
+            workers=options.workers,
+            resume=options.resume,
+            cluster=options.cluster,
             engine=options.engine,
-        )  # fmt: skip
+        )
     print_talks_sweep(results, options.form, options.everything)
     return check_complete(results.folder, results.failed)
 

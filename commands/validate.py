@@ -108,9 +108,18 @@ def events_command(
     )
     with shared("events", workers) as pool:
         comparison = compare_events(
-            file, start, end, framework or FRAMEWORK, scenario or "baseline", settings, country=country,
-            runs=runs or RUNS, draws=DRAWS if draws is None else draws, seed=seed, workers=pool.map,
-        )  # fmt: skip
+            file,
+            start,
+            end,
+            framework or FRAMEWORK,
+            scenario or "baseline",
+            settings,
+            country=country,
+            runs=runs or RUNS,
+            draws=DRAWS if draws is None else draws,
+            seed=seed,
+            workers=pool.map,
+        )
     if folder:
         comparison.save(folder)
     if form == "json":

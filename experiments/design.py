@@ -340,9 +340,16 @@ def _ukraine_alone_groups(
         recipe, first = _recipe(study, resolve, UKRAINE_ACTS, settings), study.first_replication(point.index)
         shared = {key: value for key, value in point.values.items() if settings.get(key) == value}
         group = groups.get((recipe.digest, first)) or Group(
-            place + len(groups), UKRAINE_ACTS, point.index, point.baseline, shared, UKRAINE_ACTS, settings, recipe,
+            place + len(groups),
+            UKRAINE_ACTS,
+            point.index,
+            point.baseline,
+            shared,
+            UKRAINE_ACTS,
+            settings,
+            recipe,
             first,
-        )  # fmt: skip
+        )
         groups[recipe.digest, first] = replace(group, points=(*group.points, point.index))
     return [*groups.values()]
 

@@ -107,8 +107,11 @@ def ends_of(value: object) -> tuple[float, float] | None:
 
 def ranges_in(settings: Mapping[str, Any], from_file: Mapping[str, Any] | None = None) -> dict[str, str]:
     """Return the ranges among some settings, and those of a scenario file that the settings do not replace."""
-    replaced = [*PARTNERS, "reliability.tier_"] * ("reliability" in settings)
-    replaced += [ATTACK_LOSS] * ("violator" in settings)
+    replaced: list[str] = []
+    if "reliability" in settings:
+        replaced += [*PARTNERS, "reliability.tier_"]
+    if "violator" in settings:
+        replaced.append(ATTACK_LOSS)
     kept = {
         key: x
         for key, x in (from_file or {}).items()

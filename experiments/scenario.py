@@ -467,9 +467,11 @@ def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str,
         if not is_toml(scenario) or not path.is_file():
             names = shipped()
             raise BadInput(
-                "scenario", scenario, f"one of {', '.join(names)}, or the path of a TOML file",
+                "scenario",
+                scenario,
+                f"one of {', '.join(names)}, or the path of a TOML file",
                 nearest=nearest(normalize("NFKC", scenario).lower(), names),
-            )  # fmt: skip
+            )
     where = scenario if path.parent != SHIPPED else path.name
     table = _builtin_table(path) if path.parent == SHIPPED else read_toml(path, where)
     if not table:  # an empty file is more likely a failed export than a request for the baseline

@@ -109,9 +109,15 @@ def bar(
     if not sys.stderr.isatty():
         return Lines(total, initial, what, unit, quiet)
     return tqdm(
-        total=total, initial=initial, desc=what or None, unit=unit, file=sys.stderr, smoothing=0.1,
-        dynamic_ncols=True, delay=quiet,
-    )  # fmt: skip
+        total=total,
+        initial=initial,
+        desc=what or None,
+        unit=unit,
+        file=sys.stderr,
+        smoothing=0.1,
+        dynamic_ncols=True,
+        delay=quiet,
+    )
 
 
 def stage(what: str, total: int) -> Callable[[int], Any]:

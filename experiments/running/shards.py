@@ -53,8 +53,9 @@ def read_shard(
 
     with pq.ParquetFile(
         pa.BufferReader(source) if isinstance(source, bytes) else source,
-        page_checksum_verification=True, pre_buffer=False,
-    ) as file:  # fmt: skip
+        page_checksum_verification=True,
+        pre_buffer=False,
+    ) as file:
         names = file.schema_arrow.names  # read from the file at every access
         known = set(names)
         present = None if columns is None else [name for name in columns if name in known]

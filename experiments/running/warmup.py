@@ -214,9 +214,13 @@ def _progress(verb: str) -> Iterator[None]:
     lines = total if os.environ.get(EACH) == "1" else LINES
     print(f"ceasefire: {verb}", file=sys.stderr, flush=True)
     bar = tqdm(
-        total=total, unit="function", file=sys.stderr, disable=not sys.stderr.isatty(), leave=False,
+        total=total,
+        unit="function",
+        file=sys.stderr,
+        disable=not sys.stderr.isatty(),
+        leave=False,
         dynamic_ncols=True,
-    )  # fmt: skip
+    )
 
     class Listener(event.Listener):
         """Counts the distinct functions that Numba compiles; some are compiled for several signatures."""
