@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -15,14 +16,19 @@ from experiments.storage.manifest import REPORT
 from experiments.study import Study
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
     import pandas as pd
+
+    from analysis.estimate_table import EstimateTable
+    from analysis.study_answer import StudyAnswer
 
 
 class DeferredResults(Results):
     """`Results` whose folder still lacks its figures and the runs for Russia's other incentives to attack.
 
-    The answer, its table and its plot need neither. Reading anything else, including ``folder``, first completes the
-    folder, which is then the same as that of ``ceasefire compare``.
+    The answer, its table and its plot need neither. Every other analysis reaches the runs through ``folder``,
+    ``_stored`` or ``_reread``, which first call `complete`.
 
     Parameters
     ----------
@@ -31,42 +37,68 @@ class DeferredResults(Results):
     """
 
     def __init__(self, main: Results, study: Study, execution: Execution) -> None:
-        self._main, self._execution, self._started_in = main, execution, Path.cwd()
-        self.study, self.table, self.wording, self.uncertainty = study, main.table, main.wording, None
-        self._provenance, self.made_by = main._provenance, main.made_by
+        self._available, self._is_complete = main, False
+        self._execution, self._started_in = execution, Path.cwd()
+        self.study, self.made_by, self.uncertainty = study, main.made_by, None
+        self._shards, self._panels = None, {}
+
+    def complete(self) -> Results:
+        """Simulate the remaining runs, once, and return the results that ``ceasefire compare`` would have stored."""
+        if not self._is_complete:
+            self._available, self._is_complete = self._simulate_rest(), True
+            check_complete(self._available.folder, self._available.failed)
+        return self._available
+
+    def _simulate_rest(self) -> Results:
+        """Extend the folder of the first runs if possible, and otherwise run the whole study into a new one."""
+        folder = self._available.folder
+        if Path.cwd() != self._started_in:
+            folder = self._started_in / folder
+        if not (folder / REPORT).exists():  # more runs would contradict a report on the folder
+            with suppress(BadInput):  # the folder has come to hold another sweep
+                return Sweep(self.study, replace(self._execution, out=folder, resume=True)).run()
+        with self._execution.with_folder(self.study) as placed:
+            return Sweep(self.study, placed).run()
+
+    # What needs the complete folder.
+
+    @cached_property
+    def folder(self) -> Path:  # type: ignore[override]
+        return self.complete().folder
+
+    @cached_property
+    def _stored(self) -> ResultsFolder | None:  # type: ignore[override]
+        return self.complete()._stored
+
+    @cached_property
+    def _reread(self) -> Callable[..., Any] | None:  # type: ignore[override]
+        return self.complete()._reread
+
+    # What the first runs are enough for.
+
+    @property
+    def table(self) -> EstimateTable:
+        return self._available.table
+
+    @property
+    def wording(self) -> StudyAnswer:
+        return self._available.wording
+
+    @property
+    def _provenance(self) -> Mapping[str, Any]:  # type: ignore[override]
+        return self._available._provenance
 
     @property
     def estimates(self) -> pd.DataFrame:
-        return self._main.estimates
+        return self._available.estimates
 
     @property
     def basis(self) -> str:
-        return self._main.basis
+        return self._available.basis
 
     @property
     def source(self) -> ResultsFolder:
-        return self._main.source
+        return self._available.source
 
     def failure_notes(self) -> list[str]:
-        return self._main.failure_notes()
-
-    if not TYPE_CHECKING:
-
-        def __getattr__(self, name: str) -> Any:
-            """Complete the results if `name` is an attribute through which they read their folder."""
-            if name not in getattr(vars(self).get("_main"), "__dict__", ()):
-                raise AttributeError(f"'Results' object has no attribute {name!r}")
-            self._complete()
-            return vars(self)[name]
-
-    def _complete(self) -> None:
-        folder = self._main.folder if Path.cwd() == self._started_in else self._started_in / self._main.folder
-        whole = None
-        if not (folder / REPORT).exists():  # more runs would contradict a report on the folder
-            with suppress(BadInput):  # the folder has come to hold another sweep
-                whole = Sweep(self.study, replace(self._execution, out=folder, resume=True)).run()
-        if whole is None:
-            with self._execution.with_folder(self.study) as placed:
-                whole = Sweep(self.study, placed).run()
-        vars(self).update(vars(whole), _main=whole)
-        check_complete(whole.folder, whole.failed)
+        return self._available.failure_notes()

@@ -105,3 +105,13 @@ def test_a_comparison_adds_no_runs_to_a_folder_that_has_a_report(tmp_path, monke
     results, folder = ceasefire.compare(**SMALL), Path("results", "compare-seed1")
     (folder / "report").mkdir()
     assert (stored_runs(results.folder), stored_runs(folder)) == (28, 12)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_deferred_results_have_every_attribute_of_complete_ones(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    results = ceasefire.compare(**SMALL)
+    complete = results.complete()
+    assert results.complete() is complete and stored_runs(complete.folder) == 28
+    assert [name for name in vars(complete) if not hasattr(results, name)] == []
