@@ -13,7 +13,7 @@ from environment.errors import BadInput
 
 ARGUMENTS = {"--set": "settings", "--change": "changes", "--from": "start", "--to": "end", "DIR": "folder"}
 """The arguments that are not named after their flags."""
-ALIKE = 0.75
+LEAST_SIMILARITY = 0.75
 """Minimum similarity for suggesting an argument or a setting in place of an unknown keyword."""
 UNKNOWN_KEY = "a parameter of"
 """How the message about an unknown setting describes the allowed keys."""
@@ -57,7 +57,7 @@ def _unknown_keyword(
     is_table = isinstance(keywords[name], Mapping) and any(key.startswith(f"{name}.") for key in keys)
     if is_table or setting_of(name) in keys:
         return None
-    close = difflib.get_close_matches(name, [*named, *COMBINED, "incentive"], n=1, cutoff=ALIKE)
+    close = difflib.get_close_matches(name, [*named, *COMBINED, "incentive"], n=1, cutoff=LEAST_SIMILARITY)
     close += [key for key in named if key.startswith(name) or name.startswith(key)]
     close += [key for key in keys if key.replace(".", "_") == name or key.endswith(f".{name}")]
     title = function.__qualname__.removesuffix(".__init__")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.one_run.explanation import Explanation, explain_ending
@@ -43,6 +43,14 @@ if TYPE_CHECKING:
     from environment.model import CeasefireModel
 
 ENGINES = ("compiled", "mesa")
+
+
+class _Variant(NamedTuple):
+    """The name and the outcome of a run or of one of its reruns."""
+
+    run: str
+    ending: str
+    days_survived: float
 
 
 @dataclass(frozen=True, repr=False)
@@ -122,15 +130,15 @@ class Run(Result):
         """Why the cease-fire ended early and which change would have saved it; None if it lasted."""
         return explain_ending(self.history, self.engine)
 
-    def _variants(self) -> list[tuple[str, str, float]]:
-        """Return the name, ending and duration of this run and of each rerun."""
+    def _variants(self) -> list[_Variant]:
+        """Return this run and each rerun."""
         own, other = self.history, self.comparison
         reruns = self.explanation.reruns if self.explanation else ()
         return [
-            ("as simulated", own.ending, own.days),
-            (f"with {comparison_name(other)}", other.ending, other.days),
+            _Variant("as simulated", own.ending, own.days),
+            _Variant(f"with {comparison_name(other)}", other.ending, other.days),
             *(
-                (f"with {rerun.change.given}", rerun.ending, rerun.days)
+                _Variant(f"with {rerun.change.given}", rerun.ending, rerun.days)
                 for rerun in reruns
                 if not rerun.change.framework  # the plan is the comparison
             ),
@@ -171,7 +179,7 @@ class Run(Result):
         """
         import pandas as pd
 
-        return pd.DataFrame(self._variants(), columns=["run", "ending", "days_survived"])
+        return pd.DataFrame(self._variants())
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot both sides' violations by level over time.

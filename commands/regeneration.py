@@ -25,7 +25,7 @@ from experiments.talks import shipped as package_values
 from game.exercise import precomputed as exercise
 from page import answers
 
-TRUSTED = 60.0
+PRIOR_SECONDS = 60.0
 """The weight of the initial speed estimate, in seconds of work. After that much work, measured times dominate."""
 
 
@@ -120,7 +120,7 @@ def run_steps(todo: Sequence[Step], usual: float, workers: int | None) -> None:
         print("All results are current, so nothing needs to be simulated.", file=sys.stderr)
         return
     workers = workers or processors()
-    planned, taken = TRUSTED, TRUSTED * slowness(usual) / workers
+    planned, taken = PRIOR_SECONDS, PRIOR_SECONDS * slowness(usual) / workers
     left = sum(step.seconds for step in todo)
     for number, step in enumerate(todo, start=1):
         rest = format_duration(left * taken / planned)

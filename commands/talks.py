@@ -11,12 +11,12 @@ from environment.formatting import for_terminal
 from packaging_support.deferred import deferred
 from packaging_support.names import former_names
 
-UNUSED = (
+DEFERRED_MODULES = (
     "pandas", "scipy.special", "mesa.space", "mesa.discrete_space", "mesa.experimental.continuous_space",
 )  # fmt: skip
 """Modules that take two seconds to import, and that printing a negotiation does not need."""
 
-with deferred(*UNUSED):
+with deferred(*DEFERRED_MODULES):
     import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
     from analysis.tables import json_rows

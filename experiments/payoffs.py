@@ -23,7 +23,7 @@ type Floats = NDArray[np.float64]
 
 RATE_SEED = 0x9E3779B97F4A7C15
 """The seed of the runs from which rates are estimated, whatever the seed of the run that is credited."""
-KEPT = 4096
+CACHE_SIZE = 4096
 _RATES: dict[tuple[str, int | None, int], Floats] = {}
 
 
@@ -45,7 +45,7 @@ def built_in_rates(scenario: Scenario, runs: int) -> Floats:
     """
     key = scenario.digest(), scenario.parameter_set, runs
     if key not in _RATES:
-        if len(_RATES) >= KEPT:
+        if len(_RATES) >= CACHE_SIZE:
             _RATES.clear()
         first = (scenario.parameter_set or 0) * runs
         simulated = results(scenario, RATE_SEED, range(first, first + runs))

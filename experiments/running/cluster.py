@@ -52,16 +52,16 @@ CONNECT_SECONDS = 10.0
 CLOSE_SECONDS = 3.0
 ANSWER_SECONDS = 20.0  # for the scheduler to list its workers
 LATE_SECONDS = 5.0  # by which a timeout must be late to count as a pause of this process
-LOOK = 1.0  # seconds between polls of the scheduler, and between checks for cancellation
+POLL_SECONDS = 1.0  # seconds between polls of the scheduler, and between checks for cancellation
 RETURN_SECONDS = 60.0  # time to wait for usable workers to return after all of them have left
-AHEAD = 2  # shards queued per worker thread, so that workers are never idle
-FAULTS = 2  # workers that may fail on one shard before the sweep stops
+QUEUED_PER_THREAD = 2  # shards queued per worker thread, so that workers are never idle
+MOST_FAILED_WORKERS = 2  # workers that may fail on one shard before the sweep stops
 EXAMINED = 3  # attempts to isolate the runs of a shard that kill their workers
-SAID = 3  # rejected workers that an error message lists
+MOST_LISTED_WORKERS = 3  # rejected workers that an error message lists
 ADDRESS = re.compile(r"(tcp|tls)://(\[[0-9a-fA-F:.]+\]|[^\s:/\[\]@]+):(\d{1,5})")
 GREETING, LONGEST_GREETING = struct.Struct("<Q"), 2**20  # bytes
 LOST = "the worker and all that watched over it were ended"
-NOBODY = "no Dask scheduler could be reached at {} ({}); check that `dask scheduler` is running there"
+NO_SCHEDULER = "no Dask scheduler could be reached at {} ({}); check that `dask scheduler` is running there"
 INSTALL = f"--cluster needs Dask, which is not installed: {how_to_install('cluster')}"
 NO_CERTIFICATE = (
     "--cluster tls://...: Dask has been given no certificates: set DASK_DISTRIBUTED__COMM__TLS__CA_FILE, "
@@ -114,9 +114,9 @@ def _greeted(address: str, host: str, port: int) -> None:
         with socket.create_connection((host, port), CONNECT_SECONDS) as link:
             greeting = link.makefile("rb").read(GREETING.size)  # which may come in parts
     except OSError as error:
-        raise RunFailed(NOBODY.format(address, error.strerror or error)) from None
+        raise RunFailed(NO_SCHEDULER.format(address, error.strerror or error)) from None
     if len(greeting) < GREETING.size or not 0 < GREETING.unpack(greeting)[0] < LONGEST_GREETING:
-        raise RunFailed(NOBODY.format(address, "another kind of server is listening on that port"))
+        raise RunFailed(NO_SCHEDULER.format(address, "another kind of server is listening on that port"))
 
 
 def _dask() -> Any:
@@ -138,7 +138,7 @@ def _connect(distributed: Any, address: str) -> Any:
         )
     except (OSError, ValueError, TypeError, RuntimeError) as error:
         reason = str(error).splitlines()[0] if str(error) else type(error).__name__
-        raise RunFailed(NOBODY.format(address, reason)) from None
+        raise RunFailed(NO_SCHEDULER.format(address, reason)) from None
 
 
 class Cluster:
@@ -178,22 +178,26 @@ class Cluster:
             If the connection is lost, or all workers are incompatible.
         """
         with self._lock:
-            if time.monotonic() > self._looked + LOOK:
+            if time.monotonic() > self._looked + POLL_SECONDS:
                 threads = self._ask_scheduler()
                 self._refused = {each: why for each, why in self._refused.items() if each in threads}
                 self._threads = {each: size for each, size in threads.items() if each not in self._refused}
                 self._looked = time.monotonic()
             if self._threads:
-                return AHEAD * sum(self._threads.values())
+                return QUEUED_PER_THREAD * sum(self._threads.values())
             refused = [f"{each}{why}" for each, why in self._refused.items()]
             if refused and time.monotonic() > self._worked + RETURN_SECONDS:
-                more = f"; and {len(refused) - SAID} more" if len(refused) > SAID else ""
+                more = (
+                    f"; and {len(refused) - MOST_LISTED_WORKERS} more"
+                    if len(refused) > MOST_LISTED_WORKERS
+                    else ""
+                )
                 raise RunFailed(
-                    f"no worker at {self._address} can take part: {'; '.join(refused[:SAID])}{more}"
+                    f"no worker at {self._address} can take part: {'; '.join(refused[:MOST_LISTED_WORKERS])}{more}"
                 )
             if not refused:
                 self._report(f"waiting for workers at {self._address} ...")
-        time.sleep(LOOK)
+        time.sleep(POLL_SECONDS)
         return 0
 
     def simulated(self, task: Task, show: Show = lambda runs: None) -> tuple[Receipt, bytes]:
@@ -215,8 +219,10 @@ class Cluster:
                 shard: tuple[Receipt, bytes] = payload
                 return shard
             faults += kind == "fault"
-            if faults == FAULTS:
-                raise RunFailed(f"{FAULTS} workers failed on the same task; the last error was: {payload}")
+            if faults == MOST_FAILED_WORKERS:
+                raise RunFailed(
+                    f"{MOST_FAILED_WORKERS} workers failed on the same task; the last error was: {payload}"
+                )
 
     def _call_worker(self, work: bytes) -> Answer:
         """Submit a task and return the worker's reply, or ``nobody`` if no eligible worker is left."""
@@ -230,7 +236,7 @@ class Cluster:
         answer = self._executor.submit(eval, CALL, room, key=key, workers=where)
         while True:
             try:
-                address, name, kind, payload = answer.result(LOOK)
+                address, name, kind, payload = answer.result(POLL_SECONDS)
                 break
             except (TimeoutError, CancelledError):
                 if self._stopped:

@@ -34,7 +34,7 @@ if not TYPE_CHECKING:
 RUN_TIMEOUT = 300.0  # seconds per run, including compilation before the first
 MOST_SHARDS = 4096  # in progress at once
 PATIENCE = 0.5  # seconds between checks of the pool's capacity
-GLANCE = 0.02  # seconds between checks of whether the awaited shards are stored
+POLL_SECONDS = 0.02  # seconds between checks of whether the awaited shards are stored
 
 type Deliver = Callable[[Receipt], None]
 type Simulated = Callable[[], tuple[Receipt, bytes]]
@@ -172,7 +172,7 @@ class Progress:
         try:
             threads.submit(do)
             while meanwhile and self.awaited and ended.empty():
-                time.sleep(GLANCE)
+                time.sleep(POLL_SECONDS)
             if meanwhile and not self.awaited:
                 meanwhile()
             while True:

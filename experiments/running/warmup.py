@@ -28,16 +28,18 @@ from environment.platforms import detached
 from environment.sources import loop_sources
 from packaging_support.names import PREFIX, load_module
 
-KEPT = 6
+OLD_CACHES_KEPT = 6
 """Number of older cache folders to keep. Folders from the last week are also kept, as they may be in use."""
 KEPT_SECONDS = 7 * 24 * 3600.0
-SWITCH = "CEASEFIRE_PLAIN"
+PLAIN_VARIABLE = "CEASEFIRE_PLAIN"
 """Environment variable: 1 runs the model as plain Python, and 0 always compiles it before the first run."""
-WORD = "compiling the model (once after installation or a change of its source, about half a minute)"
-WORD_ALONE = "compiling the model for this command alone, about half a minute"
-OFF = "NUMBA_DISABLE_JIT"
+COMPILING_NOTE = (
+    "compiling the model (once after installation or a change of its source, about half a minute)"
+)
+UNCACHED_NOTE = "compiling the model for this command alone, about half a minute"
+DISABLE_VARIABLE = "NUMBA_DISABLE_JIT"
 """Numba's environment variable that disables all compilation."""
-EACH = "CEASEFIRE_COMPILE_EACH"
+PROGRESS_VARIABLE = "CEASEFIRE_COMPILE_EACH"
 """Environment variable: 1 prints a progress line for every compiled function, for another program to read."""
 LINES = 4
 """Number of progress lines to print if standard error is not a terminal."""
@@ -58,9 +60,9 @@ def plain_until_compiled() -> None:
     Call this before importing the model. It does nothing if the model is already imported or compiled, or if the user
     has set ``CEASEFIRE_PLAIN``.
     """
-    if os.environ.get(OFF, "0") not in ("", "0"):
+    if os.environ.get(DISABLE_VARIABLE, "0") not in ("", "0"):
         return
-    if SWITCH in os.environ or PREFIX + "environment.compiler.kernel" in sys.modules or is_compiled():
+    if PLAIN_VARIABLE in os.environ or PREFIX + "environment.compiler.kernel" in sys.modules or is_compiled():
         return
     obstacle = CodeStore("loop", loop_sources()).obstacle()
     if obstacle:
@@ -68,14 +70,16 @@ def plain_until_compiled() -> None:
             f"{obstacle}, so this run is plain Python: same results, slower. Set {VARIABLE} to another folder"
         )
     else:
-        message = f"{WORD} in the background; until then runs are plain Python: same results, slower"
+        message = (
+            f"{COMPILING_NOTE} in the background; until then runs are plain Python: same results, slower"
+        )
     print(f"ceasefire: {message}", file=sys.stderr, flush=True)
     compile_in_background()
-    os.environ[SWITCH] = "1"
+    os.environ[PLAIN_VARIABLE] = "1"
     try:
         load_module("environment.compiler.kernel")
     finally:
-        del os.environ[SWITCH]
+        del os.environ[PLAIN_VARIABLE]
 
 
 def compile_in_background(reports: bool = False) -> subprocess.Popen[str] | None:
@@ -105,7 +109,7 @@ def compile_in_background(reports: bool = False) -> subprocess.Popen[str] | None
             stderr=subprocess.PIPE if reports else subprocess.DEVNULL,
             encoding="utf-8",
             errors="replace",
-            env={**os.environ, EACH: "1"} if reports else None,
+            env={**os.environ, PROGRESS_VARIABLE: "1"} if reports else None,
             **detached(),
         )
     return None
@@ -151,7 +155,11 @@ def warm(quiet: bool = False, wait: bool = True, meanwhile: Callable[[], object]
         if not mark.exists():
             if meanwhile:
                 meanwhile()
-            with nullcontext() if quiet else _progress(WORD if store.folder == store.place else WORD_ALONE):
+            with (
+                nullcontext()
+                if quiet
+                else _progress(COMPILING_NOTE if store.folder == store.place else UNCACHED_NOTE)
+            ):
                 _run_the_loop()
             if store.changed() is None:  # otherwise the compiled code may mix two versions of the sources
                 mark.touch()
@@ -211,7 +219,7 @@ def _progress(verb: str) -> Iterator[None]:
     from numba.core import event
 
     start, total, seen = time.monotonic(), _functions(), set[Any]()
-    lines = total if os.environ.get(EACH) == "1" else LINES
+    lines = total if os.environ.get(PROGRESS_VARIABLE) == "1" else LINES
     print(f"ceasefire: {verb}", file=sys.stderr, flush=True)
     bar = tqdm(
         total=total,
@@ -271,6 +279,6 @@ def _prune(folder: Path) -> None:
     for other in folder.parent.iterdir():
         with suppress(OSError):
             ages[other] = time.time() - other.stat().st_mtime
-    for old in sorted(set(ages) - {folder}, key=ages.__getitem__)[KEPT:]:
+    for old in sorted(set(ages) - {folder}, key=ages.__getitem__)[OLD_CACHES_KEPT:]:
         if ages[old] > KEPT_SECONDS:
             shutil.rmtree(old, ignore_errors=True)

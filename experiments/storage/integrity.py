@@ -35,7 +35,7 @@ from experiments.study import Study, stored_study
 
 EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
 FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *(f"{name}.csv" for name in TABLES)}
-KNOWN = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
+OWN_ENTRIES = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
 MOVE = "move it elsewhere"
 TORN = "its last line is cut short"
 
@@ -216,7 +216,7 @@ def _unknown(
             yield Fault(name, "is not a folder", MOVE)
         elif name in FILES and name not in entries and not being_written:
             yield Fault(name, "has no recorded checksum", advice.repair(LEDGER))
-        elif name not in FILES and name not in KNOWN and not (name == CHANGED and has_changes(folder)):
+        elif name not in FILES and name not in OWN_ENTRIES and not (name == CHANGED and has_changes(folder)):
             yield Fault(name, "was not written by a sweep", MOVE)
     unknown_design = not designed  # then any shard may be the sweep's own
     for subfolder in (*SHARD_FOLDERS, FAILURES, FIGURES):

@@ -12,7 +12,7 @@ import shutil
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import flush_folder, move
@@ -40,7 +40,14 @@ if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
 
 
-type Difference = tuple[str, Any, Any]
+class Difference(NamedTuple):
+    """A field in which the sweep of a folder differs from the requested one."""
+
+    field: str
+    stored: Any
+    requested: Any
+
+
 """A mismatch between a stored and a requested sweep: field name, stored value and requested value."""
 
 
@@ -100,9 +107,9 @@ def check_same_sweep(folder: Path, plan: SweepPlan) -> bool:
         differences += _shard_differences(folder, entries, plan)
     if differences:
         # Report the model version first, because it also changes defaults; then differences that prevent extending.
-        differences.sort(key=lambda difference: (difference[0] != "semantics", _grows(difference)))
+        differences.sort(key=lambda difference: (difference.field != "semantics", _grows(difference)))
         field, stored, requested = differences[0]
-        others = sorted({name for name, *_ in differences[1:]} - {field})
+        others = sorted({other.field for other in differences[1:]} - {field})
         more = f" (also different: {', '.join(others)})" if others else ""
         if field == "semantics":
             more = ", which was written by another version of the model: only that one can resume it"
@@ -155,28 +162,28 @@ def _study_differences(stored: Study, requested: Study) -> Iterator[Difference]:
                 for name in stored_fields[field]
                 if stored_fields[field][name] != requested_fields[field].get(name, stored_fields[field][name])
             )
-            pairs = [(name, "the file as it was", "a file that has changed") for name in changed]
+            pairs = [Difference(name, "the file as it was", "a file that has changed") for name in changed]
         elif isinstance(stored_fields[field], Mapping) and field != "figure":
             keys = dict.fromkeys((*stored_fields[field], *requested_fields[field]))
             pairs = [
-                (f"{field}.{key}", stored_fields[field].get(key), requested_fields[field].get(key))
+                Difference(f"{field}.{key}", stored_fields[field].get(key), requested_fields[field].get(key))
                 for key in keys
             ]
         else:
-            pairs = [(field, stored_fields[field], requested_fields[field])]
-        yield from (pair for pair in pairs if pair[1] != pair[2])
+            pairs = [Difference(field, stored_fields[field], requested_fields[field])]
+        yield from (pair for pair in pairs if pair.stored != pair.requested)
 
 
 def _identity_differences(stored: Mapping[str, Any], requested: Mapping[str, Any]) -> Iterator[Difference]:
     for field in ("semantics", "rules", "seed"):
         if stored.get(field) != requested[field]:
-            yield field, stored.get(field), requested[field]
+            yield Difference(field, stored.get(field), requested[field])
     stored_groups = stored.get("scenarios", [])
     if len(stored_groups) != len(requested["scenarios"]):
-        yield "scenarios", len(stored_groups), len(requested["scenarios"])
+        yield Difference("scenarios", len(stored_groups), len(requested["scenarios"]))
     for stored_group, group in zip(stored_groups, requested["scenarios"], strict=False):
         if stored_group != group:
-            yield (
+            yield Difference(
                 f"scenario of group {group['group']} ({group['arm']})",
                 stored_group["digest"],
                 group["digest"],
@@ -190,10 +197,10 @@ def _version_differences(stored: Mapping[str, Any], plan: SweepPlan) -> Iterator
     if isinstance(versions, Mapping):
         for name, version in plan.libraries().items():
             if versions.get(name) != version:
-                yield f"version of {name}", versions.get(name), version
+                yield Difference(f"version of {name}", versions.get(name), version)
     loop = plan.loop()
     if loop and stored.get("loop") and stored["loop"] != loop:
-        yield "digest of the compiled loop", stored["loop"], loop
+        yield Difference("digest of the compiled loop", stored["loop"], loop)
 
 
 def _shard_differences(
@@ -214,7 +221,7 @@ def _shard_differences(
         stored = {key: metadata.get(key.encode(), b"").decode(errors="replace") for key in requested}
         if stored != requested and describe_damage(folder, entries[name]) is None:
             yield from (
-                (f"{key} of {name}", stored[key], requested[key])
+                Difference(f"{key} of {name}", stored[key], requested[key])
                 for key in requested
                 if stored[key] != requested[key]
             )

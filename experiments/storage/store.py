@@ -50,7 +50,7 @@ if TYPE_CHECKING:
     import pyarrow as pa
 
 
-JOINED = 32  # shards that are concatenated at a time while reading
+SHARDS_AT_ONCE = 32  # shards that are concatenated at a time while reading
 
 
 def enter_shard(folder: Path, receipt: Receipt) -> None:
@@ -98,7 +98,7 @@ def load(
 
     tables = [  # a small shard by itself takes many times the memory of its rows
         pa.concat_tables(some, promote_options="permissive").combine_chunks()
-        for some in batched(_tables(user_path(folder, "folder"), columns, shards, within), JOINED)
+        for some in batched(_tables(user_path(folder, "folder"), columns, shards, within), SHARDS_AT_ONCE)
     ]
     if not tables:
         raise BadInput("folder", str(folder), "a results folder with at least one complete file of runs")
