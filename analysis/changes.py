@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
-from matplotlib.figure import Figure
 
-from analysis.answer import Answer, Clauses, Result, assuming_briefly, axes_or_new, long_list
+from analysis import phrases
+from analysis.answer import Answer, Clauses, EstimateRow, Result, assuming_briefly, long_list
+from analysis.cases import Case, Cases
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import (
     ATTACKS,
@@ -24,28 +25,19 @@ from analysis.estimate_table import (
 )
 from analysis.estimates import NOTHING, Estimate
 from analysis.estimators import linear_combination
-from analysis.figures.estimates import (
-    NOTE_LETTERS,
-    TITLE_LETTERS,
-    WIDTH,
-    Bar,
-    add_heading,
-    height_for,
-    plot_bars,
-    wrapped_label,
-)
-from analysis.figures.frame import house_style, rendered
+from analysis.phrases import capital
 from analysis.quantities import HOLDS, LASTS, QUANTITIES, UNMEANT, Arm
 from analysis.released_keys import CONTRIBUTION_KEY, LIKELY_ROWS
+from analysis.reproduction import Reproduction
 from analysis.results import Results
 from analysis.results_folder import open_results
 from analysis.setting_words import describe_settings, value_words
 from analysis.stored_tables import first_failure
-from analysis.study_answer import CLEAR, Line, capital, format_value
-from analysis.tidy import MAIN, Selection, selections, tidy_frame
+from analysis.study_answer import Line, format_value
+from analysis.tidy import MAIN, Selection, selections
 from analysis.without_effect import study_notes
 from environment.errors import BadInput, RunFailed, notice
-from environment.formatting import format_percent, format_points, told_apart
+from environment.formatting import format_percent, format_points
 from environment.parameters import expanded
 from environment.user_files import user_path
 from experiments.keys import setting_of
@@ -111,6 +103,8 @@ class ChangeResults(Result):
     ['reliability = 0.9']
     """
 
+    file_stem = CHANGE
+
     results: Results
     after: EstimateTable
     changes: Sequence[Mapping[str, Any]]
@@ -140,60 +134,37 @@ class ChangeResults(Result):
             "folder", str(folder), "the results of a comparison with changes; Results opens any other"
         )
 
-    def tidy(self, *quantities: str) -> pd.DataFrame:
-        """Return the estimates before and after the change, and their paired difference, as a tidy table.
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the usual quantities before and after each change, and their paired differences.
 
-        Parameters
-        ----------
-        *quantities : str
-            As for `Results.tidy`. Relative quantities, such as ``prevented``, have no difference.
-
-        Returns
-        -------
-        pandas.DataFrame
-            The columns of `Results.tidy`, and ``case``: "before", "after" or "difference". If assumptions are ranked,
-            ``change`` names each of them, and "after" and "difference" use at most 240 runs.
+        Relative quantities, such as ``prevented``, have no difference. If assumptions are ranked, the factor ``change``
+        names each of them, and "after" and "difference" use at most 240 runs.
 
         Examples
         --------
         >>> changed.tidy("survival")["case"].tolist()
         ['before', 'after', 'difference']
         """
-        return tidy_frame(self.selected(*quantities))
+        return self.selected()
 
-    def selected(self, *quantities: str) -> Iterator[tuple[dict[str, str], str, Estimate]]:
-        """Yield the factors, the quantity and the estimate of each row of `tidy`."""
+    def selected(self, *quantities: str) -> Iterator[EstimateRow]:
+        """Yield the rows of `tidy`."""
         chosen = selections(quantities, self._survival)
         for change, settings in enumerate(self.changes):
             named = {} if self._is_single else {CHANGE: _describe(settings)}
             for point, own in self.results.table.points.items():
                 for name, selection in chosen.items():
-                    for case, row in zip(CASES, self._cases(selection, point, change), strict=True):
-                        yield {"framework": own.framework, **named, "case": case}, name, row
+                    for case, row in zip(CASES, self._stages(selection, point, change), strict=True):
+                        yield EstimateRow({"framework": own.framework, **named, "case": case}, name, row)
 
-    def memo(self, path: str | Path | None = None) -> Path:
-        """Write a one-page Word memo of the what-if, as `Results.memo` does.
-
-        Parameters
-        ----------
-        path : str or Path, optional
-            The file to write or replace. The default is ``memo.docx`` or, if that exists, ``memo-2.docx`` and so on.
-
-        Returns
-        -------
-        pathlib.Path
-            The path of the file.
-        """
-        from analysis.memo import write_memo
-        from analysis.reproduction import Reproduction
-
+    def _memo_answer(self) -> Answer:
         answer = self._single(titled=True) if self._is_single else self._ranking()
-        answer = replace(answer, notes=[*answer.notes, *self.results.failure_notes()])
+        return replace(answer, notes=[*answer.notes, *self.results.failure_notes()])
+
+    def _reproduction(self) -> Reproduction:
         if self._is_single:
-            reproduction = Reproduction.of_folder(self.results.source, self.changes[0])
-        else:
-            reproduction = Reproduction.of_folder(self.results.source, options=["--assumptions"])
-        return write_memo(path, answer, self.plot, reproduction)
+            return Reproduction.of_folder(self.results.source, self.changes[0])
+        return Reproduction.of_folder(self.results.source, options=["--assumptions"])
 
     @property
     def command(self) -> str:
@@ -231,70 +202,81 @@ class ChangeResults(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        axes, wording = axes_or_new(ax, self._size()), self.results.wording
-        (self._plot_single if self._is_single else self._plot_ranking)(axes)
-        notes = [self._difference_sentence(), *self._unused_settings] if self._is_single else []
-        notes += [
-            *assuming_briefly(self._settings),
-            self.basis_note().replace("Brackets", "Bars"),
-            *wording.study.caveats(),
-        ]
-        return add_heading(axes, self.finding(), notes)
+        from analysis.figures.case_chart import WAR_HEAD, plot_cases  # printing needs no Matplotlib
+
+        notes = [*assuming_briefly(self._settings), self.basis_note("Bars"), *self.results.study.caveats()]
+        if not self._is_single:
+            cases = [*map(self._assumption_case, self._ranked[: 2 * MOST_SHOWN])]
+            notes.append(
+                f"Grey points show {phrases.NO_CLEAR_DIFFERENCE}, allowing for the number of changes."
+            )
+            return plot_cases(ax, cases, self.finding(), "change in percentage points", notes, scale="change")
+        cases = [self._case(point, stage) for point in self.results.table.points for stage in (BEFORE, AFTER)]
+        notes = [f"{self._difference_clause()}.", *self._unused_settings, *notes]
+        return plot_cases(ax, cases, self.finding(), self._survival_name, notes, [WAR_HEAD])
 
     def chart(self) -> dict[str, bytes]:
-        """Render `plot` and return its SVG, PNG and PDF files by name."""
-        with house_style():
-            figure = Figure(self._size(), layout="constrained")
-            self.plot(figure.subplots())
-            return rendered(figure, CHANGE, capital(self.finding()), self.answer().paragraph)
+        """Return `figure_files`, under the name that it has in release 0.5.0."""
+        return self.figure_files()
 
-    def _labels(self) -> list[str]:
-        if self._is_single:
-            return [
-                self._label(point, case) for point in self.results.table.points for case in (BEFORE, AFTER)
-            ]
-        return [
-            f"{CANDIDATES[key][0]}: {value_words(key, value)}"
-            for k in self._ranked[: 2 * MOST_SHOWN]
-            for key, value in self.changes[k].items()
-        ]
-
-    def _size(self) -> tuple[float, float]:
-        heading = (
-            len(self.finding()) // TITLE_LETTERS
-            + len("".join(assuming_briefly(self._settings))) // NOTE_LETTERS
+    def _case(self, point: int, stage: str) -> Case:
+        """Return survival under one framework before or after a single change."""
+        table, at = (self.results.table, point) if stage == BEFORE else (self.after, self._changed(point, 0))
+        survival, war = table.row(self._survival, at), table.get(WAR, at)
+        baselines = (MONITORING_ONLY, UKRAINE_ALONE)
+        return Case(
+            self._label(point, stage),
+            survival,
+            war,
+            phrase=f"{stage} the change",
+            interval=self.results.wording.interval(survival),
+            beside=[self._level(war, 1)],
+            baselines={arm: table.row(self._survival, at, arm=arm).value for arm in baselines},
+            hollow=stage == BEFORE,
         )
-        return WIDTH, height_for([*map(wrapped_label, self._labels())]) + 0.2 * heading
 
-    def _plot_single(self, axes: Axes) -> None:
-        wording, bars = self.results.wording, []
-        for point in self.results.table.points:
-            for case, table, at in (
-                (BEFORE, self.results.table, point),
-                (AFTER, self.after, self._changed(point, 0)),
-            ):
-                row, war = table.row(self._survival, at), table.get(WAR, at)
-                baselines = {
-                    arm: table.row(self._survival, at, arm=arm).value
-                    for arm in (MONITORING_ONLY, UKRAINE_ALONE)
-                }
-                label, risk = self._label(point, case), self._level(war, 1)
-                bars.append(
-                    Bar(label, row.value, wording.interval(row), risk, Colour.PLAN, baselines, case == BEFORE)
-                )
-        plot_bars(axes, bars, self._survival_name)
+    @cached_property
+    def _before_and_after(self) -> Cases[str]:
+        """The framework that the sentences describe, before and after a single change."""
+        point = self._answer_arms[1][0]
 
-    def _plot_ranking(self, axes: Axes) -> None:
-        labels = self._labels()
-        for y, row in enumerate(self._moves[k] for k in self._ranked[: len(labels)]):
-            axes.hlines(
-                y, 100 * (row.value - row.error), 100 * (row.value + row.error), Colour.PLAN, lw=5, alpha=0.3
+        def difference(key: str, first: str, second: str) -> Estimate:
+            return self._stages(Selection(key), point)[2].times(1 if first == AFTER else -1)
+
+        cases = {stage: self._case(point, stage) for stage in (BEFORE, AFTER)}
+        return Cases(cases, partial(difference, self._survival), partial(difference, WAR))
+
+    def _assumption_case(self, change: int) -> Case:
+        """Return how far one of the ranked assumptions moves the answer."""
+        [(key, value)], move = self.changes[change].items(), self._moves[change]
+        is_clear = move.corrected(len(self.changes)).is_clear
+        return Case(
+            f"{CANDIDATES[key][0]}: {value_words(key, value)}",
+            move,
+            interval=(move.value - move.error, move.value + move.error),
+            colour=Colour.PLAN if is_clear else GREY,
+            hollow=not is_clear,
+        )
+
+    @cached_property
+    def _assumptions(self) -> Cases[int]:
+        """The ranked assumptions, each at the value at which it moves the answer further."""
+        furthest: dict[str, int] = {}
+        for change in self._ranked:
+            furthest.setdefault(next(iter(self.changes[change])), change)
+
+        def terms(change: int) -> tuple[list[Arm], list[Arm]]:
+            added, subtracted = self._terms(change, self._answer_arms)
+            return (added, subtracted) if self._moves[change].value >= 0 else (subtracted, added)
+
+        def difference(first: int, second: int) -> Estimate:
+            (added, subtracted), (other_added, other_subtracted) = terms(first), terms(second)
+            return linear_combination(
+                self._survival, [*added, *other_subtracted], [*subtracted, *other_added]
             )
-            axes.plot(100 * row.value, y, "o", color=Colour.PLAN)
-        axes.axvline(0, color=GREY, lw=0.8)
-        axes.set_yticks(range(len(labels)), [*map(wrapped_label, labels)], fontsize=9)
-        axes.set(ylim=(len(labels) - 0.5, -0.5), xlabel="Change in percentage points")
-        axes.spines[["top", "right"]].set_visible(False)
+
+        cases = {change: self._assumption_case(change) for change in furthest.values()}
+        return Cases(cases, difference, order="largest")
 
     def rows(self) -> list[dict[str, Any]]:
         """Return every quantity of every framework before and after each change, as ``--format json`` lists them."""
@@ -304,7 +286,8 @@ class ChangeResults(Result):
                 for name in (HOLDS, ATTACKS, WAR, CONTRIBUTION_KEY):
                     key, baseline, _ = LIKELY_ROWS[name]
                     after = self.after.row(key, self._changed(point, change), baseline)
-                    moved = self._move(key, change, [(point, OWN), *[(point, baseline)] * bool(baseline)])
+                    arms = [(point, OWN), (point, baseline)] if baseline else [(point, OWN)]
+                    moved = self._move(key, change, arms)
                     before = self.results.table.row(key, point, baseline)
                     paired = before.value if before.runs == moved.runs else after.value - moved.value
                     rows.append(
@@ -320,9 +303,13 @@ class ChangeResults(Result):
 
     def _move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
         """Estimate how a change moves the level of one arm, or the difference between two."""
-        before: list[Arm] = [self.results.table.points[point].arms[arm] for point, arm in arms]
+        return linear_combination(key, *self._terms(change, arms))
+
+    def _terms(self, change: int, arms: Sequence[tuple[int, str]]) -> tuple[list[Arm], list[Arm]]:
+        """Return the runs that `_move` adds, and those that it subtracts."""
+        before = [self.results.table.points[point].arms[arm] for point, arm in arms]
         after = [self.after.points[self._changed(point, change)].arms[arm] for point, arm in arms]
-        return linear_combination(key, [after[0], *before[1:]], [before[0], *after[1:]])
+        return [after[0], *before[1:]], [before[0], *after[1:]]
 
     @cached_property
     def _answer_arms(self) -> list[tuple[int, str]]:
@@ -394,7 +381,7 @@ class ChangeResults(Result):
         """The notes on those settings of a single change, or of the comparison, that cannot have an effect."""
         return study_notes(self.results.study, self.changes[0])
 
-    def _cases(
+    def _stages(
         self, selection: Selection, point: int, change: int = 0
     ) -> tuple[Estimate, Estimate, Estimate]:
         """Return a quantity before and after a change, and the paired difference."""
@@ -411,7 +398,7 @@ class ChangeResults(Result):
     @cached_property
     def _main(self) -> tuple[Estimate, Estimate, Estimate]:
         """Survival before and after the change, and the difference, under the framework that the sentences describe."""
-        return self._cases(Selection(self._survival), self._answer_arms[1][0])
+        return self._stages(Selection(self._survival), self._answer_arms[1][0])
 
     def _condition(self, change: int = 0) -> str:
         words = describe_settings(self.changes[change])
@@ -421,49 +408,55 @@ class ChangeResults(Result):
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
-        if not self._is_single:
-            largest = self._ranked[0]
-            return f"{self._name} changes by {self._signed(largest)} points if {self._condition(largest)}"
-        before, after, moved = self._main
-        old, new = told_apart(before.value, after.value)
-        subject = f"{self._survival_name} under {self.results.wording.subject(self._answer_arms[1][0])}"
-        if old == new:
-            return f"{subject} stays at {old} if {self._condition()}"
-        if not abs(moved.value) > CLEAR * moved.error:
-            return f"{subject} shows no clear change ({old} before, {new} after) if {self._condition()}"
-        return (
-            f"{subject} {'rises' if moved.value > 0 else 'falls'} from {old} to {new} if {self._condition()}"
-        )
-
-    def basis_note(self) -> str:
-        """Return a sentence on the runs and on the intervals that are shown."""
-        wording = self.results.wording
         if self._is_single:
-            ranged = any(map(ends_of, self.changes[0].values()))
-            return wording.basis_note() + " After the change, they include the given ranges." * (
-                ranged and wording.calibrated
-            )
-        runs = f"{self._moves[self._ranked[0]].runs} runs {wording.basis_words}"
-        return f"Changes are in percentage points ± their Monte Carlo standard error ({runs})."
+            before, after, moved = self._main
+            subject = f"{self._survival_name} under {self.results.wording.subject(self._answer_arms[1][0])}"
+            return f"{phrases.change(subject, before.value, after.value, moved)} if {self._condition()}"
+        if (largest := self._largest_clear) is None:
+            return f"no assumption clearly changes {self._name} in these runs"
+        return f"{self._name} changes by {self._signed(largest)} points if {self._condition(largest)}"
 
-    def _difference_sentence(self) -> str:
+    @cached_property
+    def _largest_clear(self) -> int | None:
+        """The ranked change that moves the answer most, among those that move it clearly."""
+        return next((k for k in self._ranked if self._moves[k].corrected(len(self.changes)).is_clear), None)
+
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return a sentence on the runs, and on what the `marks` of the intervals mean."""
+        wording = self.results.wording
+        if not self._is_single:
+            runs = f"{self._moves[self._ranked[0]].runs} runs {wording.basis_words}"
+            return f"Changes are in percentage points ± their Monte Carlo standard error ({runs})."
+        if wording.calibrated and any(map(ends_of, self.changes[0].values())):
+            return f"{wording.basis_note(marks)} After the change, they include the given ranges."
+        return wording.basis_note(marks)
+
+    def _difference_clause(self) -> str:
         moved = self._main[2]
         interval = self.results.wording.brackets(moved, 1, named=True)
-        return f"The difference is {format_points(moved.value, 1, signed=True)} percentage points{interval}."
+        subject = "The difference" if moved.is_clear else "The estimated difference"
+        return f"{subject} is {format_points(moved.value, 1, signed=True)} percentage points{interval}"
+
+    def _answer_sentence(self) -> str:
+        """Return the sentence on how a single change moves the partners' contribution, or the lead of a framework."""
+        move, subject = self._moves[0], capital(self._name)
+        old, new = (format_points(self._before.value + shift, 1) for shift in (0, move.value))
+        course = f"stays at about {old}" if old == new else f"goes from {old} to {new}"
+        if not move.is_clear:
+            return f"{subject} {course} percentage points{phrases.qualifier(move)}."
+        interval = self.results.wording.brackets(move, 1)
+        return f"{subject} {course} percentage points, a change of {self._signed(0)}{interval}."
 
     def _single(self, titled: bool = False) -> Answer:
-        wording = self.results.wording
-        old, new = (format_points(self._before.value + shift, 1) for shift in (0, self._moves[0].value))
-        course = f"stays at about {old}" if old == new else f"goes from {old} to {new}"
+        wording, war = self.results.wording, self._before_and_after.war_clause()
         sentences = [
-            f"In the model{'' if wording.calibrated else ' at fixed parameters'}, {self.finding()}.",
-            self._difference_sentence(),
-            f"{capital(self._name)} {course} percentage points, a change of {self._signed(0)}"
-            f"{wording.brackets(self._moves[0], 1)}.",
+            f"{wording.opening}, {self.finding()}.",
+            f"However, {war}." if war else f"{self._difference_clause()}.",
+            self._answer_sentence(),
         ]
         rows = []
         for point in self.results.table.points:
-            columns = (self._cases(each, point) for each in selections(MAIN, self._survival).values())
+            columns = (self._stages(each, point) for each in selections(MAIN, self._survival).values())
             for case, lasts, gain, war in zip(CASES, *columns, strict=True):
                 cells = (
                     [self._points(lasts, " points"), self._points(gain), self._points(war, " points")]
@@ -477,15 +470,13 @@ class ChangeResults(Result):
             f"{CONTRIBUTION},\npercentage points",
             "risk of direct war\nper year",
         ]
-        error = self._main[2].error
-        notes = [
-            *self._unused_settings,
-            self.basis_note(),
-            *[
+        notes = [*self._unused_settings, self.basis_note()]
+        if (error := self._main[2].error) >= 0:
+            notes.append(
                 f"Monte Carlo standard error of the difference in survival: {format_points(error, 1)} points. "
                 "Differences are taken before rounding."
-            ]
-            * bool(error >= 0),
+            )
+        notes += [
             f"The {CONTRIBUTION} is the gain over {UKRAINE_ALONE}. "
             + ("This is not a forecast." if UNMEANT in self.changes[0] else wording.assumption_note()),
             *wording.early_period_notes(),
@@ -519,15 +510,10 @@ class ChangeResults(Result):
         for key, own in [*by_key.items()][:MOST_SHOWN]:
             cells = [self._cell(key, change) for change in sorted(own)]
             rows.append([CANDIDATES[key][0], key, *cells, *[""] * (2 - len(cells))])
-        largest = self._ranked[0]
-        [(key, value)] = self.changes[largest].items()
         wording = self.results.wording
         sentences = [
             f"In the model, {self._name} is {wording.in_points(self._before)}.",
-            f"The assumption that moves it most is “{CANDIDATES[key][0]}”: at {format_value(key, value)} it changes by "
-            f"{self._signed(largest)} points."
-            if float(self._signed(largest))
-            else "None of the assumptions moves it by as much as 0.1 points.",
+            *self._leading_assumptions(),
         ]
         notes = [
             f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
@@ -540,11 +526,27 @@ class ChangeResults(Result):
             "Which assumptions move the answer most?", sentences, heads, rows, notes, wording.settings
         )
 
+    def _leading_assumptions(self) -> list[str]:
+        """Return the sentences on the assumption that moves the answer most, and on one that is tied with it."""
+
+        def words(change: int) -> tuple[str, str]:
+            [(key, value)] = self.changes[change].items()
+            move = f"at {format_value(key, value)} it changes by {self._signed(change)} points"
+            return f"“{CANDIDATES[key][0]}”", move
+
+        if (largest := self._largest_clear) is None:
+            return ["None of the assumptions moves it clearly in these runs."]
+        (name, move), cases = words(largest), self._assumptions
+        if largest == cases.best:
+            return [f"The assumption that moves it most is {name}: {move}."]
+        rival = next(change for change in cases.ranked if words(change)[0] != name)
+        tie = phrases.tie(cases.lead(largest, rival), "its effect", f"that of {words(rival)[0]}")
+        return [f"The largest clear effect is that of {name}: {move}.", f"{capital(tie)}."]
+
     def _cell(self, key: str, change: int) -> str:
-        value, error = self.changes[change][key], self._moves[change].error
-        return f"{format_value(key, value)}: {self._signed(change)}" + f" ± {format_points(error, 1)}" * (
-            error >= 0
-        )
+        error = self._moves[change].error
+        cell = f"{format_value(key, self.changes[change][key])}: {self._signed(change)}"
+        return f"{cell} ± {format_points(error, 1)}" if error >= 0 else cell
 
 
 def open_answer(folder: str | Path) -> Results | ChangeResults:

@@ -40,6 +40,10 @@ type Blocks = NDArray[np.int64] | None
 """The block (cluster) number of every run, or None if the runs are independent."""
 
 CONFIDENCE = 0.95
+FEWEST_CHANGED_RUNS = 3
+"""A clear difference amounts to more than this many runs, since a sample can miss rarer events (the rule of three)."""
+ONE_POINT = 0.01
+"""The smallest difference of shares that makes a case the best, and the bound within which two cases are level."""
 SYMMETRIC = 1e-6
 """Skewness below which Hall's correction is skipped, because it is negligible and numerically unstable."""
 
@@ -115,6 +119,34 @@ class Estimate:
         """The value with only its Monte Carlo interval and error."""
         return Estimate(self.value, self.low, self.high, self.error)
 
+    @property
+    def is_clear(self) -> bool:
+        """Whether a paired difference is clear: its interval excludes zero, and it amounts to more than three runs.
+
+        The second condition is for shares of runs. It is left out if `runs` is 0, as in `monte_carlo`.
+        """
+        is_enough = not self.runs or round(abs(self.value) * self.runs, 6) > FEWEST_CHANGED_RUNS
+        return bool((self.low > 0 or self.high < 0) and is_enough)
+
+    @property
+    def is_substantial(self) -> bool:
+        """Whether a paired difference of shares is clear and at least one percentage point."""
+        return self.is_clear and round(abs(self.value), 10) >= ONE_POINT
+
+    @property
+    def is_level(self) -> bool:
+        """Whether the whole interval of a paired difference of shares lies within one percentage point of zero."""
+        return bool(self.low >= -ONE_POINT and self.high <= ONE_POINT)
+
+    def corrected(self, comparisons: int) -> Estimate:
+        """Return the estimate with its 95% interval widened to hold for several comparisons at once (Bonferroni)."""
+        if comparisons <= 1:
+            return self
+        tail = (1 - CONFIDENCE) / 2
+        factor = float(special.ndtri(tail / comparisons) / special.ndtri(tail))
+        low, high = (self.value + factor * (end - self.value) for end in (self.low, self.high))
+        return replace(self, low=low, high=high)
+
     def within(self, least: float, most: float) -> Estimate:
         """Return the estimate with its value and intervals clipped to the range from `least` to `most`."""
         ends = np.clip((self.value, self.low, self.high, self.p05, self.p95), least, most)
@@ -151,8 +183,14 @@ class Estimate:
 
 
 ROW_COLUMNS = {
-    "estimate": "value", "p05": "p05", "p95": "p95", "mc_error": "error", "low": "low", "high": "high", "runs": "runs",
-}  # fmt: skip
+    "estimate": "value",
+    "p05": "p05",
+    "p95": "p95",
+    "mc_error": "error",
+    "low": "low",
+    "high": "high",
+    "runs": "runs",
+}
 """The columns of a table of estimates, each with the part of an `Estimate` that it holds."""
 NOTHING = Estimate()
 

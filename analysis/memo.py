@@ -19,11 +19,11 @@ from docx.shared import Pt, RGBColor
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 
-from analysis.answer import Answer, long_list
-from analysis.figures.estimates import NOTES, WIDTH, height_for
+from analysis.answer import Answer, long_list, title_of
+from analysis.figures.case_chart import NOTES, WIDTH, heading_height, height_for
 from analysis.figures.frame import house_style, printable
+from analysis.phrases import capital
 from analysis.reproduction import Reproduction
-from analysis.study_answer import capital
 from environment.errors import BadInput
 from environment.user_files import user_path, write_file, write_new_file
 from experiments.identity import is_reproducible
@@ -68,7 +68,6 @@ def write_memo(
     answer: Answer,
     plot: Callable[[Axes], object],
     reproduction: Reproduction,
-    spacing: float = 0.26,
 ) -> Path:
     """Write a memo and return its path.
 
@@ -80,8 +79,6 @@ def write_memo(
         The printed answer of a result, and the method that plots it.
     reproduction
         How to repeat its runs. Any files that this takes follow the first page, as an annex.
-    spacing
-        The least distance in inches between the lines of its chart.
     """
     target = None if path is None else memo_path(path)
     page = _Page(answer.question)
@@ -99,7 +96,7 @@ def write_memo(
     page.add_text(_citation(reproduction.provenance), label="Cite as")
     page.add_text(reproduction.instructions(), label="To reproduce")
     if answer.rows:
-        page.add_chart(place, plot, spacing)
+        page.add_chart(place, plot)
     if reproduction.files and is_reproducible(reproduction.provenance):
         page.add_annex(reproduction.files)
     content = io.BytesIO()
@@ -197,7 +194,7 @@ class _Page:
             )
         table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))  # for screen readers
 
-    def add_chart(self, paragraph: Any, plot: Callable[[Axes], object], spacing: float) -> None:
+    def add_chart(self, paragraph: Any, plot: Callable[[Axes], object]) -> None:
         """Put a chart into a paragraph, as large as the rest of the page allows."""
         image = io.BytesIO()
         with house_style():
@@ -209,21 +206,22 @@ class _Page:
                     labels = [textwrap.fill(label, 64) for label in labels]
                     axes.set_yticks(axes.get_yticks(), labels)
                 spare = min(3.1 + 0.2 * len(labels), self.room / TEXT_WIDTH * width)
-                figure.set_figheight(max(height_for(labels, spacing) + _long_heading(axes), spare))
+                figure.set_figheight(max(_least_height(axes, labels), spare))
                 if 0.9 * (full := TEXT_WIDTH * figure.get_figheight() / width) <= self.room:
                     break
             FigureCanvasAgg(figure).print_figure(image, format="png", dpi=200)
         room = self.room if self.room >= SMALLEST_SCALE * full else PAGE_HEIGHT - 5 * MARGIN
         picture = paragraph.add_run().add_picture(image, height=Pt(min(full, room)))
         picture._inline.attrib.update({"distL": "0", "distR": "0"})
-        picture._inline.docPr.set("descr", printable(axes.get_title("left")).replace(r"\$", "$"))
+        picture._inline.docPr.set("descr", printable(title_of(axes)))
 
 
-def _long_heading(axes: Axes) -> float:
-    """Return the height in inches by which a chart's title and notes exceed the usual six lines."""
+def _least_height(axes: Axes, labels: Sequence[str]) -> float:
+    """Return the height in inches that the rows and the heading of a chart need."""
     notes = [text.get_text() for text in axes.texts if text.get_gid() == NOTES]
     lines = sum(text.count("\n") + 1 for text in (axes.get_title("left"), *notes))
-    return 0.17 * max(0, lines - 6)
+    has_words_on_points = any(getattr(text, "xycoords", "") == "data" for text in axes.texts)
+    return height_for(labels, 0.26 if has_words_on_points else 0.19) + heading_height(lines - 1)
 
 
 def _typeset(text: str) -> str:

@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from functools import cached_property
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 import pandas as pd
 
-from analysis.answer import Answer, Result, assuming_briefly, axes_or_new
+from analysis import phrases
+from analysis.answer import Answer, EstimateRow, Result, assuming_briefly
+from analysis.cases import Case
 from analysis.estimates import Estimate, Paired
 from analysis.estimators import FEWEST_SETS, conditional_level
 from analysis.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
 from analysis.reproduction import Reproduction
 from analysis.residuals import adjusted_survival
 from analysis.setting_words import describe_setup
-from analysis.study_answer import CLEAR, capital, early_period_notes
+from analysis.study_answer import early_period_notes
 from analysis.tables import json_rows
-from analysis.tidy import chosen_quantities, tidy_frame
 from analysis.without_effect import scenario_notes
 from environment.errors import CeasefireError
 from environment.formatting import BARE, between, counted, format_percent, format_points
@@ -99,6 +99,8 @@ class OutlookResults(Result):
     'A cease-fire has lasted 10 days with no major attack. What are its odds now?'
     """
 
+    file_stem = NAME
+
     news: News
     days: int
     scenario: Scenario
@@ -106,7 +108,7 @@ class OutlookResults(Result):
     seed: int
     histories: int
     futures: Mapping[str, pd.DataFrame]
-    _reproduction: Reproduction = field(default_factory=Reproduction.of_new_runs)
+    reproduction: Reproduction = field(default_factory=Reproduction.of_new_runs)
 
     @cached_property
     def _odds(self) -> dict[str, Odds]:
@@ -126,7 +128,7 @@ class OutlookResults(Result):
             f"lasts {self._period}\nfrom then on",
             f"risk of direct war\nwithin {self._period}",
         ]
-        rows = [[label, survival, war] for label, _, survival, war in self._rows()]
+        rows = [[case.label, _cell(case.estimate), *case.beside] for case in self._cases.values()]
         question = f"A cease-fire has lasted {self.news}. What are its odds now?"
         return Answer(question, self._sentences(), heads, rows, self._notes(), self._setup)
 
@@ -150,29 +152,19 @@ class OutlookResults(Result):
             rows, pd.Index([*self._odds], name="case"), ["survival", "p05", "p95", "war", "runs"]
         )
 
-    def tidy(self, *quantities: str) -> pd.DataFrame:
-        """Return ``survival`` and ``war_risk`` over the period ahead, with one row per case and quantity.
-
-        Parameters
-        ----------
-        *quantities : str
-            The quantities to list. The default is both.
-
-        Returns
-        -------
-        pandas.DataFrame
-            The columns of `Results.tidy`, with the rows of `summary` as the factor ``case``.
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield ``survival`` and ``war_risk`` over the period ahead, with the rows of `summary` as the factor ``case``.
 
         Examples
         --------
         >>> odds.tidy().columns.tolist()
         ['framework', 'case', 'quantity', 'estimate', 'p05', 'p95', 'mc_error']
         """
-        return tidy_frame(
-            ({"framework": self.scenario.framework.name, "case": case}, quantity, getattr(odds, quantity))
-            for case, odds in self._odds.items()
-            for quantity in chosen_quantities(quantities, Odds._fields) or Odds._fields
-        )
+        for case, odds in self._odds.items():
+            for quantity, estimate in odds._asdict().items():
+                yield EstimateRow(
+                    {"framework": self.scenario.framework.name, "case": case}, quantity, estimate
+                )
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot survival with and without the news, beside the risk of direct war.
@@ -192,49 +184,15 @@ class OutlookResults(Result):
         >>> odds.plot().get_xlabel()
         'Lasts 30 days from then on'
         """
-        from analysis.figures.beliefs import plot_outlook, rows_size
+        from analysis.figures.case_chart import plot_cases
 
-        notes = [*assuming_briefly(self._setup), *self._notes()]
-        axes = axes_or_new(ax, rows_size([*self._odds], notes))
-        return plot_outlook(
-            axes,
-            self._rows(),
-            self._finding,
-            self._period,
-            [note.replace("Brackets", "Bars") for note in notes],
-        )
+        notes = [*assuming_briefly(self._setup), *self._notes("Bars")]
+        cases, period = [*self._cases.values()], self._period
+        heads = [f"Risk of direct war\nwithin {period}"]
+        return plot_cases(ax, cases, self._finding, f"lasts {period} from then on", notes, heads)
 
-    def memo(self, path: str | Path | None = None) -> Path:
-        """Write a one-page Word memo of this answer, as `Results.memo` does.
-
-        Parameters
-        ----------
-        path : str or Path, optional
-            The file to write or replace. The default is ``memo.docx`` or, if that exists, ``memo-2.docx`` and so on.
-
-        Returns
-        -------
-        pathlib.Path
-            The path of the file.
-        """
-        from analysis.memo import write_memo
-
-        return write_memo(path, self.answer(), self.plot, self._reproduction)
-
-    def figure_files(self) -> dict[str, bytes]:
-        """Render the chart, and return its SVG, PNG and PDF files by name."""
-        from matplotlib.figure import Figure
-
-        from analysis.figures.beliefs import rows_size
-        from analysis.figures.frame import house_style, rendered
-
-        with house_style():
-            figure = Figure(
-                rows_size([*self._odds], [*assuming_briefly(self._setup), *self._notes()]),
-                layout="constrained",
-            )
-            self.plot(figure.subplots())
-            return rendered(figure, NAME, capital(self._finding), self.answer().paragraph)
+    def _reproduction(self) -> Reproduction:
+        return self.reproduction
 
     def as_json(self) -> dict[str, Any]:
         """Return what ``ceasefire outlook --format json`` prints."""
@@ -276,23 +234,33 @@ class OutlookResults(Result):
         share = format_percent(self._given.survival.value)
         return f"after {self.news}, {share} of cease-fires under {subject} last another {self._span}"
 
-    def _rows(self) -> list[tuple[str, Estimate, str, str]]:
+    @cached_property
+    def _cases(self) -> dict[str, Case]:
         labels = {
             START: "day 0: just begun",
             IN_FORCE: f"day {self.news.day:,}: still in force",
             MATCHING: f"day {self.news.day:,}: still in force, {self.news.attacks} so far",
         }
-        return [(labels[case], own, _cell(own), _cell(war, 1)) for case, (own, war) in self._odds.items()]
+        return {
+            case: Case(
+                labels[case],
+                odds.survival,
+                interval=(odds.survival.p05, odds.survival.p95),
+                beside=[_cell(odds.war_risk, 1)],
+                hollow=odds is not self._given,
+            )
+            for case, odds in self._odds.items()
+        }
 
     def _sentences(self) -> list[str]:
         (survival, war), start, reached = self._given, self._odds[START], self._odds[IN_FORCE]
         without = f"{format_percent(start.survival.value)} of new cease-fires last their first {self._span}"
         other_risk = f"{format_percent(start.war_risk.value, 1)} for a new cease-fire"
         if MATCHING in self._odds:
-            noise = "" if self._attacks_matter() else " (a difference within Monte Carlo error)"
+            qualifier = phrases.qualifier(self._difference(MATCHING, IN_FORCE))
             others = f"that reach day {self.news.day:,}"
             share = format_percent(reached.survival.value)
-            without = f"{share} of all cease-fires {others} do so{noise}, and {without}"
+            without = f"{share} of all cease-fires {others} do so{qualifier}, and {without}"
             other_risk = f"{format_percent(reached.war_risk.value, 1)} for all {others}"
         sentences = [
             f"In the model, {self._finding}{_brackets(survival, 0, '90% interval ')}.",
@@ -305,22 +273,23 @@ class OutlookResults(Result):
             )
         return sentences
 
-    def _attacks_matter(self) -> bool:
-        """Return whether knowing the number of attacks changes survival by more than Monte Carlo error."""
-        runs = pd.concat([self.futures[MATCHING], self.futures[IN_FORCE]])
-        matches = (np.arange(len(runs)) < len(self.futures[MATCHING])).astype(np.float64)
+    def _difference(self, first: str, second: str) -> Estimate:
+        """Estimate survival in one case minus that in another. The cases share their parameter sets."""
+        runs = pd.concat([self.futures[first], self.futures[second]])
+        is_first = (np.arange(len(runs)) < len(self.futures[first])).astype(np.float64)
         survival = adjusted_survival(runs)
-        change = Paired.ratio(survival * matches, matches) - Paired.ratio(
-            survival * (1 - matches), 1 - matches
-        )
-        return bool(abs(change.value) > CLEAR * change.by_block(runs[COLUMN].to_numpy()).error + 1e-9)
+        own, other = (Paired.ratio(survival * part, part) for part in (is_first, 1 - is_first))
+        difference = (own - other).by_block(runs[COLUMN].to_numpy()).to_estimate()
+        return replace(difference, runs=len(self.futures[first]))
 
-    def _notes(self) -> list[str]:
-        ranges = " and the given ranges" * bool(self.scenario.ranges)
+    def _notes(self, marks: str = "Brackets") -> list[str]:
+        sets = "calibrated parameter sets"
+        if self.scenario.ranges:
+            sets += " and the given ranges"
         error = format_points(max(odds.survival.error for odds in self._odds.values()), 1)
         faith = "" if self.scenario.values[UNMEANT] else f"{VALUES_PEACE} "
         return [
-            f"Brackets: 90% intervals over calibrated parameter sets{ranges}, weighted by how well they fit the news.",
+            f"{marks}: 90% intervals over {sets}, weighted by how well they fit the news.",
             f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed}). "
             f"Monte Carlo standard error of survival: up to {error} points.",
             f"No major attack is under way on day {self.news.day:,}. {faith}This is not a forecast.",

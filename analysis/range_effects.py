@@ -11,7 +11,7 @@ import pandas as pd
 
 from analysis.estimate_table import OWN, UKRAINE_ALONE
 from analysis.estimates import CONFIDENCE, Estimate, Floats, Paired, block_sums
-from analysis.quantities import QUANTITIES, Arm, common_replications
+from analysis.quantities import QUANTITIES, WAR, Arm, common_replications
 from experiments.parameter_sets import BLOCK, COLUMN, ordered_draws, range_draw
 from experiments.ranges import DRAWS, END_SCORE, draw_scores
 
@@ -33,13 +33,13 @@ class RangeEffect(NamedTuple):
 
     @property
     def is_clear(self) -> bool:
-        """Whether the change exceeds Monte Carlo error."""
-        return self.change.low > 0 or self.change.high < 0
+        """Whether the change is clear."""
+        return self.change.is_clear
 
-    def exceeds(self, other: RangeEffect) -> bool:
-        """Return whether the change is larger in size than another by more than Monte Carlo error."""
+    def minus(self, other: RangeEffect) -> Estimate:
+        """Estimate by how much the change is larger in size than another."""
         own, theirs = (float(np.sign(each.change.value)) * each.paired for each in (self, other))
-        return (own - theirs).to_estimate(few=0).low > 0
+        return replace((own - theirs).to_estimate(few=0), runs=self.change.runs)
 
 
 def range_effects(
@@ -85,9 +85,11 @@ def range_effects(
     ends = (ends - _at_ends(-explained, scores, covariates, [key in shared for key in keys])).by_block(draws)
     levels = np.clip(ends.value, -1.0 if over_ukraine_alone else 0.0, 1.0).reshape(-1, 2).tolist()
     confidence, effects = 1 - (1 - CONFIDENCE) / len(keys), []
+    runs = 0 if quantity == WAR else len(numbers)  # the risk of direct war is no share of runs
     for place, (key, (low, high)) in enumerate(zip(keys, levels, strict=True)):
         change = replace(ends[2 * place + 1] - ends[2 * place], value=np.float64(high - low))
-        effects.append(RangeEffect(key, low, high, change, change.to_estimate(confidence, few=0)))
+        estimate = replace(change.to_estimate(confidence, few=0), runs=runs)
+        effects.append(RangeEffect(key, low, high, change, estimate))
     return sorted(effects, key=lambda effect: -abs(effect.change.value))
 
 

@@ -2,20 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answer import Answer, Result, assuming_briefly, axes_or_new
+from analysis import phrases
+from analysis.answer import Answer, EstimateRow, Result, assuming_briefly
+from analysis.cases import Case, Cases, End
+from analysis.colours import GREY, Colour
 from analysis.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, WITHOUT_RESPONSE
+from analysis.estimates import NOTHING, Estimate
+from analysis.phrases import NO_CLEAR_DIFFERENCE, capital
 from analysis.quantities import UNMEANT, VALUES_PEACE, WAR
 from analysis.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
+from analysis.reproduction import Reproduction
 from analysis.results_folder import ResultsFolder
 from analysis.setting_words import describe_setup, setting_name, value_words
-from analysis.study_answer import StudyAnswer, capital
+from analysis.study_answer import StudyAnswer
 from analysis.tidy import MAIN, factors
 from environment.errors import BadInput, nearest
 from environment.formatting import BARE, between, format_percent, format_points, told_apart
@@ -61,6 +66,8 @@ class RangeResults(Result):
     ['At least 400 runs are needed to tell which range matters.']
     """
 
+    file_stem = NAME
+
     def __init__(
         self,
         wording: StudyAnswer,
@@ -92,10 +99,14 @@ class RangeResults(Result):
 
         table, study = self.wording.table, self.wording.study
         return range_effects(
-            table.points[self.point].arms, WAR if self.quantity == "war_risk" else table.survival, [*self.ranges],
-            [*filter(may_affect_ukraine_alone, self.ranges)], study.seed or 0, study.model_version(),
+            table.points[self.point].arms,
+            WAR if self.quantity == "war_risk" else table.survival,
+            [*self.ranges],
+            [*filter(may_affect_ukraine_alone, self.ranges)],
+            study.seed or 0,
+            study.model_version(),
             self.quantity == "contribution",
-        )  # fmt: skip
+        )
 
     def answer(self) -> Answer:
         """Return the finding, a table with one row per range, and its notes."""
@@ -117,7 +128,7 @@ class RangeResults(Result):
             "" if settings.get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT)) else f"{VALUES_PEACE} "
         )
         notes = [*self.notes(), *self.wording.limit_notes, f"{faith}This is not a forecast."]
-        if not self.effects[0].is_clear or self._rivals():
+        if not self.effects[0].is_clear or self._rivals:
             notes[-1] += f" More runs may decide: try {max(RUNS, 4 * self._runs):,}."
         return Answer(question, self.sentences(), heads, rows, notes, self.settings)
 
@@ -137,10 +148,16 @@ class RangeResults(Result):
         ['low_end', 'high_end', 'at_low', 'at_high', 'change']
         """
         rows = [
-            (*(ends_of(self.ranges[each.key]) or ()), each.at_low, each.at_high,
-             *each.change.columns("change").values(), each.change.error, each.is_clear)
+            (
+                *(ends_of(self.ranges[each.key]) or ()),
+                each.at_low,
+                each.at_high,
+                *each.change.columns("change").values(),
+                each.change.error,
+                each.is_clear,
+            )
             for each in self.effects
-        ]  # fmt: skip
+        ]
         return pd.DataFrame(rows, pd.Index([each.key for each in self.effects], name="setting"), [*COLUMNS])
 
     def plot(self, ax: Axes | None = None) -> Axes:
@@ -161,54 +178,57 @@ class RangeResults(Result):
         >>> ranking.plot().get_xlabel()
         '30-day survival'
         """
-        from analysis.figures.beliefs import plot_tornado, rows_size
+        from analysis.figures.case_chart import plot_cases
 
-        bars = [
-            (self.label(each), (each.at_low, each.at_high), self.levels(each), self.ends(each), self.change(each),
-             each.is_clear)
-            for each in self.effects
-        ]  # fmt: skip
-        notes = [*self.notes(), *assuming_briefly(self._fixed_settings)]
-        axes = axes_or_new(ax, rows_size([bar[0] for bar in bars], notes))
-        return plot_tornado(axes, bars, self.finding(), self._noun, notes, self.quantity)
+        cases, notes = [*self.cases.cases.values()], [*self.notes(), *assuming_briefly(self._fixed_settings)]
+        name, heads = self._noun.removeprefix("the "), ["Change,\npercentage points"]
+        if self.quantity == "contribution":
+            return plot_cases(ax, cases, self.finding(), f"{name}, percentage points", notes, heads, "change")
+        return plot_cases(ax, cases, self.finding(), name, notes, heads)
 
-    def memo(self, path: str | Path | None = None) -> Path:
-        """Write a one-page Word memo of this answer, as `Results.memo` does.
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the quantity at both ends of each range, and its change. Only the change has an error."""
+        for effect in self.effects:
+            low_end, high_end = ends_of(self.ranges[effect.key]) or ()
+            place = {"setting": effect.key, "low_end": low_end, "high_end": high_end}
+            stages = {
+                "at_low": Estimate(effect.at_low),
+                "at_high": Estimate(effect.at_high),
+                "change": effect.change,
+            }
+            for case, estimate in stages.items():
+                yield EstimateRow({**place, "case": case}, self.quantity, estimate)
 
-        Parameters
-        ----------
-        path : str or Path, optional
-            The file to write or replace. The default is ``memo.docx`` or, if that exists, ``memo-2.docx`` and so on.
-
-        Returns
-        -------
-        pathlib.Path
-            The path of the file.
-        """
-        from analysis.memo import write_memo
-        from analysis.reproduction import Reproduction
-
+    def _reproduction(self) -> Reproduction:
         assert self._source is not None
         reproduction = Reproduction.of_folder(self._source())
         reproduction.remark = (
             f"The command writes this table to {NAME}.csv (point {self.point}, quantity {self.quantity})."
         )
-        return write_memo(path, self.answer(), self.plot, reproduction)
+        return reproduction
 
-    def figure_files(self) -> dict[str, bytes]:
-        """Render the chart, and return its SVG, PNG and PDF files by name."""
-        from matplotlib.figure import Figure
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """The ranges by their place in `effects`, compared by the size of their change."""
+        return Cases(
+            dict(enumerate(map(self._case, self.effects))),
+            lambda first, second: self.effects[first].minus(self.effects[second]),
+            order="largest",
+        )
 
-        from analysis.figures.beliefs import rows_size
-        from analysis.figures.frame import house_style, rendered
-
-        with house_style():
-            size = rows_size(
-                [*map(self.label, self.effects)], [*self.notes(), *assuming_briefly(self._fixed_settings)]
-            )
-            figure = Figure(size, layout="constrained")
-            self.plot(figure.subplots())
-            return rendered(figure, NAME, capital(self.finding()), " ".join(self.sentences()))
+    def _case(self, effect: RangeEffect) -> Case:
+        (at_low, at_high), (low_end, high_end) = self.levels(effect), self.ends(effect)
+        colour = Colour.HARM if self.quantity == "war_risk" else Colour.PLAN
+        return Case(
+            self.label(effect),
+            effect.change,
+            beside=[self.change(effect)],
+            colour=colour if effect.is_clear else GREY,
+            arrow=(
+                End(effect.at_low, at_low, f"at {low_end}"),
+                End(effect.at_high, at_high, f"at {high_end}"),
+            ),
+        )
 
     @property
     def settings(self) -> str:
@@ -234,9 +254,12 @@ class RangeResults(Result):
         others = {"contribution": f"the {CONTRIBUTION}", "war_risk": "the yearly risk of direct war"}
         return others.get(self.quantity, self.wording.survival_name)
 
-    def _rivals(self) -> list[RangeEffect]:
-        first, *others = self.effects
-        return [other for other in others if not first.exceeds(other)]
+    @cached_property
+    def _rivals(self) -> list[int]:
+        """The ranges that are tied with the first. For the risk of direct war, a lead need not be a whole point."""
+        if self.quantity != "war_risk":
+            return self.cases.rivals
+        return [other for other in self.cases.rivals if not self.cases.lead(0, other).is_clear]
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
@@ -251,38 +274,57 @@ class RangeResults(Result):
         if not others:
             verb = "depends" if first.is_clear else "does not clearly depend"
             return f"{subject} {verb} on {setting_name(first.key)}"
-        if first.is_clear and not self._rivals():
+        if first.is_clear and not self._rivals:
             return f"{subject} depends most on {setting_name(first.key)}"
-        if first.is_clear and others[0].is_clear and [each.key for each in self._rivals()] == [others[0].key]:
+        if first.is_clear and others[0].is_clear and self._rivals == [1]:
             both = f"{setting_name(first.key)} and {setting_name(others[0].key)}"
-            return f"{subject} depends {'most on' if others[1:] else 'on both'} {both}; these runs cannot rank the two"
+            lead = self.cases.lead(0, 1)
+            tie = phrases.tie(NOTHING if self.quantity == "war_risk" else lead, "the two effects")
+            return f"{subject} depends {'most on' if others[1:] else 'on both'} {both}; {tie}"
         return f"these runs cannot tell which range matters most for {subject}"
 
     def sentences(self) -> list[str]:
-        """Return the finding, and the two largest changes that exceed Monte Carlo error."""
+        """Return the finding, and the two largest changes that are clear."""
         finding = self.finding()
-        opening = "In the model" + " and over the given ranges" * (len(self.effects) > 1)
+        opening = "In the model and over the given ranges" if len(self.effects) > 1 else "In the model"
         sentences = [f"{capital(finding)}." if finding.startswith("these") else f"{opening}, {finding}."]
+        subject = "Survival" if self.quantity == "survival" else capital(self._noun)
         for each in [each for each in self.effects if each.is_clear][:2]:
-            (start, end), (low, high) = self.levels(each), self.ends(each)
-            verb = "rises" if each.change.value > 0 else "falls"
-            move = f"stays near {start}" if start == end else f"{verb} from {start} to {end}"
-            move += " percentage points" * (self.quantity == "contribution")
-            subject = (
-                "It" if sentences[1:] else "Survival" if self.quantity == "survival" else capital(self._noun)
+            low, high = self.ends(each)
+            sentences.append(
+                f"{self._course(subject, each)} as {setting_name(each.key)} goes from {low} to {high}."
             )
-            sentences.append(f"{subject} {move} as {setting_name(each.key)} goes from {low} to {high}.")
-        if unclear := [setting_name(each.key) for each in self.effects if not each.is_clear]:
-            which = f"each {'other ' * bool(sentences[1:])}range" if unclear[1:] else unclear[0]
-            sentences.append(f"The effect of {which} is within Monte Carlo error.")
+            subject = "It"
+        unclear = [setting_name(each.key) for each in self.effects if not each.is_clear]
+        if len(unclear) == 1:
+            sentences.append(f"These runs show {NO_CLEAR_DIFFERENCE} over the range of {unclear[0]}.")
+        elif unclear:
+            which = "any other range" if sentences[1:] else "any of the ranges"
+            sentences.append(f"These runs show {NO_CLEAR_DIFFERENCE} over {which}.")
         return sentences[:3]
+
+    def _course(self, subject: str, effect: RangeEffect) -> str:
+        """Return a clause on a clear change between the ends of a range."""
+        if self.quantity == "survival":
+            return phrases.change(subject, effect.at_low, effect.at_high, effect.change)
+        start, end = self.levels(effect)
+        course = (
+            f"stays near {start}"
+            if start == end
+            else f"{phrases.direction(effect.change)} from {start} to {end}"
+        )
+        return (
+            f"{subject} {course} percentage points"
+            if self.quantity == "contribution"
+            else f"{subject} {course}"
+        )
 
     def notes(self) -> list[str]:
         """Return the notes on the method, and the caveats of the frameworks."""
         return [
             f"Values: {self._noun}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
             "all else that is uncertain.",
-            "Brackets: simultaneous 95% Monte Carlo intervals. A change whose interval includes 0 may be noise.",
+            f"Brackets: simultaneous 95% Monte Carlo intervals. One that includes 0 shows {NO_CLEAR_DIFFERENCE}.",
             *self.wording.study.caveats(),
         ]
 
@@ -302,8 +344,9 @@ class RangeResults(Result):
     def change(self, effect: RangeEffect) -> str:
         """Return the change over a range, with its interval, in percentage points."""
         change, digits = effect.change, 1 + (self.quantity == "war_risk")
+        size = format_points(change.value, digits, signed=True)
         interval = between(change.low, change.high, digits, BARE, format_points) if change.error else ""
-        return format_points(change.value, digits, signed=True) + f" ({interval})" * bool(interval)
+        return f"{size} ({interval})" if interval else size
 
 
 def ranged_points(wording: StudyAnswer) -> Mapping[int, dict[str, str]]:

@@ -3,12 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import cached_property
+from dataclasses import replace
+from functools import cached_property, partial
 
 import pandas as pd
 
+from analysis import phrases
+from analysis.answer import Answer
+from analysis.cases import Case, Cases
+from analysis.colours import GREY, Colour
 from analysis.estimate_table import FIRST_CASE, OWN, WAR
-from analysis.estimates import Estimate
+from analysis.estimates import NOTHING, Estimate
+from analysis.phrases import NO_CLEAR_DIFFERENCE, UNCLEAR_MARK, capital
 from analysis.study_answer import Line, StudyAnswer
 from environment.formatting import (
     between,
@@ -26,10 +32,6 @@ MOST_RANKED = 14
 """The number of cases that the table and the chart show, besides the first."""
 WORTHWHILE = 0.05
 """The gain in survival for which the answer names the cheapest case."""
-UNSEEN = 3
-"""A clear change amounts to more than this many runs, since a sample can miss rarer events (the rule of three)."""
-NOISE = "*"
-"""Marks a change that is within Monte Carlo noise."""
 
 
 class Ranking(StudyAnswer):
@@ -48,18 +50,45 @@ class Ranking(StudyAnswer):
         """Return survival in a case minus that in the first case."""
         return self.table.get(self.table.survival, point, FIRST_CASE)
 
-    @cached_property
-    def ranked(self) -> list[int]:
-        """All design points but the first, in the order of the ranking."""
-        others = [point for point in self.table.points if point]
-        return sorted(
-            others, key=lambda point: round(self.change(point).value, 8), reverse=not self.of_losses
+    def case(self, line: Line) -> Case:
+        """Return a line of the table as a case whose estimate is its change in survival."""
+        point, change = line.point, self.change(line.point)
+        war, cost = (self.row(line, key) for key in (WAR, COST))
+        others = [format_percent(war.value, 1), fixed(cost.value, 0)]
+        if not point:
+            return Case(
+                "unchanged" if self.of_losses else line.label, NOTHING, beside=["", *others], colour=GREY
+            )
+        size = format_points(change.value, 1, signed=True)
+        return Case(
+            self.at(point) if self.of_losses else line.label,
+            change,
+            war,
+            phrase=self.at(point),
+            interval=self.interval(change),
+            beside=[size if change.is_clear else size + UNCLEAR_MARK, *others],
+            colour=Colour.PLAN if change.is_clear else GREY,
+            hollow=not change.is_clear,
         )
 
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """All design points but the first, compared by their change in survival."""
+        return Cases(
+            {point: self.case(Line(self.label(point), point)) for point in self.table.points if point},
+            partial(self.table.between, self.table.survival),
+            partial(self.table.between, WAR),
+            "lowest" if self.of_losses else "highest",
+        )
+
+    @property
+    def ranked(self) -> list[int]:
+        """All design points but the first, in the order of the ranking."""
+        return self.cases.ranked
+
     def is_clear(self, point: int) -> bool:
-        """Return whether a change in survival exceeds Monte Carlo noise, with Bonferroni's correction for all cases."""
-        change = self.change(point)
-        return change.low * change.high > 0 and abs(change.value) * change.runs > UNSEEN
+        """Return whether a change in survival is clear, with Bonferroni's correction for all cases."""
+        return self.change(point).is_clear
 
     @cached_property
     def worthwhile(self) -> list[int]:
@@ -126,7 +155,7 @@ class Ranking(StudyAnswer):
             return estimated(row.value, row.low, row.high, 0)
         digits = int(quantity == WAR or bool(baseline))
         value = format_points(row.value, 1, signed=True) if baseline else format_percent(row.value, digits)
-        mark = NOISE if baseline and not self.is_clear(line.point) else ""
+        mark = UNCLEAR_MARK if baseline and not self.is_clear(line.point) else ""
         return " ".join(filter(None, (value, between(row.low, row.high, digits, style=format_points), mark)))
 
     def at(self, point: int) -> str:
@@ -140,31 +169,43 @@ class Ranking(StudyAnswer):
         if not self._leaders:
             return f"no case clearly {'lowers' if self.of_losses else 'raises'} {self.survival_name} in these runs"
         first = self._leaders[0]
-        verb = ("falls" if self.of_losses else "rises") + " most" * (
-            first == self.ranked[0] != self.ranked[-1]
-        )
-        before, after = told_apart(self._survival(0), self._survival(first))
-        return f"{self.survival_name} {verb} {self.at(first)}: from {before} to {after}"
+        before, after, change = self._survival(0), self._survival(first), self.change(first)
+        if not change.is_substantial:
+            return f"{phrases.change(self.survival_name, before, after, change)} {self.at(first)}"
+        verb = phrases.direction(change)
+        if first == self.cases.best and len(self.ranked) > 1:
+            verb += " most"
+        old, new = told_apart(before, after)
+        return f"{self.survival_name} {verb} {self.at(first)}: from {old} to {new}"
+
+    def answer(self) -> Answer:
+        """Return the usual answer. It also says so if the cases that tie for first place differ in their risk."""
+        answer = super().answer()
+        if not (war := self.cases.war_clause()):
+            return answer
+        first, *others = answer.sentences
+        remark = f"Among the cases that are tied for first place, {war}."
+        return replace(answer, sentences=[first, " ".join([*others[:1], remark]), *others[1:]])
 
     def sentences(self) -> list[str]:
         """Return the case that ranks first, the next one and, for gains, the cheapest one that is worthwhile."""
-        opening = "In the model" if self.calibrated else "In the model at fixed parameters"
+        first = f"{self.opening}, {self.finding()}"
         if not self._leaders:
-            return [f"{opening}, {self.finding()}.", "More runs would show smaller changes."]
-        size = self.in_points(self.change(self._leaders[0]).times(-1 if self.of_losses else 1))
-        return [f"{opening}, {self.finding()}, or by {size}.", *self._second(), *self._cheapest()]
+            return [f"{first}.", "More runs would show smaller changes."]
+        change = self.change(self._leaders[0])
+        if change.is_substantial:
+            first += f", or by {self.in_points(change.times(-1 if self.of_losses else 1))}"
+        return [f"{first}.", *self._second(), *self._cheapest()]
 
     def _second(self) -> Iterator[str]:
         first, *others = self._leaders
         noun = "loss" if self.of_losses else "gain"
         if others:
-            apart = self._is_clear(first, others[0]) or self._is_clear(others[0], first)
-            yield (
-                f"The next clear {noun} is {self._size(others[0])} points, "
-                f"{self.at(others[0])}{'' if apart else '; these runs cannot tell which of the two is larger'}."
-            )
+            second = f"The next clear {noun} is {self._size(others[0])} points, {self.at(others[0])}"
+            lead = self.cases.lead(first, others[0])
+            yield f"{second}." if lead.is_substantial else f"{second}; {phrases.tie(lead, 'the two')}."
         elif len(self.ranked) > 1:
-            yield f"No other {noun} exceeds Monte Carlo noise."
+            yield f"No other {noun} is clear."
 
     def _size(self, point: int) -> str:
         size = abs(self.change(point).value)
@@ -183,23 +224,23 @@ class Ranking(StudyAnswer):
         if not others:
             yield f"The only clear gain of {enough}, and so the cheapest, comes {self.at(first)}; {cost}."
             return
-        tie = (
-            ""
-            if self.table.between(COST, others[0], first).low > 0
-            else " (the next cheapest is within noise)"
+        cheapest = (
+            f"Of the {len(self.worthwhile)} gains of {enough}, the cheapest comes {self.at(first)}; {cost}"
         )
-        yield (
-            f"Of the {len(self.worthwhile)} gains of {enough}, the cheapest comes {self.at(first)}; "
-            f"{cost}{tie}."
-        )
+        if self.table.between(COST, others[0], first).monte_carlo.is_clear:
+            yield f"{cheapest}."
+        else:
+            yield f"{cheapest} (with {NO_CLEAR_DIFFERENCE} from the next cheapest)."
 
-    def basis_note(self) -> str:
-        """Return the sentences on the runs, the brackets, the mark for noise and the cases that are not shown."""
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return the sentences on the runs, the intervals, the mark for unclear changes and the cases not shown."""
         runs = min(len(point.arms[OWN]) for point in self.table.points.values())
-        widened = f", simultaneous for the {len(self.ranked)} changes" * (len(self.ranked) > 1)
+        intervals = f"{self.interval_name}s"
+        if len(self.ranked) > 1:
+            intervals += f", simultaneous for the {len(self.ranked)} changes"
         note = (
-            f"Brackets: {self.interval_name}s{widened} ({runs:,} runs {self.basis_words}, seed {self.study.seed}). "
-            f"{NOISE} Within noise, or based on too few runs."
+            f"{marks}: {intervals} ({runs:,} runs {self.basis_words}, seed {self.study.seed}). "
+            f"{UNCLEAR_MARK} {capital(NO_CLEAR_DIFFERENCE)} in these runs."
         )
         if rest := self.ranked[MOST_RANKED:]:
             clear = sum(map(self.is_clear, rest)) or "none"

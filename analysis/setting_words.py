@@ -176,11 +176,13 @@ def _clause(key: str, value: object) -> str:
             phrase = phrase.replace(" on {value}", " {value}")
         return str(phrase.format(value=words, **setting.names))
     if name.startswith("whether ") and words in ("yes", "no"):
-        return "it is not the case that " * (words == "no") + name.removeprefix("whether ")
+        statement = name.removeprefix("whether ")
+        return statement if words == "yes" else f"it is not the case that {statement}"
     if name.startswith(QUESTIONS):
         return f"the setting for {name} is {words}"
-    is_choice = setting.unit == "choice" and key != "violator"
-    return f"{name}{',' * (', ' in name)} is {f'“{words}”' if is_choice else words}"
+    if setting.unit == "choice" and key != "violator":
+        words = f"“{words}”"
+    return f"{name}, is {words}" if ", " in name else f"{name} is {words}"
 
 
 def _setting(key: str) -> _Setting:

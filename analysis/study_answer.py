@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import math
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, NamedTuple
 
 import pandas as pd
 
+from analysis import phrases
 from analysis.answer import Answer, Clauses
+from analysis.cases import COLOURS, Case, Cases
 from analysis.estimate_table import (
     CALIBRATED,
     CONTRIBUTION,
@@ -25,6 +26,7 @@ from analysis.estimate_table import (
 from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
+from analysis.phrases import capital
 from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, VALUES_PEACE, YEAR
 from analysis.setting_words import (
     describe_settings,
@@ -36,6 +38,7 @@ from analysis.without_effect import study_notes
 from environment.formatting import (
     BARE,
     between,
+    counted,
     format_percent,
     format_points,
     listed,
@@ -51,8 +54,6 @@ from experiments.study import Study, default_question
 
 MOST_ROWS = 12
 """Maximum number of design points in the table. Larger studies show those with the highest and lowest survival."""
-CLEAR = 2.0
-"""Number of Monte Carlo standard errors that a difference must exceed to be stated as a rise or a fall."""
 CALIBRATED_SETS = "calibrated parameter sets"
 
 
@@ -224,9 +225,9 @@ class StudyAnswer:
     def period(self) -> str:
         """The time that survival refers to: "a year", "60 days", or "to the horizon" if the points differ in it."""
         days, *others = {point.days for point in self.table.points.values()}
-        return (
-            "to the horizon" if others else "a year" if days == YEAR else f"{days:,g} day{'s' * (days != 1)}"
-        )
+        if others:
+            return "to the horizon"
+        return "a year" if days == YEAR else counted(days, "day", spec=",g")
 
     @property
     def survival_name(self) -> str:
@@ -267,7 +268,7 @@ class StudyAnswer:
         low, high = self.interval(row)
         if math.isnan(low) or low == high:
             return ""
-        name = f"{self.interval_name} " * named
+        name = f"{self.interval_name} " if named else ""
         return f" ({name}{between(low, high, digits, BARE, format_points)})"
 
     @cached_property
@@ -290,7 +291,7 @@ class StudyAnswer:
             values = {number: float(point.values[self.axis]) for number, point in points.items()}
             nobody = self.axis == RELIABILITY
             return min(values, key=lambda k: (nobody and values[k] == 0, abs(values[k] - usual)))
-        return max(points, key=self._survival)
+        return self.cases.ranked[0]
 
     def subject(self, point: int) -> str:
         """Return the framework of a design point as a sentence names it."""
@@ -321,86 +322,138 @@ class StudyAnswer:
         at = self.table.points[point]
         return UKRAINE_ALONE in at.arms and at.framework not in WITHOUT_RESPONSE
 
+    def case(self, line: Line) -> Case:
+        """Return a line of the table as a case to compare or to plot."""
+        key = self.table.survival
+        survival, war = self.row(line, key), self.row(line, WAR)
+        if line.arm:
+            return Case(line.label, survival, interval=self.interval(survival), colour=COLOURS[line.arm])
+        own_baselines = [arm for arm in (MONITORING_ONLY, UKRAINE_ALONE) if arm not in self.shared_baselines]
+        return Case(
+            self.title(line),
+            survival,
+            war,
+            phrase=self.at(line.point),
+            interval=self.interval(survival),
+            beside=[format_percent(war.value, 1) + self.brackets(war, 1) if war.is_known else ""],
+            baselines={arm: self.row(line._replace(arm=arm), key).value for arm in own_baselines},
+        )
+
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """The design points that the table shows, compared by survival."""
+        return Cases(
+            {line.point: self.case(line) for line in self.lines if not line.arm},
+            partial(self.table.between, self.table.survival),
+            partial(self.table.between, WAR),
+            count=len(self.table.points),
+        )
+
+    @property
+    def opening(self) -> str:
+        """The words with which an answer begins."""
+        return "In the model" if self.calibrated else "In the model at fixed parameters"
+
     def sentences(self) -> list[str]:
         """Return the answer in at most three sentences."""
-        points = [*self.table.points]
-        opening = "In the model" if self.calibrated else "In the model at fixed parameters"
-        if self.table.parameters == ("framework",) and len(points) == 2:
-            return [
-                f"{opening}, {self.finding()}{self._baselines(points[0])}.",
-                *self._two_frameworks(*points),
-            ]
-        if len(points) == 1 or self.table.parameters == ("framework",):
-            first = f"{opening}, {self.finding()}{self._baselines(self.named)}{self._runner_up()}."
-            place = "" if len(points) == 1 else "under that framework, "
+        point, count = self.named, len(self.table.points)
+        if count == 1:
+            first = f"{self.finding()}{self._baselines(point)}"
+            further = [self._gain(point, ""), self._risk(point)]
+        elif self.table.parameters != ("framework",):
+            first, further = self.finding(), self._on_named_point()
+        elif count == 2:
+            first = f"{self._two_levels(*self.cases.ranked)}{self._baselines(point)}"
+            further = self._two_frameworks(*self.cases.ranked)
+        elif self.cases.best is not None:
+            first = f"{self.finding()}{self._baselines(point)}"
+            further = [self._gain(point, "under that framework, "), self._risk(point)]
         else:
-            first = f"{opening}, {self.finding()}."
-            case = self.at(self.named)
-            case = "in the best case" if not self.axis and first.endswith(f" {case}.") else case
-            place = f"{case}, {self._share(self.named)} of cease-fires last {self.period}"
-            place += f"{self._baselines(self.named, (MONITORING_ONLY,))}, and "
-        return [
-            first,
-            *(capital(text) for text in (self._gain(self.named, place), self._risk(self.named)) if text),
-        ]
+            first = f"{self._lasting(point)}{self._baselines(point)}"
+            further = [self._tied_frameworks(), self._gain(point, f"{self.at(point)}, ")]
+        return [f"{self.opening}, {first}.", *(capital(text) for text in further if text)]
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the main figure."""
-        points = [*self.table.points]
-        lasting = (
-            f"{self._share(self.named)} of cease-fires last {self.period} under {self.subject(self.named)}"
-        )
-        if len(points) == 1:
-            return lasting
-        if self.table.parameters == ("framework",):
-            others = [point for point in points if point != self.named]
-            if len(others) == 1:
-                return f"{lasting} and {self._share(others[0])} under {self.subject(others[0])}"
-            return f"{lasting}, the best of {len(points)} frameworks"
-        worst, best = min(points, key=self._survival), max(points, key=self._survival)
-        lowest, highest = told_apart(self._survival(worst), self._survival(best))
-        if self.axis:
-            first, *_, last = sorted(
-                points, key=lambda point: self.table.points[point].values[str(self.axis)]
-            )
-            along = f"as {self._noun(self.axis)} goes from {self.label(first)} to {self.label(last)}"
-            low, high = sorted((first, last), key=self._survival)
-            start, end = told_apart(self._survival(first), self._survival(last))
-            if (
-                start != end
-                and self._is_clear(high, low)
-                and not self._is_clear(best, high)
-                and not self._is_clear(low, worst)
-            ):
-                verb = "rises" if high == last else "falls"
-                return f"{self.survival_name} {verb} from {start} to {end} {along}"
-        if not self._is_clear(best, worst):
-            span = " to ".join(dict.fromkeys((self._share(worst), self._share(best))))
-            return f"{self.survival_name} is {span}, and these runs show no clear difference between the settings"
-        if lowest == highest:
-            return f"{self.survival_name} is {lowest} at all settings"
-        return f"{self.survival_name} ranges from {lowest} {self.at(worst)} to {highest} {self.at(best)}"
+        count = len(self.table.points)
+        if count == 1:
+            return self._lasting(self.named)
+        if self.table.parameters != ("framework",):
+            return self._trend or self._spread()
+        first, second, *_ = self.cases.ranked
+        if count > 2 and self.cases.best is not None:
+            return f"{self._lasting(first)}, the best of {count} frameworks"
+        return self._two_levels(first, second) + phrases.qualifier(self.cases.lead(first, second))
 
-    def _is_clear(self, higher: int, lower: int) -> bool:
-        """Return whether survival at one design point exceeds that at another by more than Monte Carlo error."""
-        row = self.table.between(self.table.survival, higher, lower)
-        return higher != lower and row.value > CLEAR * row.error
+    def _lasting(self, point: int) -> str:
+        return f"{self._share(point)} of cease-fires last {self.period} under {self.subject(point)}"
+
+    def _two_levels(self, first: int, second: int) -> str:
+        return f"{self._lasting(first)} and {self._share(second)} under {self.subject(second)}"
+
+    @cached_property
+    def _trend(self) -> str:
+        """A clause on how survival changes along the swept number; empty unless its extremes lie at the ends."""
+        if not self.axis:
+            return ""
+        key, cases = self.axis, self.cases
+        first, *_, last = sorted(self.table.points, key=lambda point: self.table.points[point].values[key])
+        low, high = sorted((first, last), key=self._survival)
+        best, *_, worst = cases.ranked
+        gain = cases.lead(high, low)
+        if not gain.is_clear or cases.lead(best, high).is_clear or cases.lead(low, worst).is_clear:
+            return ""
+        difference = gain if high == last else gain.times(-1)
+        change = phrases.change(self.survival_name, self._survival(first), self._survival(last), difference)
+        return f"{change} as {self._noun(key)} goes from {self.label(first)} to {self.label(last)}"
+
+    def _spread(self) -> str:
+        best, *_, worst = self.cases.ranked
+        lead = self.cases.lead(best, worst)
+        if lead.is_substantial:
+            lowest, highest = told_apart(self._survival(worst), self._survival(best))
+            return f"{self.survival_name} ranges from {lowest} {self.at(worst)} to {highest} {self.at(best)}"
+        span = " to ".join(dict.fromkeys((self._share(worst), self._share(best))))
+        return f"{self.survival_name} is {span}, and {phrases.tie(lead, 'the settings')}"
+
+    def _on_named_point(self) -> list[str]:
+        """Return the sentences on the design point that a sweep describes, and on the risks of any tied with it."""
+        point, cases = self.named, self.cases
+        place = self.at(point)
+        if not self.axis and cases.best is not None and self.finding().endswith(f" {place}"):
+            place = "in the best case"
+        level = f"{self._share(point)} of cease-fires last {self.period}"
+        gain = self._gain(point, f"{place}, {level}{self._baselines(point, (MONITORING_ONLY,))}, and ")
+        if self._trend or not (war := cases.war_clause()):
+            return [gain, self._risk(point)]
+        if cases.ranked[-1] in cases.rivals:  # the finding has stated the tie
+            return [gain, f"however, {war}."]
+        return [gain, f"among the cases that are tied for the highest survival, {war}."]
+
+    def _tied_frameworks(self) -> str:
+        first, second, *_ = self.cases.ranked
+        rival = f"{self.subject(second)} ({self._share(second)})"
+        tie = phrases.tie(self.cases.lead(first, second), "that framework", rival)
+        war = self.cases.war_clause()
+        return f"{tie}, but {war}." if war else f"{tie}."
 
     def at(self, point: int) -> str:
         """Return a design point as a phrase: "at 50% reliability"."""
-        phrases: list[str] = []
+        parts: list[str] = []
         settings: dict[str, Any] = {}
         for key, value in self.table.points[point].values.items():
             if key == "framework":
-                phrases.append(f"under {self.subject(point)}")
+                parts.append(f"under {self.subject(point)}")
             elif key in self.study.named:
-                follows_label = bool(phrases) and phrases[-1].startswith(("for ", "and "))
-                phrases.append(f"{'and' if follows_label else 'for'} “{value}”")
+                follows_label = bool(parts) and parts[-1].startswith(("for ", "and "))
+                parts.append(f"{'and' if follows_label else 'for'} “{value}”")
             elif key == RELIABILITY and not ends_of(value):
-                phrases.append(f"at {self._value(key, value)} reliability")
+                parts.append(f"at {self._value(key, value)} reliability")
             else:
                 settings |= self.study.meant(key, self._grid[point][key])
-        return " ".join([*phrases, *([f"if {describe_settings(settings)}"] if settings else [])])
+        if settings:
+            parts.append(f"if {describe_settings(settings)}")
+        return " ".join(parts)
 
     def _baselines(self, point: int, arms: tuple[str, ...] = (UKRAINE_ALONE, MONITORING_ONLY)) -> str:
         known = [
@@ -409,12 +462,6 @@ class StudyAnswer:
             if not math.isnan(self._survival(point, arm))
         ]
         return f", compared with {' and '.join(known)}" if known else ""
-
-    def _runner_up(self) -> str:
-        others = [point for point in self.table.points if point != self.named]
-        if not others or self._is_clear(self.named, second := max(others, key=self._survival)):
-            return ""
-        return f"; its lead over {self.subject(second)} is within Monte Carlo error"
 
     def _gain(self, point: int, place: str) -> str:
         baseline = UKRAINE_ALONE if self._has_contribution(point) else MONITORING_ONLY
@@ -436,22 +483,25 @@ class StudyAnswer:
     def _yearly(self, row: Estimate) -> str:
         return f"{format_percent(row.value, 1)} per year{self.brackets(row, 1)}"
 
-    def _two_frameworks(self, *points: int) -> list[str]:
-        other = next(point for point in points if point != self.named)
-        row = self.table.between(self.table.survival, self.named, other)
-        unclear = "" if self._is_clear(self.named, other) else ", which is within Monte Carlo error"
-        sentences = [f"The difference between the two is {self.in_points(row)}{unclear}."] * row.is_known
-        first, second = (self.table.get(WAR, point) for point in (self.named, other))
-        if first.value > 0 or second.value > 0:
+    def _two_frameworks(self, first: int, second: int) -> list[str]:
+        lead, sentences = self.cases.lead(first, second), []
+        if lead.is_substantial:
+            sentences.append(f"The difference between the two is {self.in_points(lead)}.")
+        elif war := self.cases.war_clause():
+            return [f"{phrases.tie(lead, 'the two')}.", f"However, {war}."]
+        else:
+            sentences.append(f"{phrases.tie(lead, 'the two')}.")
+        own, other = (self.table.get(WAR, point) for point in (first, second))
+        if own.value > 0 or other.value > 0:
             sentences.append(
-                f"The risk of direct war is {self._yearly(first)} under the first and {self._yearly(second)} "
+                f"The risk of direct war is {self._yearly(own)} under the first and {self._yearly(other)} "
                 "under the second."
             )
         return sentences
 
-    def notes(self) -> list[str]:
+    def notes(self, marks: str = "Brackets") -> list[str]:
         """Return the notes below the table: intervals, Monte Carlo error, assumptions and framework caveats."""
-        notes = (self.basis_note(), self._error_note(), self.assumption_note())
+        notes = (self.basis_note(marks), self._error_note(), self.assumption_note())
         return [*filter(None, notes), *self.limit_notes, *self.study.caveats()]
 
     @cached_property
@@ -467,23 +517,24 @@ class StudyAnswer:
                 return notes
         return []
 
-    def basis_note(self) -> str:
-        """Return a sentence on the kind and the number of runs, and on what the brackets mean."""
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return a sentence on the kind and the number of runs, and on what the `marks` of the intervals mean."""
         arms = [point.arms[OWN] for point in self.table.points.values()]
         least, most = min(map(len, arms)), max(map(len, arms))
         runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
         size = f"{runs} runs, seed {self.study.seed}"
         if len(arms) > MOST_ROWS:
             size += f"; the table has the {MOST_ROWS // 2} best and worst of {len(arms):,} design points"
-        brackets = "Brackets" if self._has_all_intervals else "Brackets, where runs suffice"
+        brackets = marks if self._has_all_intervals else f"{marks}, where runs suffice"
         if not self.calibrated:
             return f"{brackets}: 95% Monte Carlo intervals at fixed parameters ({size})."
         sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
         if sets < FEWEST_SETS:
             needed = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
             return f"Too few runs for an interval over {self.sets} ({size}); it takes {needed}."
-        ranges = " and the given 90% ranges" * bool(self.ranges)
-        return f"{brackets}: 90% intervals over {sets} {self.sets}{ranges} ({size})."
+        if self.ranges:
+            return f"{brackets}: 90% intervals over {sets} {self.sets} and the given 90% ranges ({size})."
+        return f"{brackets}: 90% intervals over {sets} {self.sets} ({size})."
 
     @cached_property
     def _has_all_intervals(self) -> bool:
@@ -501,7 +552,8 @@ class StudyAnswer:
         for name, baseline in (("survival", ""), (f"the {CONTRIBUTION}", UKRAINE_ALONE)):
             errors = [error for line in self.lines if (error := self.row(line, key, baseline).error) > 0]
             if errors and self.calibrated:
-                parts.append(f"{format_points(max(errors), 1)} {'points ' * (not parts)}in {name}")
+                error = format_points(max(errors), 1)
+                parts.append(f"{error} in {name}" if parts else f"{error} points in {name}")
         return f"Monte Carlo standard error: up to {' and '.join(parts)}." if parts else ""
 
     @property
@@ -547,10 +599,3 @@ def format_value(key: str, value: object) -> str:
             f"{significant(100 * value, 4)}%" if is_reliability(key) and value >= 0 else significant(value, 6)
         )
     return str(value)
-
-
-def capital(text: str) -> str:
-    """Return a text with its first letter in upper case, unless its first word has capitals of its own (eFP)."""
-    if any(letter.isupper() for letter in re.split(r"[\s-]", text)[0]):
-        return text
-    return text[:1].upper() + text[1:]

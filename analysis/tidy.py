@@ -101,6 +101,17 @@ def _factor(study: Study, key: str, value: Any) -> tuple[str, Any]:
     return f"{key}_value" if key in COLUMNS else key, value
 
 
+def wide_frame(rows: Iterable[tuple[Mapping[str, Any], str, Estimate]]) -> pd.DataFrame:
+    """Return the values of some (factors, quantity, estimate) rows, with one row per case and column per quantity."""
+    cases: dict[tuple[Any, ...], dict[str, Any]] = {}
+    names: dict[str, None] = {}
+    for place, quantity, estimate in rows:
+        cases.setdefault(tuple(place.items()), dict(place))[quantity] = estimate.value
+        names |= dict.fromkeys(place)
+    frame = pd.DataFrame(cases.values())
+    return frame.set_index([*names]) if names else frame
+
+
 def tidy_frame(rows: Iterable[tuple[Mapping[str, Any], str, Estimate]]) -> pd.DataFrame:
     """Return the tidy table of some (factors, quantity, estimate) rows. An unknown estimate is NaN."""
     records = [

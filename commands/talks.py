@@ -113,7 +113,7 @@ def _print_package(
     if folder is not None:
         write_files(folder, result.figure_files(), "--out")
     if form == "json":
-        print(json.dumps(result.to_dict(), indent=2))
+        print(json.dumps(result.as_json(), indent=2))
     else:
         print(
             f"{result}\n\n{f'The figure is in {folder}.' if folder else 'Add --out DIR to write a figure.'}"

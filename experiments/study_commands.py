@@ -44,10 +44,16 @@ def compare_again(study: Study, *more: str) -> str:
     ):
         return sweep_again(study)
     words = ["ceasefire", "compare", *names, "--runs", str(study.runs), "--seed", str(study.seed)]
-    words += ["--scenario", study.scenario] * (study.scenario != "baseline")
-    words += ["--precision", f"{study.precision:g}"] if study.precision else []
-    words += ["--days", repr(study.days).removesuffix(".0")] * bool(study.days)
-    words += ["--fixed-parameters"] * study.fixed_parameters + ["--split"] * (study.arms == NESTED)
+    if study.scenario != "baseline":
+        words += ["--scenario", study.scenario]
+    if study.precision:
+        words += ["--precision", f"{study.precision:g}"]
+    if study.days:
+        words += ["--days", repr(study.days).removesuffix(".0")]
+    if study.fixed_parameters:
+        words.append("--fixed-parameters")
+    if study.arms == NESTED:
+        words.append("--split")
     return shell_join([*words, *as_options("--set", study.settings), *more])
 
 

@@ -13,9 +13,9 @@ from analysis.effects.deterrence import as_improvements
 from analysis.estimate_table import WAR
 from analysis.estimates import CONFIDENCE, Estimate
 from analysis.labels import RELIABILITY, describe_key, improvement_sign
+from analysis.phrases import capital
 from analysis.quantities import VIOLENCE
 from analysis.residuals import NO_RESIDUALS
-from analysis.study_answer import capital
 from environment.formatting import between, format_percent, format_points
 
 if TYPE_CHECKING:

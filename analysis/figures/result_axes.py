@@ -28,9 +28,15 @@ def row_axes(ax: Axes | None, labels: Sequence[str]) -> Axes:
 def label_row(axes: Axes, row: int, text: str, colour: str) -> None:
     """Write a label to the right of a row."""
     axes.annotate(
-        plain(text), (1, row), (6, 0), ("axes fraction", "data"), "offset points",
-        va="center", color=colour, fontsize=9,
-    )  # fmt: skip
+        plain(text),
+        (1, row),
+        (6, 0),
+        ("axes fraction", "data"),
+        "offset points",
+        va="center",
+        color=colour,
+        fontsize=9,
+    )
 
 
 def finish(axes: Axes, finding: str, x_label: str) -> Axes:

@@ -18,6 +18,7 @@ from analysis.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_
 from analysis.estimates import rate
 from analysis.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.figures.frame import house_style, plain, rendered
+from analysis.phrases import capital
 from analysis.quantities import HOLDS, Arm, common_replications
 from analysis.sensitivity.harm import (
     ENDINGS,
@@ -27,7 +28,7 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
-from analysis.study_answer import StudyAnswer, capital
+from analysis.study_answer import StudyAnswer
 from analysis.table_files import csv_text
 from environment.formatting import format_percent, format_points, told_apart
 from experiments.parameter_sets import COLUMN

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from agents.talks.verdicts import Verdict
-from analysis.answer import Answer, Result
+from analysis.answer import Answer, EstimateRow, Result
+from analysis.cases import Case
+from analysis.colours import BLACK, Colour
 from analysis.estimates import Estimate
-from environment.formatting import PARENTHESES, between, format_percent, format_points, listed
+from environment.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import issue_of
 from environment.talks.sentences import package_sentence
 
@@ -58,6 +60,8 @@ class PackageResults(Result):
         The settings that differ from the defaults, in words.
     """
 
+    file_stem = "package"
+
     package: Mapping[str, str]
     verdicts: Mapping[str, Verdict]
     acceptance: Mapping[str, Estimate]
@@ -69,7 +73,8 @@ class PackageResults(Result):
 
     def _rows(self) -> dict[str, Estimate]:
         signing = {
-            f"{side}{',' * (side == FLEXIBLE_RUSSIA)} signs": each for side, each in self.acceptance.items()
+            f"{side}, signs" if side == FLEXIBLE_RUSSIA else f"{side} signs": each
+            for side, each in self.acceptance.items()
         }
         return signing | {"Lasts a year, if signed": self.survival, "Direct war in that year": self.war_risk}
 
@@ -98,10 +103,9 @@ class PackageResults(Result):
             return "Neither Russia nor Ukraine would sign this package"
         if refusing:
             return f"{refusing[0]} would not sign this package"
-        return (
-            "Russia and Ukraine would sign this package"
-            + f", but {listed(self.vetoes)} would veto it" * bool(self.vetoes)
-        )
+        if self.vetoes:
+            return f"Russia and Ukraine would sign this package, but {listed(self.vetoes)} would veto it"
+        return "Russia and Ukraine would sign this package"
 
     def answer(self) -> Answer:
         """Return the verdicts and the outlook in words, with a table.
@@ -120,23 +124,33 @@ class PackageResults(Result):
         rows = [
             [label, text, terms] for (label, text), terms in zip(self._texts().items(), blocking, strict=True)
         ]
-        notes = [
-            f"The package: {package_sentence(self.package)}. "
-            + self._defaults()
-            + f" {self.changed}" * bool(self.changed),
-            f"The verdicts use each side's most likely stakes. The chance of signing is the share of "
-            f"{self._draws} draws from their ranges, which are judgement (± is the 95% Monte Carlo margin). "
-            + "Russia is assumed to be firm; a flexible Russia crosses its red lines at a price. "
-            * (FLEXIBLE_RUSSIA in self.verdicts)
-            + f"Brackets show 90% intervals over the calibrated parameters, from {self.survival.runs} runs.",
-        ]
         return Answer(
             "Would this package be signed, and would it last?",
             sentences,
             ["", "Chance", "Blocking term"],
             rows,
-            notes,
+            self._notes(),
         )
+
+    def _notes(self, marks: str = "Brackets") -> list[str]:
+        package = f"The package: {package_sentence(self.package)}. {self._defaults()}"
+        method = [
+            "The verdicts use each side's most likely stakes. The chance of signing is the share of "
+            f"{self._draws} draws from their ranges, which are judgement (± is the 95% Monte Carlo margin)."
+        ]
+        if FLEXIBLE_RUSSIA in self.verdicts:
+            method.append("Russia is assumed to be firm; a flexible Russia crosses its red lines at a price.")
+        method.append(
+            f"{marks} show 90% intervals over the calibrated parameters, from {self.survival.runs} runs."
+        )
+        return [f"{package} {self.changed}" if self.changed else package, " ".join(method)]
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield each side's ``acceptance``, and the ``survival`` and ``war_risk`` of the signed package."""
+        for side, found in self.acceptance.items():
+            yield EstimateRow({"case": side}, "acceptance", found)
+        yield EstimateRow({"case": "if signed"}, "survival", self.survival)
+        yield EstimateRow({"case": "if signed"}, "war_risk", self.war_risk)
 
     @property
     def _draws(self) -> int:
@@ -177,8 +191,8 @@ class PackageResults(Result):
         table = pd.DataFrame({label: each.as_row() for label, each in self._rows().items()}).T
         return table[["estimate", "p05", "p95", "mc_error"]]
 
-    def to_dict(self) -> dict[str, Any]:
-        """Return the answer, the package, the verdicts and the estimates as plain data for JSON.
+    def as_json(self) -> dict[str, Any]:
+        """Return what ``ceasefire talks --package`` prints as JSON: the answer, package, verdicts and estimates.
 
         Returns
         -------
@@ -212,39 +226,22 @@ class PackageResults(Result):
         -------
         Axes
         """
-        from analysis.colours import BLACK, Colour
-        from analysis.figures.frame import in_percent
-        from analysis.figures.result_axes import finish, label_row, row_axes
+        from analysis.figures.case_chart import plot_cases
 
-        rows = self._rows()
-        axes = row_axes(ax, [*rows])
         sides = [Colour.UKRAINE if side == "Ukraine" else Colour.RUSSIA for side in self.acceptance]
-        for row, (found, text, colour) in enumerate(
-            zip(rows.values(), self._texts().values(), [*sides, Colour.PLAN, BLACK], strict=True)
-        ):
-            axes.barh(row, found.value, 0.55, color=colour)
-            axes.plot([found.p05, found.p95], [row, row], color=BLACK, linewidth=1, marker="|")
-            label_row(axes, row, text, BLACK)
-        axes.set_xlim(0, 1)
-        in_percent(axes.xaxis)
+        colours, texts = [*sides, Colour.PLAN, BLACK], self._texts()
+        cases = [
+            Case(label, found, interval=(found.p05, found.p95), text="", beside=[texts[label]], colour=colour)
+            for (label, found), colour in zip(self._rows().items(), colours, strict=True)
+        ]
         survival = format_percent(self.survival.value)
         finding = f"{self._finding}; if signed, its chance of lasting a year is {survival}"
-        return finish(axes, finding, "Chance in the model (lines show 90% intervals)")
-
-    def figure_files(self) -> dict[str, bytes]:
-        """Render the plot, with the package as its caption, and return the files by name."""
-        from matplotlib.figure import Figure
-
-        from analysis.figures.frame import captioned, house_style
-
-        with house_style():
-            figure, answer = Figure(figsize=(7.4, 3.6), layout="constrained"), self.answer()
-            axes = self.plot(figure.subplots())
-            finding = " ".join(axes.get_title("left").split())
-            axes.set_title("", loc="left")
-            return captioned(figure, "package", finding, " ".join(answer.sentences), " ".join(answer.notes))
+        return plot_cases(ax, cases, finding, "chance in the model", self._notes("Bars"), ["Chance"])
 
 
 def _with_interval(found: Estimate, digits: int, name: str = "") -> str:
-    interval = between(found.p05, found.p95, digits, PARENTHESES, format_points).replace("(", f"({name}")
-    return f"{format_percent(found.value, digits)} {interval}".rstrip()
+    share, interval = (
+        format_percent(found.value, digits),
+        between(found.p05, found.p95, digits, BARE, format_points),
+    )
+    return f"{share} ({name}{interval})" if interval else share

@@ -9,7 +9,9 @@ from docx import Document
 from matplotlib.figure import Figure
 
 from analysis.answer import Answer
-from analysis.figures.estimates import WIDTH, Bar, add_heading, plot_bars
+from analysis.cases import Case
+from analysis.estimates import Estimate
+from analysis.figures.case_chart import WIDTH, add_heading, plot_cases
 from analysis.memo import ANNEX, AUTHORS, TITLE, write_memo
 from analysis.reproduction import Reproduction
 from analysis.results import Results
@@ -43,10 +45,8 @@ def test_a_users_text_stays_text(stored_sweep, tmp_path):
 
 def test_long_labels_leave_room_for_the_plot():
     figure, text = Figure((WIDTH, 4.4), layout="constrained"), "a long label that costs $5 or $6 " * 4
-    plot_bars(
-        axes := figure.subplots(), [Bar(text, 0.5, (0.2, 0.9), "1.0% (0.1 to 2.0)", "k", {})] * 2, "survival"
-    )
-    add_heading(axes, text, [text * 2])
+    case = Case(text, Estimate(0.5, 0.2, 0.9), beside=["1.0% (0.1 to 2.0)"])
+    axes = plot_cases(figure.subplots(), [case, case], text, "survival", [text * 2], ["Risk"])
     figure.draw_without_rendering()
     box = axes.get_tightbbox(bbox_extra_artists=axes.texts)
     assert axes.get_position().width > 0.4

@@ -60,7 +60,7 @@ def small():
     ("own", "shared", "finding"),
     [
         (0.3, 0.1, "depends most on partners' reliability"),
-        (0.2, -0.2, "cannot rank the two"),
+        (0.2, -0.2, "no clear difference between the two effects"),
         (0, 0, "cannot tell which range matters most"),
     ],
 )

@@ -17,7 +17,7 @@ from experiments.study import parse_study
 from page import texts
 
 
-def sweep(*chances, runs=200):
+def sweep(*chances, runs=10_000):
     """Return a 30-day sweep of reliability whose runs all last, each with the given chance of doing so."""
 
     def arm(name, point, chance):
@@ -39,10 +39,13 @@ def sweep(*chances, runs=200):
     ("chances", "words"),
     [
         ((0.96, 0.98), "rises from 96% to 98% as"),
-        ((0.996, 0.998), "rises from 99.6% to 99.8% as"),
-        ((0.9712, 0.9708), "falls from 97.12% to 97.08% as"),
-        ((0.997, 0.999, 0.996), "ranges from 99.6% at 100% reliability to 99.9% at 50% reliability"),
-        ((0.999991, 0.999999), "is >99% at all settings"),
+        ((0.996, 0.998), "changes by only +0.2 percentage points (from 99.6% to 99.8%) as"),
+        ((0.9712, 0.9708), "changes by only -0.04 percentage points (from 97.12% to 97.08%) as"),
+        (
+            (0.997, 0.999, 0.996),
+            "is >99%, and the difference between the settings is only +0.3 percentage points",
+        ),
+        ((0.999991, 0.999999), "is >99%, and the settings are level"),
     ],
 )
 def test_a_sweep_shows_the_decimals_in_which_survival_differs(chances, words):

@@ -22,12 +22,12 @@ from analysis.documents.briefing.measurements import brief_csv
 from analysis.estimate_table import ATTACKS, WAR
 from analysis.named_numbers import JSON, finite, numbers_json
 from analysis.one_run.summary import wrapped
+from analysis.phrases import capital
 from analysis.quantities import HOLDS
 from analysis.released_keys import (
     CONTRIBUTION_KEY,
 )
 from analysis.setting_words import describe_setup
-from analysis.study_answer import capital
 from analysis.tables import text_table
 from environment.user_files import write_files
 

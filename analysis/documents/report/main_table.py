@@ -11,9 +11,9 @@ from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
 from analysis.named_numbers import NamedEstimate, Selector, round_significant
+from analysis.phrases import capital
 from analysis.point_columns import joined, place_cells
 from analysis.quantities import HOLDS, QUANTITIES, YEAR
-from analysis.study_answer import capital
 from analysis.tables import Cell, Table
 
 if TYPE_CHECKING:

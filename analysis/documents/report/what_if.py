@@ -10,7 +10,7 @@ from analysis.documents.report.content import Content
 from analysis.documents.report.measured_numbers import OWN
 from analysis.documents.report.report_data import ReportContext
 from analysis.named_numbers import NamedEstimate, Selector
-from analysis.study_answer import capital
+from analysis.phrases import capital
 from analysis.tables import Cell, Table
 from analysis.tidy import MAIN
 
@@ -34,10 +34,18 @@ def change_table(data: ReportContext, changed: ChangeResults) -> Table:
             what = f"{quantity.replace('_', ' ')} ({', '.join(place.values())}), with the {wording.interval_name}"
             numbers.append(
                 data.number(
-                    [f"{CHANGE}-{quantity}", *place.values()], row.value, source, low=low, high=high, digits=3,
-                    in_percent=True, runs=row.runs, what=what, replay=(changed.command,),
+                    [f"{CHANGE}-{quantity}", *place.values()],
+                    row.value,
+                    source,
+                    low=low,
+                    high=high,
+                    digits=3,
+                    in_percent=True,
+                    runs=row.runs,
+                    what=what,
+                    replay=(changed.command,),
                 )
-            )  # fmt: skip
+            )
     frame = frame.dropna(subset="estimate").assign(
         estimate=[each.value for each in numbers], row=range(len(numbers))
     )

@@ -331,7 +331,7 @@ class LearningResult(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.figures.estimates import COLOURS
+        from analysis.cases import COLOURS
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         cases = [(russia, arm) for russia in RUSSIAS for arm in ARMS]

@@ -1,0 +1,200 @@
+"""The chart of labelled cases: one row each, with a point and its interval or an arrow, and numbers beside it."""
+
+from __future__ import annotations
+
+import math
+import textwrap
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any, Literal
+
+from matplotlib.transforms import ScaledTranslation, blended_transform_factory
+
+from analysis.answer import axes_or_new
+from analysis.cases import COLOURS, Case, End
+from analysis.colours import GREY
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.figures.frame import in_percent, plain
+from analysis.phrases import capital
+from environment.formatting import format_percent
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+    from matplotlib.axis import Axis
+
+type Scale = Literal["share", "change"]
+
+MARKERS = {UKRAINE_ALONE: "|", MONITORING_ONLY: "x"}
+GRID = "#E8E8E8"
+NOTES = "notes"
+"""The id of the text above a plot."""
+WAR_HEAD = "Risk of direct war\nper year"
+WIDTH, TITLE_LETTERS, NOTE_LETTERS, LABEL_LETTERS = 7.4, 74, 118, 38
+"""The width of a figure in inches, and the letters of its title, of a note and of a label that fit on a line."""
+LETTER_POINTS = 5.2
+"""The width of a letter in the columns beside the plot."""
+
+
+def plot_cases(
+    ax: Axes | None,
+    cases: Sequence[Case],
+    finding: str,
+    axis_label: str,
+    notes: Sequence[str] = (),
+    heads: Sequence[str] = (),
+    scale: Scale = "share",
+) -> Axes:
+    """Plot one row for each case, the first at the top, and return the axes.
+
+    Parameters
+    ----------
+    ax
+        The axes to plot on, or None for a new figure of a suitable size.
+    finding, notes
+        The title, as a clause, and the sentences below it.
+    axis_label
+        The quantity that is plotted.
+    heads
+        The headings of the columns that hold each case's ``beside``.
+    scale
+        Whether the estimates are shares from 0 to 100%, or changes in percentage points.
+    """
+    labels = [wrapped_label(case.label) for case in cases]
+    has_arrows = any(case.arrow for case in cases)
+    spacing = 0.62 if has_arrows else 0.42 if scale == "share" else 0.25
+    height = height_for(labels, spacing) + heading_height(heading_lines(finding, notes))
+    axes = axes_or_new(ax, (WIDTH, height))
+    for y, case in enumerate(cases):
+        if case.arrow:
+            _plot_arrow(axes, y, *case.arrow, case.colour)
+        else:
+            _plot_point(axes, y, case, scale)
+    _mark_baselines(axes, cases)
+    _write_columns(axes, heads, cases)
+    axes.set_yticks(range(len(cases)), labels, fontsize=9)
+    axes.set_ylim(len(cases) - 0.5, -0.5 - 0.17 / spacing)
+    if has_arrows:
+        _fit_arrows(axes, least=0 if scale == "share" else -1)
+    elif scale == "share":
+        axes.set_xlim(0, 1)
+    else:
+        axes.axvline(0, color=GREY, lw=0.8, zorder=1)
+    label_axis(axes, axes.xaxis, axis_label, "%" if scale == "share" else "")
+    return add_heading(axes, finding, notes)
+
+
+def height_for(labels: Sequence[str], spacing: float = 0.42) -> float:
+    """Return the height in inches of a figure with a line for each wrapped label, at least `spacing` apart."""
+    tallest = max((label.count("\n") + 1 for label in labels), default=1)
+    return 2.2 + len(labels) * max(spacing, 0.04 + 0.15 * tallest)
+
+
+def heading_lines(finding: str, notes: Sequence[str]) -> int:
+    """Return the number of lines that a title and its notes take in a figure of the usual width."""
+    lines = [line for note in notes for line in textwrap.wrap(note, NOTE_LETTERS)]
+    return len(lines) + len(textwrap.wrap(finding, TITLE_LETTERS))
+
+
+def heading_height(lines: int) -> float:
+    """Return the height in inches by which the lines of a title and its notes exceed the usual five."""
+    return 0.16 * max(0, lines - 5)
+
+
+def wrapped_label(label: str) -> str:
+    """Return the label of a line, escaped and wrapped so that it leaves room for the plot."""
+    return textwrap.fill(plain(capital(label)), LABEL_LETTERS)
+
+
+def add_heading(axes: Axes, finding: str, notes: Sequence[str]) -> Axes:
+    """Put a finding and notes above a plot. They span the whole figure if it has no other plot."""
+    is_alone = len(axes.figure.axes) == 1
+    across = axes.figure.transSubfigure if is_alone else axes.transAxes
+    share = (axes.figure.bbox if is_alone else axes.bbox).width / axes.figure.dpi / WIDTH
+    above = blended_transform_factory(across, axes.transAxes)
+    lines = [
+        line for note in notes for line in textwrap.wrap(plain(note), max(30, int(NOTE_LETTERS * share)))
+    ]
+    style: dict[str, Any] = {"fontsize": 8, "color": GREY, "in_layout": False, "gid": NOTES}
+    axes.annotate("\n".join(lines), (0.01, 1), (0, 8), above, "offset points", **style)
+    pad = 14 + 10 * len(lines)
+    letters = max(20, int(TITLE_LETTERS * share))
+    text = textwrap.fill(plain(capital(finding)), letters, break_on_hyphens=False)
+    title = axes.set_title(text, loc="left", x=0.01, y=1, fontweight="bold", fontsize=11)
+    title.set_transform(above + ScaledTranslation(0, pad / 72, axes.figure.dpi_scale_trans))
+    return axes
+
+
+def label_axis(axes: Axes, axis: Axis, name: str, symbol: str = "%") -> None:
+    """Label an axis of shares in per cent, give it grid lines, and remove the frame of the plot."""
+    in_percent(axis, symbol=symbol)
+    axis.set_label_text(plain(capital(name)))
+    axis.grid(True, color=GRID, linewidth=0.7)
+    axes.set_axisbelow(True)
+    axes.spines[["top", "right", "left"]].set_visible(False)
+    axes.tick_params(axis="y", length=0)
+
+
+def _plot_point(axes: Axes, y: int, case: Case, scale: Scale) -> None:
+    estimate, colour = case.estimate, case.colour
+    if not estimate.is_known:
+        return
+    usual = (estimate.low, estimate.high) if math.isnan(estimate.p05) else (estimate.p05, estimate.p95)
+    axes.hlines(y, *(case.interval or usual), color=colour, lw=5, alpha=0.3)
+    face = "white" if case.hollow else colour
+    axes.plot(estimate.value, y, "o", color=colour, mfc=face, ms=7, clip_on=False, label=plain(case.label))
+    text = format_percent(estimate.value) if case.text is None and scale == "share" else case.text
+    if text:
+        style: dict[str, Any] = {"ha": "center", "color": colour, "weight": "bold", "fontsize": 9}
+        axes.annotate(plain(text), (estimate.value, y), (0, 6), textcoords="offset points", **style)
+
+
+def _plot_arrow(axes: Axes, y: int, start: End, end: End, colour: str) -> None:
+    rises = end.value >= start.value
+    axes.plot([start.value, end.value], [y, y], color=colour, lw=3, solid_capstyle="butt")
+    axes.plot(end.value, y, ">" if rises else "<", color=colour, markersize=8)
+    for each, is_left in ((start, rises), (end, not rises)):
+        style: dict[str, Any] = {"ha": "right" if is_left else "left", "textcoords": "offset points"}
+        shift, caption = -7 if is_left else 7, textwrap.fill(plain(each.caption), 14)
+        axes.annotate(each.text, (each.value, y), (shift, 1), color=colour, weight="bold", **style)
+        axes.annotate(caption, (each.value, y), (shift, -2), va="top", fontsize=8, **style)
+
+
+def _fit_arrows(axes: Axes, least: float) -> None:
+    """Leave room for the words at the ends of arrows, without ticks below `least` or above 100%."""
+    axes.margins(x=0.6)
+    axes.locator_params(axis="x", nbins=6, steps=[1, 2, 5, 10])
+    left, right = axes.get_xlim()
+    axes.set_xticks([x for x in axes.get_xticks() if max(left, least - 1e-9) <= x <= min(right, 1 + 1e-9)])
+
+
+def _mark_baselines(axes: Axes, cases: Sequence[Case]) -> None:
+    marks = {}
+    for y, case in enumerate(cases):
+        for arm, value in case.baselines.items():
+            if not math.isnan(value):
+                [marks[capital(arm)]] = axes.plot(value, y, MARKERS[arm], color=COLOURS[arm], ms=7, mew=1.6)
+    if marks:
+        axes.legend(
+            marks.values(),
+            marks,
+            loc="upper right",
+            bbox_to_anchor=(-0.03, 0),
+            frameon=False,
+            fontsize=8,
+            borderaxespad=0,
+            handletextpad=0,
+        )
+
+
+def _write_columns(axes: Axes, heads: Sequence[str], cases: Sequence[Case]) -> None:
+    style: dict[str, Any] = {
+        "xycoords": axes.get_yaxis_transform(),
+        "textcoords": "offset points",
+        "fontsize": 8.5,
+    }
+    offset = 18.0
+    for column, head in enumerate(heads):
+        cells = [case.beside[column] if case.beside else "" for case in cases]
+        axes.annotate(head, (1, 0), (offset, 9), color=GREY, **style)
+        for y, (case, cell) in enumerate(zip(cases, cells, strict=True)):
+            axes.annotate(plain(cell), (1, y), (offset, 0), color=case.colour, va="center", **style)
+        offset += LETTER_POINTS * max(map(len, [*head.split("\n"), *cells])) + 6
