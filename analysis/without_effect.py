@@ -152,7 +152,7 @@ def _what_if_reason(key: str, scenario: Scenario) -> str | None:
     values, days = scenario.values, float(scenario.values[DAYS])
     day = values[key] if field == "withdrawal_day" else values.get(f"{kind}.{name}.day")
     if day is not None and float(day) >= days:
-        return f"that is after the end of the simulated period of {counted(days, 'day', spec=',g')}"
+        return f"that day lies beyond the simulated period of {counted(days, 'day', spec=',g')}"
     if key.startswith(SCHEDULE):
         fields = {other.split(".", 2)[2] for other in values if other.startswith(f"{SCHEDULE}{name}.")}
         if fields <= {"day", "public"}:

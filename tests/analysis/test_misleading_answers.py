@@ -47,7 +47,7 @@ def test_the_json_of_effects_names_a_what_if(tmp_path):
 def test_a_change_after_the_last_day_is_explained(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     changed = ceasefire.compare(changes={"state.USA.withdrawal_day": 540}, **SMALL)
-    assert "after the end of the simulated period of 10 days" in changed.answer().notes[0]
+    assert "beyond the simulated period of 10 days" in changed.answer().notes[0]
 
 
 def test_variants_with_one_title_are_told_apart(tmp_path, monkeypatch):

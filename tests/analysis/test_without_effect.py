@@ -26,8 +26,8 @@ TWO_POWERS = ceasefire.Framework(
     ],
 )
 UNUSED = [
-    ("multi-tier", {"state.USA.withdrawal_day": 60}, "after the end of the simulated period of 60 days"),
-    ("multi-tier", {"schedule.vote.day": 90, "schedule.vote.reliability": 0}, "after the end"),
+    ("multi-tier", {"state.USA.withdrawal_day": 60}, "beyond the simulated period of 60 days"),
+    ("multi-tier", {"schedule.vote.day": 90, "schedule.vote.reliability": 0}, "beyond the simulated"),
     ("multi-tier", {"schedule.vote.day": 9}, "no change is scheduled"),
     ("multi-tier", {"reliability.tier_4": 0.9}, "there is no tier 4"),
     ("multi-tier", {"attribution.parties.dispute": 0.1}, "another body"),
@@ -93,7 +93,7 @@ def test_a_sweep_names_only_the_values_without_effect():
     study = parse_study({"parameters": {"state.USA.withdrawal_day": [90, 400, 540]}}, "test")
     assert study_notes(study) == [
         "It makes no difference whether the withdrawal day of the United States is day 400 or day 540, "
-        "because that is after the end of the simulated period of 365 days."
+        "because that day lies beyond the simulated period of 365 days."
     ]
 
 
