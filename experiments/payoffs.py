@@ -32,7 +32,7 @@ def pays_utility_only(scenario: Scenario) -> bool:
     return scenario.model_version == 9
 
 
-def weighed(runs: Any) -> Floats:
+def payoff_without_credit(runs: Any) -> Floats:
     """Return each side's payoff without the credit, from states or results of runs. The last axis is the side."""
     return np.asarray(runs["t_utility"] + runs["t_omitted"], np.float64)
 
@@ -50,7 +50,8 @@ def built_in_rates(scenario: Scenario, runs: int) -> Floats:
         first = (scenario.parameter_set or 0) * runs
         simulated = results(scenario, RATE_SEED, range(first, first + runs))
         _RATES[key] = (
-            weighed(simulated).sum(axis=0) / discounted_years(scenario, simulated["now"] / DAY).sum()
+            payoff_without_credit(simulated).sum(axis=0)
+            / discounted_years(scenario, simulated["now"] / DAY).sum()
         )
     return _RATES[key]
 
@@ -62,7 +63,7 @@ def years_left(scenario: Scenario, days: ArrayLike) -> Floats:
 
 def payoffs(scenario: Scenario, runs: Any, rates: Floats) -> Floats:
     """Return each side's payoff in finished runs, with the credit at `rates` a year. The last axis is the side."""
-    return weighed(runs) + np.multiply.outer(years_left(scenario, runs["now"] / DAY), rates)
+    return payoff_without_credit(runs) + np.multiply.outer(years_left(scenario, runs["now"] / DAY), rates)
 
 
 def discounted_years(scenario: Scenario, days: ArrayLike) -> Floats:

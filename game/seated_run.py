@@ -28,7 +28,7 @@ from environment.parties import DECLINE, Call, Outlook, Reply, Situation
 from environment.rules.draws import HOUR, milliseconds
 from environment.state import ATTACK
 from experiments.compiled import NO_ROOM, TOTALS, packed
-from experiments.payoffs import built_in_rates, payoffs, pays_utility_only, weighed
+from experiments.payoffs import built_in_rates, payoff_without_credit, payoffs, pays_utility_only
 from experiments.scenario import Scenario
 from game.seats import EACH, OPTIONS, SIDES, Question, members
 
@@ -146,7 +146,7 @@ class SeatedRun(LiveRun):
         elif state["ending"] > SURVIVED:
             found = payoffs(scenario, state, built_in_rates(scenario, RATE_RUNS))
         else:
-            found = weighed(state)
+            found = payoff_without_credit(state)
         return list(found.tolist())
 
     def advance(self, decide: Callable[[Question], str | None], until: int | None = None) -> bool:

@@ -8,7 +8,7 @@ import pytest
 from benchmarks.forced_choice import experiment
 from ceasefire import Game
 from experiments import compiled
-from experiments.payoffs import RATE_SEED, built_in_rates, payoffs, weighed
+from experiments.payoffs import RATE_SEED, built_in_rates, payoff_without_credit, payoffs
 from experiments.scenario import resolve, without_response
 from game.seated_run import RATE_RUNS
 from game.seats import SIDES
@@ -40,14 +40,14 @@ def renounced(seat: str, violates: bool = False, **settings: float) -> Game:
 def test_renouncing_forfeits_the_peace(seat):
     def omitted(peace):
         game = renounced(seat, **{f"abrogation.peace_{seat}": peace})
-        return weighed(game.course.run.record)[SIDES[seat]] - game.outcomes[f"utility_{seat}"]
+        return payoff_without_credit(game.course.run.record)[SIDES[seat]] - game.outcomes[f"utility_{seat}"]
 
     assert [omitted(20), omitted(50)] == pytest.approx([-20, -50])
 
 
 def test_a_player_cannot_change_the_credit_after_an_ending():
     games = [renounced("russia", violates) for violates in (False, True)]
-    earned = np.array([weighed(game.course.run.record)[0] for game in games])
+    earned = np.array([payoff_without_credit(game.course.run.record)[0] for game in games])
     rate = built_in_rates(games[0].course.run.scenario, RATE_RUNS)[0]
     credit = rate * (DAYS - games[0].outcomes["days_survived"]) / 365
     assert earned[0] != earned[1] and credit > 0

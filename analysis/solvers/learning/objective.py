@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 from environment.compiled_scenario import RUSSIA
 from environment.rules.draws import DAY
 from experiments.parameter_sets import BLOCK, replication_scenario, set_index
-from experiments.payoffs import Floats, built_in_rates, discounted_years, weighed, years_left
+from experiments.payoffs import Floats, built_in_rates, discounted_years, payoff_without_credit, years_left
 from experiments.scenario import Scenario
 
 RATE_RUNS = 12
@@ -39,7 +39,7 @@ class Objective(NamedTuple):
     def values(self, scenario: Scenario, runs: NDArray[Any], sets: list[int]) -> Floats:
         """Return the value of each run, given its raw totals and the index of its parameter set."""
         rates = [self.rates[index] for index in sets] if isinstance(self.rates, Mapping) else self.rates
-        earned = runs["t_utility"] if self.utility_only else weighed(runs)
+        earned = runs["t_utility"] if self.utility_only else payoff_without_credit(runs)
         return np.asarray(earned[:, RUSSIA] + years_left(scenario, runs["now"] / DAY) * rates, np.float64)
 
     @property
