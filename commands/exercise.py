@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -14,14 +14,21 @@ from experiments.identity import SEMANTICS
 from game import crises
 from game.core import Game
 from game.decision import wrapped
-from game.exercise import precomputed
+from game.exercise import content, precomputed
 from game.exercise.facts import Play, draft_digits
 from game.exercise.parts import Exercise
 from game.talks_game import TalksGame
-from game.treaties import RESPONSES, RUNS, Doctrine, Regime
+from game.treaties import RESPONSES, RUNS, Regime
 
 type Ask = Callable[[str], str | None]
 """A function that shows a prompt and returns the answer, or None if the player stops."""
+
+NEXT_STEPS: list[content.Option] = [
+    {"name": "sign", "label": "Sign this treaty"},
+    {"name": "continue", "label": "Keep negotiating"},
+]
+LABEL_WIDTH, CELL_WIDTH = 44, 20
+"""Characters after which the first column of a debrief's table wraps, and the headings of its other columns."""
 
 
 class _Stopped(Exception):
@@ -45,11 +52,11 @@ class Sitting:
         self.talks, self.path, self._ask = talks, path, ask
         self.russia = "firm" if talks.firm else "flexible"
         is_usual = runs == RUNS and talks.seed in precomputed.stakes()
-        known = precomputed.known(model_version=talks.model_version) if is_usual else {}
+        known = precomputed.stored_facts(model_version=talks.model_version) if is_usual else {}
         self.is_stored = bool(known)
         self.exercise = Exercise(known, runs, talks.model_version)
-        self.opening = self._part("opening")
-        self.stakes = self._part(f"talks/{self.russia}/{talks.seed}")
+        self.opening: content.Opening = self._part("opening")
+        self.stakes: content.Talks = self._part(f"talks/{self.russia}/{talks.seed}")
         if talks.game and not self._is_as_in_the_exercise(talks.game):
             allowed = "a game of the exercise; continue this one in Python, with ceasefire.TalksGame.load(FILE).game"
             raise BadInput("--resume", str(path), allowed)
@@ -63,39 +70,36 @@ class Sitting:
 
     def play(self) -> None:
         """Play to the end of the debrief, or until the player stops."""
-        kept = f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', self.path])}"
+        how_to_continue = (
+            f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', self.path])}"
+        )
         try:
             self._introduce()
             if not self.talks.game and self._negotiate():
                 self._announce()
             self._debrief(self._live(self.talks.game) if self.talks.game else None)
         except _Stopped:
-            print(f"\n{kept}")
+            print(f"\n{how_to_continue}")
         except KeyboardInterrupt:
-            raise KeyboardInterrupt(kept) from None
+            raise KeyboardInterrupt(how_to_continue) from None
 
-    def _part(self, path: str) -> dict[str, Any]:
+    def _part(self, path: str) -> Any:
+        """Return the part at a path, of the type that `game.exercise.content` gives for it."""
         if self.exercise.is_slow(path):
             print("ceasefire: simulating the alternatives", file=sys.stderr, flush=True)
         return self.exercise.part(path)
 
-    def _choose(self, title: str, options: Sequence[Mapping[str, Any]], usual: int | None = None) -> int:
+    def _choose(self, title: str, options: Sequence[content.Option], usual: int | None = None) -> int:
         """Ask until the player names an option or its number, and return its index. Enter chooses `usual`."""
-        lines = (
-            f"  {n}. {': '.join(filter(None, [each['label'], each.get('text')]))}"
-            for n, each in enumerate(options, 1)
-        )
-        _say(title, *lines)
-        answers = {str(n): n - 1 for n in range(1, len(options) + 1)}
-        answers |= {
-            str(each[key]).lower().replace(" ", "_"): k
-            for k, each in enumerate(options)
-            for key in ("name", "label")
-        }
-        answers |= {} if usual is None else {"": usual}
-        prompt = (
-            f"Your choice (1 to {len(options)}{'' if usual is None else f', or Enter for {usual + 1}'}): "
-        )
+        _say(title, *(f"  {number}. {_described(option)}" for number, option in enumerate(options, 1)))
+        answers = {str(index + 1): index for index in range(len(options))}
+        for index, option in enumerate(options):
+            for words in (option["name"], option["label"]):
+                answers[words.lower().replace(" ", "_")] = index
+        prompt = f"Your choice (1 to {len(options)}): "
+        if usual is not None:
+            answers[""] = usual
+            prompt = f"Your choice (1 to {len(options)}, or Enter for {usual + 1}): "
         while (answer := self._answer(prompt)) not in answers:
             print("That is not one of the options. Type a number, or `quit` to stop for now.")
         return answers[answer]
@@ -117,66 +121,56 @@ class Sitting:
         _say(brief["assumptions"][self.russia])
         if self.talks.model_version != SEMANTICS:
             _say(opening["earlier_model"].format(model=self.talks.model_version))
-        _say(
-            "Type `quit` at any question to stop for now."
-            + " The estimates are precomputed." * self.is_stored
-        )
+        how_to_stop = "Type `quit` at any question to stop for now."
+        _say(f"{how_to_stop} The estimates are precomputed." if self.is_stored else how_to_stop)
 
     def _negotiate(self) -> bool:
         """Take drafts until the player signs one, or no round is left; return whether one is signed."""
-        talks, rounds = self.talks, self.stakes["rounds"]
+        talks = self.talks
         while True:
             if talks.replies:
-                last, now = talks.replies[-1], rounds[len(talks.replies) - 1]
+                last, now = talks.replies[-1], self.stakes["rounds"][len(talks.replies) - 1]
                 reply = now["replies"][draft_digits(last.treaty)]
-                _say(
-                    f"{now['title']}: {last.treaty.words}.",
-                    *(f"  {e['title']}. {e['text']}" for e in reply["sides"]),
-                )
+                verdicts = [f"  {side['title']}. {side['text']}" for side in reply["sides"]]
+                _say(f"{now['title']}: {last.treaty.words}.", *verdicts)
                 if not talks.rounds_left:
                     return last.agreed
-                steps = [
-                    {"name": "sign", "label": "Sign this treaty"},
-                    {"name": "continue", "label": "Keep negotiating"},
-                ]
                 if not last.agreed:
                     _say(now["delay"])
-                elif self._choose(f"{reply['title']}. {now['delay']}", steps) == 0:
+                elif self._choose(f"{reply['title']}. {now['delay']}", NEXT_STEPS) == 0:
                     return True
-            _heading(f"{rounds[len(talks.replies)]['title']}: what do you propose?")
-            earlier = [*map(int, draft_digits(talks.replies[-1].treaty))] if talks.replies else [None] * 4
-            draft = [
-                issue["options"][self._choose(f"{issue['name']}. {issue['hint']}", issue["options"], usual)][
-                    "name"
-                ]
-                for issue, usual in zip(self.opening["issues"], earlier, strict=True)
-            ]
-            talks.propose(*draft)
+            talks.propose(*self._draft())
             talks.save(self.path)
 
+    def _draft(self) -> list[str]:
+        """Ask for an option on each issue. Enter keeps that of the previous draft."""
+        replies, draft = self.talks.replies, []
+        _heading(f"{self.stakes['rounds'][len(replies)]['title']}: what do you propose?")
+        for index, issue in enumerate(self.opening["issues"]):
+            usual = int(draft_digits(replies[-1].treaty)[index]) if replies else None
+            chosen = self._choose(f"{issue['name']}. {issue['hint']}", issue["options"], usual)
+            draft.append(issue["options"][chosen]["name"])
+        return draft
+
     def _announce(self) -> None:
-        part = self._part(f"doctrine/{draft_digits(self.talks.replies[-1].treaty)}")
+        part: content.Doctrines = self._part(f"doctrine/{draft_digits(self.talks.replies[-1].treaty)}")
         _heading(part["title"])
         _say(part["text"])
-        shown = ("war_risk", "cost")
+        heads = ["Lesser violation, then major attack", part["labels"]["war_risk"], part["labels"]["cost"]]
         rows = [
-            [each["label"], *(each[name]["text"] for name in shown)] for each in part["doctrines"].values()
+            [row["label"], row["war_risk"]["text"], row["cost"]["text"]] for row in part["doctrines"].values()
         ]
-        print(
-            f"\n{aligned(['Lesser violation, then major attack', *(part['labels'][name] for name in shown)], rows)}"
-        )
+        print(f"\n{aligned(heads, rows)}")
         _say(part["note"])
-        responses = [
-            RESPONSES[
-                self._choose(f"{each['name']}. {each['hint']}.", [o for o in each["options"] if o["allowed"]])
-            ]
-            for each in part["questions"]
-        ]
-        self.talks.sign(
-            *Doctrine(*responses), replication=self.exercise.facts.replication(self.talks.seed, 1)
-        )
+        lesser, major = (self._response(question) for question in part["questions"])
+        self.talks.sign(lesser, major, replication=self.exercise.facts.replication(self.talks.seed, 1))
         self.talks.save(self.path)
         _say(self.opening["guess"]["note"])
+
+    def _response(self, question: content.Question) -> str:
+        """Ask for the promised response to one kind of violation."""
+        allowed = [option for option in question["options"] if option["allowed"]]
+        return allowed[self._choose(f"{question['name']}. {question['hint']}.", allowed)]["name"]
 
     def _live(self, game: Game) -> Play:
         """Take the player's orders until the cease-fire is over, and return the play."""
@@ -188,56 +182,74 @@ class Sitting:
             if not was_over:  # a finished game is only read, so its file may be read-only
                 self.talks.save(self.path)
             play = Play(game.seed, 1, regime, tuple(str(each.choice) for each in crises.crises_decided(game)))
-            story = self._part(f"story/{play.path}")
+            story: content.Story = self._part(f"story/{play.path}")
             _say(story["aftermath"])
-            now = story["crisis"] or story["ending"]
-            _heading(f"{now['step']}, after {counted(len(story['attacks']), 'major attack')} so far")
-            if not story["crisis"]:
-                _say(f"{now['title']}. {now['text']}")
+            attacks = counted(len(story["attacks"]), "major attack")
+            if ending := story["ending"]:
+                _heading(f"{ending['step']}, after {attacks} so far")
+                _say(f"{ending['title']}. {ending['text']}")
                 return play
-            _say(*now["text"], *(f"  {gauge['value']}: {gauge['label']}" for gauge in now["gauges"]))
-            options = [
-                each | {"text": each["text"] + " (as promised)" * each["promised"]} for each in now["options"]
-            ]
-            game.choose(RESPONSES[self._choose(f"{now['title']} {now['note']}", options)])
+            crisis = story["crisis"]
+            assert crisis
+            _heading(f"{crisis['step']}, after {attacks} so far")
+            _say(*crisis["text"], *(f"  {gauge['value']}: {gauge['label']}" for gauge in crisis["gauges"]))
+            game.choose(RESPONSES[self._choose(f"{crisis['title']} {crisis['note']}", crisis["options"])])
             self.talks.save(self.path)
 
     def _debrief(self, play: Play | None) -> None:
-        zone, seed = self.stakes["zone"], self.talks.seed
-        no_deal = self.stakes["unsigned" if any(each.agreed for each in self.talks.replies) else "no_deal"]
         _heading("Debrief" if play else "The talks end without agreement")
-        lost = self.stakes["rounds"][len(self.talks.replies) - 1]["lost_text"]
+        zone, lost = self.stakes["zone"], self.stakes["rounds"][len(self.talks.replies) - 1]["lost_text"]
         _say(" ".join([f"{zone['title']}.", zone["text"], *zone["notes"], lost]))
-        if play is None:
-            _say(" ".join([f"{no_deal['title']}.", *no_deal["text"]]))
+        if play:
+            _print_debrief(self._part(f"debrief/{self.russia}/{play.path}"))
+        elif any(reply.agreed for reply in self.talks.replies):
+            _say_passage(self.stakes["unsigned"])
         else:
-            part = self._part(f"debrief/{self.russia}/{play.path}")
-            for section in part["sections"]:
-                _say(" ".join([f"{section['title']}.", *section["text"]]))
-                rows = [
-                    [
-                        filled(row["label"] + " (yours)" * row["mine"], 44),
-                        *(cell["text"] for cell in row["cells"]),
-                    ]
-                    for row in section["rows"]
-                ]
-                if rows:
-                    print(
-                        f"\n{aligned([filled(head, 20 if k else 44) for k, head in enumerate(section['heads'])], rows)}"
-                    )
-                _say(section["note"])
-            _heading("What this game shows")
-            for lesson in part["lessons"]:
-                _say(f"{lesson['title']}. {lesson['text']}")
-            _say(part["note"])
-        again, command = self.opening["again"], "ceasefire play --exercise --seed"
-        other = next((each for each in precomputed.stakes() if each > seed), seed + 1) % 2**64
-        russia = (
-            f"{again['flexible']}: {command} {seed}"
-            if self.talks.firm
-            else f"{again['firm']}: {command} {seed} --firm"
-        )
-        print(f"\nThe game is saved in {self.path}.\n{russia}\n{again['stakes']}: {command} {other}")
+            _say_passage(self.stakes["no_deal"])
+        self._offer_other_games()
+
+    def _offer_other_games(self) -> None:
+        again, command, seed = self.opening["again"], "ceasefire play --exercise --seed", self.talks.seed
+        other_seed = next((each for each in precomputed.stakes() if each > seed), seed + 1) % 2**64
+        print(f"\nThe game is saved in {self.path}.")
+        if self.talks.firm:
+            print(f"{again['flexible']}: {command} {seed}")
+        else:
+            print(f"{again['firm']}: {command} {seed} --firm")
+        print(f"{again['stakes']}: {command} {other_seed}")
+
+
+def _described(option: content.Option) -> str:
+    """Return an option's label with its explanation, if it has one."""
+    if option.get("promised"):
+        return f"{option['label']}: {option['text']} (as promised)"
+    return f"{option['label']}: {option['text']}" if "text" in option else option["label"]
+
+
+def _print_debrief(debrief: content.Debrief) -> None:
+    for section in debrief["sections"]:
+        _say_passage(section)
+        if section["rows"]:
+            print(f"\n{_table(section)}")
+        _say(section["note"])
+    _heading("What this game shows")
+    for lesson in debrief["lessons"]:
+        _say(f"{lesson['title']}. {lesson['text']}")
+    _say(debrief["note"])
+
+
+def _table(section: content.Section) -> str:
+    first, *others = section["heads"]
+    heads = [filled(first, LABEL_WIDTH), *(filled(head, CELL_WIDTH) for head in others)]
+    rows = []
+    for row in section["rows"]:
+        label = f"{row['label']} (yours)" if row["mine"] else row["label"]
+        rows.append([filled(label, LABEL_WIDTH), *(cell["text"] for cell in row["cells"])])
+    return aligned(heads, rows)
+
+
+def _say_passage(passage: content.Passage) -> None:
+    _say(" ".join([f"{passage['title']}.", *passage["text"]]))
 
 
 def _heading(title: str) -> None:

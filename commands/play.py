@@ -76,13 +76,15 @@ def play_command(
     path = _save_file("-".join(game.seats), save, resume)
     if game.decision is not None or not (resume and same_file(path, Path(resume))):
         game.save(path)  # a finished game is only read, so its file may be read-only
-    kept = f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', path])}"
+    how_to_continue = (
+        f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', path])}"
+    )
     try:
         print(wrapped([*game.briefing.splitlines(), "", HELP]))
         while game.decision is not None:
             print(f"\n{'-' * 40}\n{game.decision}\n{_order_hint(game, game.decision.seat)}")
             if not _take_turn(game, game.decision, path):
-                print(f"\n{kept}")
+                print(f"\n{how_to_continue}")
                 return
             game.save(path)
         print(
@@ -100,7 +102,7 @@ def play_command(
         print(f"{game.debrief(runs)}\n\nThe game is saved in {path}.")
     except KeyboardInterrupt:
         game.save(path)
-        raise KeyboardInterrupt(kept) from None
+        raise KeyboardInterrupt(how_to_continue) from None
 
 
 def _play_exercise(

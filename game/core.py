@@ -226,9 +226,10 @@ class Game:
             raise BadInput("order", order, f"none, because {reason}")
         seats = self.seats if isinstance(order, Mapping) else [self.decision.seat]
         given = orders.checked_orders(order, seats, self.decision.number, "order")
-        kept = [each for each in self._setup.orders if each[:2] not in {new[:2] for new in given}]
-        changes = [new for new in given if new.order != orders.in_force(kept, new.seat, new.after)]
-        self._setup = replace(self._setup, orders=(*kept, *changes))
+        replaced = {(new.after, new.seat) for new in given}
+        earlier = [each for each in self._setup.orders if (each.after, each.seat) not in replaced]
+        changes = [new for new in given if new.order != orders.in_force(earlier, new.seat, new.after)]
+        self._setup = replace(self._setup, orders=(*earlier, *changes))
 
     @property
     def standing_orders(self) -> dict[str, str]:

@@ -19,7 +19,7 @@ from environment.formatting import listed
 from environment.rules.draws import DAY, HOUR
 from environment.state import ATTACK
 from game import orders, wording
-from game.hidden import FIXED, REDRAWN, Futures, Weighed
+from game.hidden import FIXED, REDRAWN, Futures, RecordedChoice
 from game.news import delegated
 from game.seated_run import SeatedRun
 from game.seats import SIDES, Question
@@ -112,18 +112,19 @@ class Debrief:
             f"Lasts to\nday {self.days:g}",
             "Against your\nchoice, points",
             "Direct war",
-            *["Cost"] * with_cost,
         ]
+        if with_cost:
+            heads.append("Cost")
+        caveat = "The estimates hold for this model and its assumptions, not for the real war."
         notes = [
             *routine,
             f"Each option was simulated {self.runs} times, with the built-in agents taking all later decisions"
             + (f", except as follows. {' '.join(exceptions)} " if exceptions else ". ")
             + "* marks the built-in agent's choice. ± is the 95% Monte Carlo margin, and differences are paired. Where "
             f"no run differed, the margin is 0 but the error may be up to {min(300 / self.runs, 100):.1f} points.",
-            *[COST] * with_cost,
+            *([COST] if with_cost else []),
             f"What you could not know was drawn again, except {listed(FIXED)}.",
-            "The estimates hold for this model and its assumptions, not for the real war."
-            + f" {wording.PICKED}" * self.picked,
+            f"{caveat} {wording.PICKED}" if self.picked else caveat,
         ]
         return Answer(
             "Debrief",
@@ -145,19 +146,23 @@ def _rows(decision: Mapping[str, Any], with_cost: bool) -> list[list[str]]:
         f"{decision['number']}. Day {int(decision['hours'] // 24)}, {decision['seat']}:",
         decision["text"],
     ]
-    return [
-        [
+    rows = []
+    for line, row in enumerate(decision["options"]):
+        option = row["option"]
+        difference = (
+            f"{100 * row['survival_difference']:+.1f} ±{100 * Z * row['survival_difference_error']:.1f}"
+        )
+        cells = [
             title[line] if line < len(title) else "",
-            row["option"] + "*" * (row["option"] == decision["built_in"]),
+            f"{option}*" if option == decision["built_in"] else option,
             f"{row['survival']:.0%} ±{100 * Z * row['survival_error']:.0f}",
-            "your choice"
-            if row["option"] == decision["chosen"]
-            else f"{100 * row['survival_difference']:+.1f} ±{100 * Z * row['survival_difference_error']:.1f}",
+            "your choice" if option == decision["chosen"] else difference,
             f"{row['war']:.1%} ±{100 * Z * row['war_error']:.1f}",
-            *[f"{row['cost']:.1f} ±{Z * row['cost_error']:.1f}"] * with_cost,
         ]
-        for line, row in enumerate(decision["options"])
-    ]
+        if with_cost:
+            cells.append(f"{row['cost']:.1f} ±{Z * row['cost_error']:.1f}")
+        rows.append(cells)
+    return rows
 
 
 class Course(NamedTuple):
@@ -202,9 +207,10 @@ def under_orders(course: Course) -> dict[str, str]:
     """Return sentences on what was done under each seat's standing orders in a whole game."""
     run, setup, asked, _ = course
     rows, opening = run.rows[asked[0].place if setup.crisis and asked else 0 :], "Under your standing orders"
+    is_shared = len(setup.seats) > 1
     return {
         seat: delegated(
-            rows, seat, asked, opening + f" for {wording.seat_name(seat)}" * (len(setup.seats) > 1)
+            rows, seat, asked, f"{opening} for {wording.seat_name(seat)}" if is_shared else opening
         )
         for seat in setup.seats
         if setup.standing_orders
@@ -220,6 +226,8 @@ def examined(course: Course, number: int, samples: Samples, chosen: str) -> dict
         for place, order in enumerate(course.setup.orders)
         if order.after <= number and (order.order != orders.MODEL or place)
     ]
+    if _may_attack(question, course.setup.version):
+        later.append(wording.PURSUED)
     return {
         "number": number,
         "seat": question.seat,
@@ -228,7 +236,7 @@ def examined(course: Course, number: int, samples: Samples, chosen: str) -> dict
         "text": wording.headline(question),
         "chosen": chosen,
         "built_in": samples.built_in,
-        "later": later + [wording.PURSUED] * _may_attack(question, course.setup.version),
+        "later": later,
         "options": [{"option": key, **_estimates(by_option[key], by_option[chosen])} for key in by_option],
     }
 
@@ -260,7 +268,7 @@ def _main_outcomes(run: SeatedRun) -> dict[str, Any]:
     return {name: outcomes[name] for name in OUTCOMES} | {"text": wording.ending(outcomes)}
 
 
-def _history(run: SeatedRun, tape: Mapping[int, str], until: int) -> list[Weighed]:
+def _history(run: SeatedRun, tape: Mapping[int, str], until: int) -> list[RecordedChoice]:
     """Replay a game up to an instant, and return the choices that reveal what a side values.
 
     These are the choices by which either side began or reviewed a violation, and Russia's strategic reviews.
@@ -277,7 +285,7 @@ def _history(run: SeatedRun, tape: Mapping[int, str], until: int) -> list[Weighe
         ):
             leader = run.record["leaders"][[SIDES[question.seat]]]
             seen = run.record["outlook" if is_strategic else "situation"].copy()
-            history.append(Weighed(question, leader, seen, question.options.index(choice)))
+            history.append(RecordedChoice(question, leader, seen, question.options.index(choice)))
         return tape.get(question.place)
 
     run.advance(decide, until)
@@ -285,7 +293,7 @@ def _history(run: SeatedRun, tape: Mapping[int, str], until: int) -> list[Weighe
 
 
 def _continuations(
-    run: SeatedRun, course: Course, number: int, history: Sequence[Weighed], runs: int, draws: range
+    run: SeatedRun, course: Course, number: int, history: Sequence[RecordedChoice], runs: int, draws: range
 ) -> Samples:
     """Simulate each option of a decision. `run` stands just before the instant of the question, and is left there."""
     question, setup = course.asked[number - 1], course.setup

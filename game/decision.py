@@ -18,7 +18,7 @@ from game.seats import Question
 
 def wrapped(lines: Iterable[str]) -> str:
     """Join lines, wrapping long ones and indenting the rest of those that are indented."""
-    return "\n".join(filled(line, rest="     " * line.startswith(" ")) for line in lines)
+    return "\n".join(filled(line, rest="     " if line.startswith(" ") else "") for line in lines)
 
 
 class Decision:

@@ -52,9 +52,16 @@ FIXED = (
 """What continuations draw again, and what they take from the cease-fire that was played."""
 
 RETIMED = (
-    EventKind.STANCE, EventKind.HALT, EventKind.DETECT, EventKind.OBSERVE, EventKind.VERIFY, EventKind.ARRIVE,
-    EventKind.OPPORTUNITY, EventKind.FALSE_ALARM, EventKind.RECOMMIT,
-)  # fmt: skip
+    EventKind.STANCE,
+    EventKind.HALT,
+    EventKind.DETECT,
+    EventKind.OBSERVE,
+    EventKind.VERIFY,
+    EventKind.ARRIVE,
+    EventKind.OPPORTUNITY,
+    EventKind.FALSE_ALARM,
+    EventKind.RECOMMIT,
+)
 """Classes of events whose time is random. Deadlines, reviews and the collapse clock are known in advance."""
 CLASS_SHIFT, SEQUENCE_BITS = 57, 34
 """Layout of an event's key (`environment.agenda.order_of`)."""
@@ -69,7 +76,7 @@ LEAST_LIKELIHOOD = 1e-12
 """Floor on the probability of a choice, because a player may do what the built-in rule never would."""
 
 
-class Weighed(NamedTuple):
+class RecordedChoice(NamedTuple):
     """A side's choice about a violation or a renunciation, with copies of its record and of what it saw."""
 
     question: Question
@@ -85,13 +92,15 @@ class Futures:
 
     Parameters
     ----------
-    history : sequence of Weighed
+    history : sequence of RecordedChoice
         Both sides' choices in the cease-fire that was played.
     runs : int
         Number of draws.
     """
 
-    def __init__(self, run: SeatedRun, question: Question, history: Sequence[Weighed], runs: int) -> None:
+    def __init__(
+        self, run: SeatedRun, question: Question, history: Sequence[RecordedChoice], runs: int
+    ) -> None:
         self._run, self._question, self._runs = run, question, runs
         self._world, self._p = run.scenario.world, run.scenario.world.p
         self._state, self._now = run.states.copy()[0], question.time
@@ -208,16 +217,19 @@ class Futures:
         shared = low + (high - low) * rng.random((self._runs, 1))
         return np.where(in_step, shared, rng.random((self._runs, len(self._world.weight))))
 
-    def _draw_war_values(self, history: Sequence[Weighed]) -> Floats:
+    def _draw_war_values(self, history: Sequence[RecordedChoice]) -> Floats:
         """Draw what a new war is worth to Russia, given that it has kept the cease-fire at every review so far."""
         leader = self._state["leaders"][RUSSIA]
         if self._p.abrogation_war_value >= 0.0 or SIDES.get(self._question.seat) == RUSSIA:
             return np.full(self._runs, leader["war_value"])
         values = np.linspace(leader["war_values"][0], leader["war_values"][1], 221)
         log_weight = np.zeros(len(values))
-        for weighed in history:
-            if weighed.question.kind == "strategic_review" and weighed.question.place < self._question.place:
-                log_weight += np.log(np.maximum(_keeps_peace(weighed, values), LEAST_LIKELIHOOD))
+        for recorded in history:
+            if (
+                recorded.question.kind == "strategic_review"
+                and recorded.question.place < self._question.place
+            ):
+                log_weight += np.log(np.maximum(_keeps_peace(recorded, values), LEAST_LIKELIHOOD))
         return self._rng(10).choice(values, self._runs, p=special.softmax(log_weight))
 
     def _draw_restraint(self) -> None:
@@ -231,7 +243,7 @@ class Futures:
             chance = restraint(float(state["restraint"]), float(state["restraint_half_life"]), days)
             self._fields["restraint"] = np.where(self._rng(6).random(self._runs) < chance, math.inf, 0.0)
 
-    def _draw_violations(self, history: Sequence[Weighed]) -> None:
+    def _draw_violations(self, history: Sequence[RecordedChoice]) -> None:
         """Draw each current violation's remaining resistance to halting and detection, its tempo and its value."""
         state, fields = self._state, self._fields
         for name in ("v_need", "v_detect_need", "v_detect_since", "v_ground", "v_value", "v_first_value"):
@@ -275,7 +287,7 @@ class Futures:
             waits = np.array([detection_wait(hazard, night, hour, 24.0 - hour, need) for need in needs])
             self._add(np.where(waits >= 0.0, waits, math.inf), event)
 
-    def _draw_value(self, slot: int, history: Sequence[Weighed]) -> None:
+    def _draw_value(self, slot: int, history: Sequence[RecordedChoice]) -> None:
         """Draw what a violation is worth to the other side, from its posterior given that side's choices so far.
 
         The prior alone would not do: a side that launches a major attack has seen an unusually valuable opportunity.
@@ -304,14 +316,16 @@ class Futures:
             return
         scale = first / state["v_first_value"][slot]
         surprise = np.exp(p.opportunities_surprise * (tempo - state["v_ground"][slot])) if learned else 1.0
-        for weighed in history:
-            asked, began = weighed.question, state["v_began"][slot]
+        for recorded in history:
+            asked, began = recorded.question, state["v_began"][slot]
             is_order = asked.time == began and state["v_source"][slot] == ORDERED
             is_review = asked.kind == "review" and asked.time > began
             here = SIDES[asked.seat] == side and asked.seen.get("sector") == sector
             if here and asked.place < self._question.place and (is_order or is_review):
                 values = asked.seen["value"] * scale * (surprise if asked.seen["attack"] >= 24.0 else 1.0)
-                log_weight += np.log([max(_likelihood(weighed, value), LEAST_LIKELIHOOD) for value in values])
+                log_weight += np.log(
+                    [max(_likelihood(recorded, value), LEAST_LIKELIHOOD) for value in values]
+                )
         drawn = self._rng(8, slot).choice(len(z), self._runs, p=special.softmax(log_weight))
         self._fields["v_first_value"][:, slot] = first[drawn]
         self._fields["v_value"][:, slot] = (state["v_value"][slot] * scale * surprise)[drawn]
@@ -398,9 +412,9 @@ class Futures:
         self._run.record["restraint"] = self._state["restraint"]
 
 
-def _keeps_peace(weighed: Weighed, war_values: Floats) -> Floats:
+def _keeps_peace(recorded: RecordedChoice, war_values: Floats) -> Floats:
     """Return the probability that the built-in Russia keeps the cease-fire at a review, for each value of war."""
-    leader, seen = weighed.leader[0], weighed.situation[0]
+    leader, seen = recorded.leader[0], recorded.situation[0]
     if leader["scripted"]:
         return np.ones(len(war_values))
     Russia.weighs_war.compiled(leader, seen)
@@ -408,19 +422,19 @@ def _keeps_peace(weighed: Weighed, war_values: Floats) -> Floats:
     return np.asarray(special.expit(-leader["resolve"] * (leader["options"][1] + more)), float)
 
 
-def _likelihood(weighed: Weighed, value: float) -> float:
+def _likelihood(recorded: RecordedChoice, value: float) -> float:
     """Return the probability that the built-in rule makes a recorded choice if the violation has this value."""
-    leader, seen, kind = weighed.leader[0], weighed.situation[0], LEADERS[SIDES[weighed.question.seat]]
+    leader, seen, kind = recorded.leader[0], recorded.situation[0], LEADERS[SIDES[recorded.question.seat]]
     if leader["scripted"]:
         return 1.0
     seen["value"] = value
-    (kind.weighs_review if weighed.question.kind == "review" else kind.weighs_levels).compiled(leader, seen)
+    (kind.weighs_review if recorded.question.kind == "review" else kind.weighs_levels).compiled(leader, seen)
     worth, curvature, aversion = leader["options"].tolist(), leader["curvature"], leader["loss_aversion"]
     felt = [
-        subjective(each - worth[0], curvature, aversion) for each in worth[: len(weighed.question.options)]
+        subjective(each - worth[0], curvature, aversion) for each in worth[: len(recorded.question.options)]
     ]
     best, precision = max(felt), float(leader["precision"])
     if precision == math.inf:
-        return float(felt.index(best) == weighed.answer)
+        return float(felt.index(best) == recorded.answer)
     odds = [math.exp(precision * (each - best)) if each > -math.inf else 0.0 for each in felt]
-    return odds[weighed.answer] / sum(odds)
+    return odds[recorded.answer] / sum(odds)

@@ -51,8 +51,12 @@ PLAYABLE = (1, 2)
 DECIMALS = 3
 """Gains are rounded down to so many decimals, so that stored gains give the same replies on every machine."""
 FIELDS: dict[str, type | tuple[type, ...]] = {
-    "seed": int, "firm": bool, "rounds": list, "doctrine": (dict, type(None)), "game": (dict, type(None)),
-}  # fmt: skip
+    "seed": int,
+    "firm": bool,
+    "rounds": list,
+    "doctrine": (dict, type(None)),
+    "game": (dict, type(None)),
+}
 
 
 @dataclass(frozen=True, repr=False)
@@ -94,16 +98,19 @@ def reply_to(treaty: Treaty, gains: Floats) -> Reply:
 def verdict_words(said: Verdict) -> tuple[str, str]:
     """Return a verdict as a title without a full stop, and its reason."""
     if said.accepts or said.objection is None:
-        lines = listed([ISSUES[issue].topic for issue in said.red_lines])
-        despite = f", despite its red line{'s' * (len(said.red_lines) > 1)} on {lines}" if lines else ""
-        return f"{said.side} accepts", f"It prefers this draft to more war{despite}."
-    crossed = "This crosses its red line. " * (said.objection in said.red_lines)
-    enough = (
-        "A change on this issue alone would win its signature."
-        if said.close
-        else "No single change would be enough."
-    )
-    return f"{said.side} objects to the term on {ISSUES[said.objection].topic}", crossed + enough
+        reason = "It prefers this draft to more war."
+        if said.red_lines:
+            noun = "red lines" if len(said.red_lines) > 1 else "red line"
+            topics = listed([ISSUES[issue].topic for issue in said.red_lines])
+            reason = f"It prefers this draft to more war, despite its {noun} on {topics}."
+        return f"{said.side} accepts", reason
+    if said.close:
+        reason = "A change on this issue alone would win its signature."
+    else:
+        reason = "No single change would be enough."
+    if said.objection in said.red_lines:
+        reason = f"This crosses its red line. {reason}"
+    return f"{said.side} objects to the term on {ISSUES[said.objection].topic}", reason
 
 
 def rounds_of(seed: int, firm: bool, model_version: int) -> list[tuple[float, Floats]]:

@@ -227,8 +227,8 @@ def measures(
 def _arm(regime: Regime, runs: int, model_version: int) -> Arm:
     """Simulate a regime. All regimes share their parameter sets and random numbers, whatever the seed of the talks."""
     columns = calibrated_runs(regime.scenario(model_version), DEFAULT_SEED, runs)
-    kept = {*columns_needed(MEASURES.values()), *RESIDUAL_COLUMNS, "replication", COLUMN}
-    return Arm({name: columns[name] for name in kept}, DAYS)
+    needed = {*columns_needed(MEASURES.values()), *RESIDUAL_COLUMNS, "replication", COLUMN}
+    return Arm({name: columns[name] for name in needed}, DAYS)
 
 
 if __name__ == "__main__":

@@ -258,4 +258,5 @@ def _call_labels(question: Question, world: World) -> list[str]:
     if question.seat == "coalition":
         force += " States whose pledge rules out troops only support."
         return ["All states decline.", support, force, "Let each state decide for itself."]
-    return ["Decline." + " No joint response takes place." * seen["leads"], support, force, EACH]
+    decline = "Decline. No joint response takes place." if seen["leads"] else "Decline."
+    return [decline, support, force, EACH]

@@ -30,7 +30,7 @@ class Parts:
         version = checked_version(data.get("model_version", SEMANTICS))
         exercise = self._exercises.get(version)
         if exercise is None or len(exercise.facts.known) > self._limits[version]:
-            known = precomputed.known(model_version=version)
+            known = precomputed.stored_facts(model_version=version)
             self._limits[version] = len(known) + MOST_FACTS
             exercise = self._exercises[version] = Exercise(known, model_version=version)
         return exercise

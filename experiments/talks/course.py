@@ -163,17 +163,33 @@ class _Run:
 
         gains = truth.gains(self.course.front.donetsk).copy()
         model = TalksModel(
-            self.space, self.values, assemble, self.course.front, self.seed,
-            self.replication, number=len(self.course.meetings), start=self.now, horizon=self.horizon,
-            exhaustion=self._exhaustion(), keep_log=self.keep_log, stated=self.stated,
-        )  # fmt: skip
+            self.space,
+            self.values,
+            assemble,
+            self.course.front,
+            self.seed,
+            self.replication,
+            number=len(self.course.meetings),
+            start=self.now,
+            horizon=self.horizon,
+            exhaustion=self._exhaustion(),
+            keep_log=self.keep_log,
+            stated=self.stated,
+        )
         model.run()
         self.stated = model.progress.stated
         self.course.rows += model.log
         meeting = Meeting(
-            model.outcome, model.progress.rounds, self.now, model.now, model.agreed,
-            model.first_open, gains, model.open, truth.gains(self.course.front.donetsk),
-        )  # fmt: skip
+            outcome=model.outcome,
+            rounds=model.progress.rounds,
+            began=self.now,
+            ended=model.now,
+            agreed=model.agreed,
+            open=model.first_open,
+            gains=gains,
+            left=model.open,
+            final=truth.gains(self.course.front.donetsk),
+        )
         self.course.meetings.append(meeting)
         self._fought(model.now)
         self._log_exhaustion()

@@ -41,7 +41,7 @@ __all__ = [
 ENGINES = {"compiled": "experiments.talks.engine:simulate", "mesa": "experiments.talks.engine:simulate_mesa"}
 """Maps the name of a cease-fire engine to the path of the talks engine that uses it."""
 FOLDERS = ("environment/talks", "environment/data", "agents/talks", "experiments/talks")
-KEPT = 4
+SETTINGS_CACHED = 4
 """Number of settings whose package values a worker caches."""
 
 
@@ -105,7 +105,7 @@ def worth_of(setting: Setting, threads: int = 1) -> PackageValues:
     """Return the package values for a setting. They are cached, because all replications share them."""
     key = setting.digest()
     if key not in _WORTHS:
-        if len(_WORTHS) >= KEPT:
+        if len(_WORTHS) >= SETTINGS_CACHED:
             _WORTHS.clear()
         seed, runs = int(setting.values["worth.seed"]), int(setting.values["worth.runs"])
         _WORTHS[key] = PackageValues(setting, simulated(seed, runs, threads), shipped.find)

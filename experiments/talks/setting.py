@@ -201,9 +201,12 @@ def resolve_talks(
         if key not in ceasefire_schema() and key not in (*COMBINED, earlier_versions.KEY):
             known = [*COMBINED, *schema(), *ceasefire_schema()]
             raise BadInput(
-                key, theirs[key], "a parameter of the talks or of a cease-fire", where="--set",
+                key,
+                theirs[key],
+                "a parameter of the talks or of a cease-fire",
+                where="--set",
                 nearest=nearest(key, known),
-            )  # fmt: skip
+            )
     for key, rule in custom_parties(theirs).items():
         allowed = "a built-in decision rule, because packages are valued with the compiled engine"
         raise BadInput(key, rule, allowed, where="--set")

@@ -6,16 +6,25 @@ from agents.talks.preferences import REFUSED
 from environment.formatting import typeset
 from environment.talks.packages import PARTIES
 from game.exercise.facts import Facts
-from game.exercise.screens import ASSUMPTIONS, Part, stated_red_lines
+from game.exercise.screens import FIRM_RUSSIA, FLEXIBLE_RUSSIA, Part, stated_red_lines
 from game.talks_game import ROUNDS, WEEKS_APART
 from game.treaties import ISSUES
 
 ROLES = {
-    "Russia": ("Russia", "You sign only a draft that you prefer to more war, and you want as much as you can get."),
-    "Ukraine": ("Ukraine", "You sign only a draft that you prefer to more war, and you want as much as you can get."),
-    "US": ("United States", "You mediate and write the drafts. Later, you lead the response to major attacks."),
+    "Russia": (
+        "Russia",
+        "You sign only a draft that you prefer to more war, and you want as much as you can get.",
+    ),
+    "Ukraine": (
+        "Ukraine",
+        "You sign only a draft that you prefer to more war, and you want as much as you can get.",
+    ),
+    "US": (
+        "United States",
+        "You mediate and write the drafts. Later, you lead the response to major attacks.",
+    ),
     "Europe": ("Europe", "You would supply any Western troops. Later, you help to choose the doctrine."),
-}  # fmt: skip
+}
 POINTS = 100
 """Points on a card for one war-year, a party's cost of one more year of the war."""
 
@@ -29,23 +38,25 @@ def cards(facts: Facts, seed: int, firm: bool) -> Part:
     for party, name in enumerate(PARTIES):
         title, role = ROLES[name]
         own = gains[:, party].reshape(len(labels), -1).tolist()
-        found.append({
-            "party": title,
-            "role": role,
-            "text": [
-                f"The table shows your gain from each whole draft, in points. More war is worth 0, and {POINTS} points "
-                "are your cost of one year of the war.",
-                "Keep this card to yourself. You may say anything about it.",
-            ],
-            "red_lines": stated_red_lines(name),
-            "heads": heads,
-            "rows": [[label, *map(_points, row)] for label, row in zip(labels, own, strict=True)],
-            "note": "The values are the model's in round 1, and include the cost of crossing your red lines. They move "
-            "slightly with the front, so a value near 0 may change its sign in a later round.",
-        })  # fmt: skip
+        found.append(
+            {
+                "party": title,
+                "role": role,
+                "text": [
+                    f"The table shows your gain from each whole draft, in points. More war is worth 0, and {POINTS} "
+                    "points are your cost of one year of the war.",
+                    "Keep this card to yourself. You may say anything about it.",
+                ],
+                "red_lines": stated_red_lines(name),
+                "heads": heads,
+                "rows": [[label, *map(_points, row)] for label, row in zip(labels, own, strict=True)],
+                "note": "The values are the model's in round 1, and include the cost of crossing your red lines. "
+                "They move slightly with the front, so a value near 0 may change its sign in a later round.",
+            }
+        )
     rules = [
         f"There are {ROUNDS} rounds, each {WEEKS_APART} weeks of war apart. A treaty needs Russia and Ukraine.",
-        ASSUMPTIONS["firm" if firm else "flexible"].split(". ")[0] + ".",
+        FIRM_RUSSIA if firm else FLEXIBLE_RUSSIA,
     ]
     return {"cards": found, "rules": rules}
 

@@ -7,8 +7,9 @@ from functools import partial
 from typing import NamedTuple
 
 from environment.formatting import format_points
+from game.exercise import content
 from game.exercise.facts import Facts, Figure, Play, with_doctrine
-from game.exercise.screens import COST, LABELS, PROMISES, Part, cell, doctrine_label, figure_words, runs_note
+from game.exercise.screens import COST, LABELS, PROMISES, cell, doctrine_label, figure_words, runs_note
 from game.treaties import RESPONSES, Regime
 
 SHOWN = {"survival": 1, "war_risk": -1, "cost": -1}
@@ -36,7 +37,7 @@ class Lesson(NamedTuple):
     text: str
 
 
-def debrief(facts: Facts, play: Play, firm: bool) -> Part:
+def debrief(facts: Facts, play: Play, firm: bool) -> content.Debrief:
     """Return the debrief of a play that has reached its ending."""
     own = play.regime
     treaties = {
@@ -101,33 +102,31 @@ def dominant(rows: Mapping[str, Mapping[str, Figure]]) -> str | None:
     return next(leading, None)
 
 
-def _comparison(facts: Facts, own: Regime, regimes: Mapping[str, Regime], noun: str, head: str) -> Part:
-    """Return a table of regimes, the most durable first, with a sentence on whether one dominates."""
-    rows = {label: facts.measures(regime) for label, regime in regimes.items()}
-    if best := dominant(rows):
-        text = (
+def _verdict(facts: Facts, regimes: Mapping[str, Regime], noun: str) -> list[str]:
+    """Return a sentence on whether one of several regimes dominates; none if there is only one."""
+    if len(regimes) == 1:
+        return []
+    if best := dominant({label: facts.measures(regime) for label, regime in regimes.items()}):
+        return [
             f"One {noun} has the best estimates for survival, risk and cost alike ({best.lower()}), though its lead "
             "may be within the margins."
-        )
-    else:
-        text = (
-            f"No {noun} is best on survival, risk and cost at once, so the choice depends on what you value."
-        )
-    return {
-        "text": [text] * (len(rows) > 1),
-        "heads": [head, *(LABELS[name] for name in SHOWN)],
-        "rows": [
-            {
-                "mine": regimes[label] == own,
-                "label": label,
-                "cells": [cell(name, rows[label][name]) for name in SHOWN],
-            }
-            for label in sorted(rows, key=lambda label: -rows[label]["survival"].value)
-        ],
-    }
+        ]
+    return [f"No {noun} is best on survival, risk and cost at once, so the choice depends on what you value."]
 
 
-def _treaties(facts: Facts, own: Regime, treaties: Mapping[str, Regime], signable: int) -> Part:
+def _rows(facts: Facts, own: Regime, regimes: Mapping[str, Regime]) -> list[content.Row]:
+    """Return the rows of a table of regimes, the most durable first."""
+    return [
+        {
+            "mine": regimes[label] == own,
+            "label": label,
+            "cells": [cell(name, facts.measures(regimes[label])[name]) for name in SHOWN],
+        }
+        for label in sorted(regimes, key=lambda label: -_survival(facts, regimes[label]))
+    ]
+
+
+def _treaties(facts: Facts, own: Regime, treaties: Mapping[str, Regime], signable: int) -> content.Section:
     span, notes = _span(facts, [*treaties.values()]), [runs_note(facts), COST]
     if any(regime.doctrine != own.doctrine for regime in treaties.values()):
         notes.insert(0, "In treaties without troops, support replaces force against lesser violations.")
@@ -137,25 +136,33 @@ def _treaties(facts: Facts, own: Regime, treaties: Mapping[str, Regime], signabl
             f"These are {len(treaties)} of the {signable} treaties, spread from Ukraine's best to its worst.",
         )
     subject = "The obtainable treaties give" if signable > 1 else "The only obtainable treaty gives"
-    head = {
+    return {
         "key": "treaties",
         "step": "Your treaty",
         "title": f"{subject} {span} survival",
         "note": " ".join(notes),
+        "text": _verdict(facts, treaties, "treaty"),
+        "heads": ["Treaty, under your doctrine", *(LABELS[name] for name in SHOWN)],
+        "rows": _rows(facts, own, treaties),
     }
-    return head | _comparison(facts, own, treaties, "treaty", "Treaty, under your doctrine")
 
 
-def _doctrines(facts: Facts, own: Regime, doctrines: Mapping[str, Regime]) -> Part:
-    title = f"The doctrines give {_span(facts, [*doctrines.values()])} survival"
-    note = "All rows use your treaty, and every promise is kept."
-    head = {"key": "doctrines", "step": "Your doctrine", "title": title, "note": note}
-    return head | _comparison(
-        facts, own, doctrines, "doctrine", "Response to a lesser violation, then to a major attack"
-    )
+def _doctrines(facts: Facts, own: Regime, doctrines: Mapping[str, Regime]) -> content.Section:
+    return {
+        "key": "doctrines",
+        "step": "Your doctrine",
+        "title": f"The doctrines give {_span(facts, [*doctrines.values()])} survival",
+        "note": "All rows use your treaty, and every promise is kept.",
+        "text": _verdict(facts, doctrines, "doctrine"),
+        "heads": [
+            "Response to a lesser violation, then to a major attack",
+            *(LABELS[name] for name in SHOWN),
+        ],
+        "rows": _rows(facts, own, doctrines),
+    }
 
 
-def _luck(facts: Facts, play: Play) -> Part:
+def _luck(facts: Facts, play: Play) -> content.Section:
     share, end = _survival(facts, play.regime), facts.situation(play)
     yours = "Yours lasted." if end["ending"][0] == "survived" else f"Yours ended on day {end['day']}."
     return {
@@ -176,12 +183,15 @@ def _outcome(facts: Facts, play: Play) -> str:
     end = facts.situation(play)
     kind, _, war_after = end["ending"]
     verb = {"collapse": "Collapses", "abrogation": "Renounced", "direct_war": "Direct war"}.get(kind)
-    return f"{verb} on day {end['day']}{', then direct war' * war_after}" if verb else "Lasts"
+    if verb is None:
+        return "Lasts"
+    return f"{verb} on day {end['day']}, then direct war" if war_after else f"{verb} on day {end['day']}"
 
 
-def _orders(facts: Facts, play: Play) -> Part:
+def _orders(facts: Facts, play: Play) -> content.Section:
     """Replay each crisis with each order on the player's own random numbers."""
-    rows, decisive = [], None
+    rows: list[content.Row] = []
+    decisive = None
     for number, given in enumerate(play.orders):
         before = play._replace(orders=play.orders[:number])
         day = facts.situation(before)["day"]
@@ -236,11 +246,12 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
         0: f"Promising only what you do would serve about as well ({_said(facts, honest)}).",
         -1: f"Promising only what you do would serve better, by {_points(gain)}.",
     }[gain.sign]
-    title = (
-        "A broken promise protects less" + ", but bluffing still pays in this model" * (gain.sign > 0)
-        if loss.sign < 0
-        else "Breaking this promise has no clear cost in survival"
-    )
+    if loss.sign >= 0:
+        title = "Breaking this promise has no clear cost in survival"
+    elif gain.sign > 0:
+        title = "A broken promise protects less, but bluffing still pays in this model"
+    else:
+        title = "A broken promise protects less"
     yield Lesson(1.0, title, text)
 
 
@@ -264,7 +275,7 @@ def _moves(facts: Facts, before: Regime, after: Regime, measure: str) -> str:
     )
     if not sign or ends[0] == ends[1]:
         return f"makes no clear difference to {NOUNS[measure]}"
-    unit = " deliveries of military support" * (measure == "cost")
+    unit = " deliveries of military support" if measure == "cost" else ""
     return f"{'raises' if sign > 0 else 'lowers'} {NOUNS[measure]} from {ends[0]} to {ends[1]}{unit}"
 
 

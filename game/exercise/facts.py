@@ -88,14 +88,14 @@ class Facts:
     def __init__(self, known: Known, runs: int = RUNS, model_version: int = SEMANTICS) -> None:
         self.known, self.runs, self.model_version = known, runs, model_version
 
-    def _kept(self, name: str, simulate: Callable[[], Any]) -> Any:
+    def _cached(self, name: str, simulate: Callable[[], Any]) -> Any:
         if name not in self.known:
             self.known[name] = simulate()
         return self.known[name]
 
     def rounds(self, seed: int, firm: bool) -> list[tuple[int, Floats]]:
         """Return each round's km2 lost so far, and the four parties' gains from the treaties."""
-        rounds = self._kept(
+        rounds = self._cached(
             f"talks {seed} {'firm' if firm else 'flexible'}",
             lambda: [
                 [round(lost), gains.tolist()] for lost, gains in rounds_of(seed, firm, self.model_version)
@@ -113,7 +113,7 @@ class Facts:
 
         return [
             TREATIES[place]
-            for place in self._kept(f"signable {seed} {'firm' if firm else 'flexible'}", places)
+            for place in self._cached(f"signable {seed} {'firm' if firm else 'flexible'}", places)
         ]
 
     def compared(self, seed: int, firm: bool, own: Treaty) -> list[Treaty]:
@@ -137,12 +137,12 @@ class Facts:
             }
 
         name = f"measures {_name(regime)}" + (f" - {_name(baseline)}" if baseline else "")
-        return {measure: Figure(*pair) for measure, pair in self._kept(name, simulate).items()}
+        return {measure: Figure(*pair) for measure, pair in self._cached(name, simulate).items()}
 
     def replication(self, seed: int, ceasefire: int) -> int:
         """Return the replication of one of a seed's cease-fires."""
         pick = partial(crises.picked_replication, seed, ceasefire, self.model_version)
-        return int(self._kept(f"replication {seed} {ceasefire}", pick))
+        return int(self._cached(f"replication {seed} {ceasefire}", pick))
 
     def situation(self, play: Play) -> dict[str, Any]:
         """Return the `game.crises.situation` after a play's orders; raise `BadInput` if it has too many."""
@@ -159,7 +159,7 @@ class Facts:
             crises.run_to_crisis(game)
             return crises.situation(game)
 
-        found: dict[str, Any] = self._kept(f"story {play.path}", simulate)
+        found: dict[str, Any] = self._cached(f"story {play.path}", simulate)
         return found
 
     def finished(self, play: Play) -> Play:

@@ -49,7 +49,7 @@ class _Unknown(Exception):
 class _StoredFacts(Facts):
     """Facts that are never simulated."""
 
-    def _kept(self, name: str, simulate: Callable[[], Any]) -> Any:
+    def _cached(self, name: str, simulate: Callable[[], Any]) -> Any:
         if name not in self.known:
             raise _Unknown(name)
         return self.known[name]
@@ -61,7 +61,7 @@ class Exercise:
     Parameters
     ----------
     known
-        Numbers that need not be simulated, such as `game.exercise.precomputed.known`. New ones are added.
+        Numbers that need not be simulated, such as `game.exercise.precomputed.stored_facts`. New ones are added.
     runs
         Cease-fires behind each estimate.
     model_version

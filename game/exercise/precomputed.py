@@ -42,7 +42,7 @@ def stakes(path: Path = FILE) -> list[int]:
     return list(_read(path).get("stakes", ()))
 
 
-def known(path: Path = FILE, model_version: int = SEMANTICS) -> dict[str, Any]:
+def stored_facts(path: Path = FILE, model_version: int = SEMANTICS) -> dict[str, Any]:
     """Return the stored numbers for `Exercise`, or none if they are outdated or of another model version."""
     if model_version != SEMANTICS:
         return {}
@@ -90,15 +90,15 @@ def suitable_seeds() -> Iterator[int]:
 def renew(path: Path = FILE, runs: int = RUNS, count: int = STAKES) -> None:
     """Simulate everything that a play with one of `count` stakes can show, and replace the file."""
     seeds = [*islice(suitable_seeds(), count)]
-    with journal(f"exercise-{runs}-{count}") as kept, bar(count, "simulating the exercise", "seed") as shown:
-        exercise = Exercise(kept, runs)
+    with journal(f"exercise-{runs}-{count}") as facts, bar(count, "simulating the exercise", "seed") as shown:
+        exercise = Exercise(facts, runs)
         for seed in seeds:
             for each in exercise.paths(seed):
                 exercise.part(each)
             shown.update()
         head = json.dumps({"key": _key(runs, count)._asdict(), "stakes": seeds})[:-1]
-        facts = ",\n".join(f"{json.dumps(name)}:{_compact(kept[name])}" for name in sorted(kept))
-        write_whole(path, f'{head}, "facts": {{\n{facts}\n}}}}\n')
+        entries = ",\n".join(f"{json.dumps(name)}:{_compact(facts[name])}" for name in sorted(facts))
+        write_whole(path, f'{head}, "facts": {{\n{entries}\n}}}}\n')
 
 
 def _compact(value: Any) -> str:

@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 from agents.talks.preferences import REFUSED, Floats
+from agents.talks.verdicts import Verdict
 from environment.formatting import counted, fixed, format_percent, format_points, listed, typeset
 from environment.parameters import defaults
 from environment.talks.packages import PARTIES, PRINCIPALS, red_lines
 from game.crises import MOST_CRISES
+from game.exercise import content
 from game.exercise.facts import Facts, Figure, Play, draft_digits, response_digits
 from game.talks_game import ROUNDS, WEEKS_APART, reply_to, verdict_words
 from game.treaties import DAYS, ISSUES, RESPONSES, TREATIES, Doctrine, Regime, Treaty, treaty_space
 
-type Part = dict[str, Any]
+type Part = Mapping[str, Any]
+"""Any part of the exercise. `game.exercise.content` names their fields."""
 
 ACTS = {
     "Talks": "Find terms that both sides accept.",
@@ -21,11 +25,17 @@ ACTS = {
     "Three years": "Keep your word, or break it.",
     "Debrief": "See what else was possible.",
 }
+FLEXIBLE_RUSSIA = (
+    "This play assumes a flexible Russia, which crosses its red lines at a price and does not regard the rest of "
+    "Donetsk oblast as its due."
+)
+FIRM_RUSSIA = (
+    "This play assumes a firm Russia, which never crosses its red lines and regards most of the rest of Donetsk oblast "
+    "as its due."
+)
 ASSUMPTIONS = {
-    "flexible": "This play assumes a flexible Russia, which crosses its red lines at a price and does not regard the "
-    "rest of Donetsk oblast as its due. Its public position is firmer. You can face the firm Russia afterwards.",
-    "firm": "This play assumes a firm Russia, which never crosses its red lines and regards most of the rest of "
-    "Donetsk oblast as its due. There may be no draft that both sides accept.",
+    "flexible": f"{FLEXIBLE_RUSSIA} Its public position is firmer. You can face the firm Russia afterwards.",
+    "firm": f"{FIRM_RUSSIA} There may be no draft that both sides accept.",
 }
 LABELS = {
     "survival": "Lasts three years",
@@ -51,7 +61,7 @@ FATES = {
     "continues": "The attack goes on.",
     "absent": "No major attack was in fact under way: the monitors' report was wrong or out of date.",
 }
-UNSIGNED = {
+UNSIGNED: content.Passage = {
     "title": "A deal was on the table, and it lapsed",
     "text": ["Both sides preferred one of your drafts to more war, but it was not signed."],
 }
@@ -80,7 +90,7 @@ def stated_red_lines(party: str) -> list[str]:
     return [f"{said[0].upper()}{said[1:]}." for said in at_stake]
 
 
-def opening() -> Part:
+def opening() -> content.Opening:
     """Return what every play shows: the introduction, the brief, the issues, and the question before the cease-fire."""
     return {
         "title": "Sign it, then live with it",
@@ -106,7 +116,9 @@ def opening() -> Part:
                 "key": key,
                 "name": issue.name,
                 "hint": issue.hint,
-                "options": [term._asdict() for term in issue.options],
+                "options": [
+                    {"name": term.name, "label": term.label, "short": term.short} for term in issue.options
+                ],
             }
             for key, issue in ISSUES.items()
         ],
@@ -127,10 +139,10 @@ def opening() -> Part:
     }
 
 
-def talks(facts: Facts, seed: int, firm: bool) -> Part:
+def talks(facts: Facts, seed: int, firm: bool) -> content.Talks:
     """Return the replies to every draft in every round, and what the debrief reveals about the stakes."""
     rounds, signable = facts.rounds(seed, firm), facts.signable(seed, firm)
-    found: list[dict[str, Any]] = []
+    found: list[content.Round] = []
     for number, (lost, gains) in enumerate(rounds, 1):
         delay = (
             f"Another round means {WEEKS_APART} more weeks of war, in which Ukraine would lose "
@@ -138,29 +150,35 @@ def talks(facts: Facts, seed: int, firm: bool) -> Part:
             if number < ROUNDS
             else ""
         )
-        found.append({
-            "title": f"Round {number} of {ROUNDS}",
-            "lost": lost,
-            "lost_text": f"The war went on for {(number - 1) * WEEKS_APART} weeks during the talks, and Ukraine lost "
-            f"{lost:,} km²." if number > 1 else "",
-            "delay": delay,
-            "replies": {draft_digits(treaty): _reply(treaty, gains) for treaty in TREATIES},
-        })  # fmt: skip
+        weeks = (number - 1) * WEEKS_APART
+        lost_text = f"The war went on for {weeks} weeks during the talks, and Ukraine lost {lost:,} km²."
+        found.append(
+            {
+                "title": f"Round {number} of {ROUNDS}",
+                "lost": lost,
+                "lost_text": lost_text if number > 1 else "",
+                "delay": delay,
+                "replies": {draft_digits(treaty): _reply(treaty, gains) for treaty in TREATIES},
+            }
+        )
     always = [all(each["replies"][draft_digits(treaty)]["agreed"] for each in found) for treaty in signable]
-    notes = [
-        "Some drafts were acceptable in certain rounds only, because the stakes change as the front moves."
-    ]
-    zone = {
+    notes = []
+    if not all(always):
+        notes.append(
+            "Some drafts were acceptable in certain rounds only, because the stakes change as the front moves."
+        )
+    if firm:
+        notes.append("A firm Russia refuses any draft that crosses its red lines, whatever it gains.")
+    zone: content.Zone = {
         "title": f"Both sides would have signed {len(signable) or 'none'} of the {len(TREATIES)} drafts",
         "text": "Each side weighed every draft against more war. Its stakes were drawn at random from assumed ranges.",
-        "notes": notes * (not all(always))
-        + ["A firm Russia refuses any draft that crosses its red lines, whatever it gains."] * firm,
+        "notes": notes,
         "drafts": [*map(draft_digits, signable)],
     }
     return {"rounds": found, "zone": zone, "no_deal": _no_deal(facts, seed, firm), "unsigned": UNSIGNED}
 
 
-def _reply(treaty: Treaty, gains: Floats) -> Part:
+def _reply(treaty: Treaty, gains: Floats) -> content.DraftReply:
     reply = reply_to(treaty, gains)
     refusing = [each.side for each in reply.verdicts if not each.accepts]
     own = gains[TREATIES.index(treaty), PRINCIPALS].tolist()
@@ -168,15 +186,22 @@ def _reply(treaty: Treaty, gains: Floats) -> Part:
         "title": ("Both sides accept", f"{listed(refusing)} refuses", "Both sides refuse")[len(refusing)],
         "agreed": reply.agreed,
         "gains": [None if gain <= REFUSED else gain for gain in own],
-        "sides": [
-            {"side": each.side, "accepts": each.accepts, "issue": each.objection}
-            | dict(zip(("title", "text"), verdict_words(each), strict=True))
-            for each in reply.verdicts
-        ],
+        "sides": [_side_reply(each) for each in reply.verdicts],
     }
 
 
-def _no_deal(facts: Facts, seed: int, firm: bool) -> Part:
+def _side_reply(verdict: Verdict) -> content.SideReply:
+    title, text = verdict_words(verdict)
+    return {
+        "side": verdict.side,
+        "accepts": verdict.accepts,
+        "issue": verdict.objection,
+        "title": title,
+        "text": text,
+    }
+
+
+def _no_deal(facts: Facts, seed: int, firm: bool) -> content.Passage:
     """Return the lesson of talks that end without a treaty."""
     if signable := facts.signable(seed, firm):
         text = (
@@ -211,11 +236,14 @@ def figure_words(measure: str, value: float) -> str:
     return typeset(value, int(measure == "attacks"))
 
 
-def cell(measure: str, figure: Figure) -> Part:
+def cell(measure: str, figure: Figure) -> content.Cell:
     """Return an estimate with its margin, as numbers and as text."""
     digits = int(measure in ("war_risk", "attacks"))
     margin = (format_points if measure in ("survival", "war_risk") else fixed)(figure.margin, digits)
-    return figure._asdict() | {"text": figure_words(measure, figure.value) + f" ±{margin}" * any(figure)}
+    text = figure_words(measure, figure.value)
+    if figure.value or figure.margin:
+        text = f"{text} ±{margin}"
+    return {"value": figure.value, "margin": figure.margin, "text": text}
 
 
 def runs_note(facts: Facts) -> str:
@@ -226,11 +254,11 @@ def runs_note(facts: Facts) -> str:
     )
 
 
-def doctrine(facts: Facts, treaty: Treaty) -> Part:
+def doctrine(facts: Facts, treaty: Treaty) -> content.Doctrines:
     """Return the choice of a doctrine under a treaty, with the estimates for each."""
     no_troops = Doctrine("force", "force") not in treaty.doctrines
 
-    def options(texts: tuple[str, ...], closed: bool) -> list[Part]:
+    def options(texts: tuple[str, ...], closed: bool) -> list[content.Option]:
         return [
             {
                 "name": name,
@@ -249,25 +277,40 @@ def doctrine(facts: Facts, treaty: Treaty) -> Part:
         "terms": treaty.words,
         "questions": [
             {
-                "key": "lesser", "name": "A lesser violation goes on",
-                "hint": "Shelling, strikes or a local incursion", "options": options(lesser, no_troops),
+                "key": "lesser",
+                "name": "A lesser violation goes on",
+                "hint": "Shelling, strikes or a local incursion",
+                "options": options(lesser, no_troops),
             },
             {
-                "key": "major", "name": "Russia launches a major attack",
-                "hint": "The same promise applies if Russia resumes the war", "options": options(MAJOR, False),
+                "key": "major",
+                "name": "Russia launches a major attack",
+                "hint": "The same promise applies if Russia resumes the war",
+                "options": options(MAJOR, False),
             },
         ],
         "doctrines": {
-            response_digits(each): {"label": doctrine_label(each), "words": doctrine_words(each)}
-            | {name: cell(name, figure) for name, figure in facts.measures(Regime(treaty, each)).items()}
-            for each in treaty.doctrines
+            response_digits(each): _doctrine_row(facts, Regime(treaty, each)) for each in treaty.doctrines
         },
         "labels": LABELS,
         "note": f"{runs_note(facts)} Every promise is kept. {COST}",
-    }  # fmt: skip
+    }
 
 
-def story(facts: Facts, play: Play) -> Part:
+def _doctrine_row(facts: Facts, regime: Regime) -> content.DoctrineRow:
+    cells = {name: cell(name, figure) for name, figure in facts.measures(regime).items()}
+    return {
+        "label": doctrine_label(regime.doctrine),
+        "words": doctrine_words(regime.doctrine),
+        "survival": cells["survival"],
+        "war_risk": cells["war_risk"],
+        "cost": cells["cost"],
+        "attacks": cells["attacks"],
+        "lesser_violations": cells["lesser_violations"],
+    }
+
+
+def story(facts: Facts, play: Play) -> content.Story:
     """Return what followed a play's last order, and its next crisis or its ending."""
     now, aftermath = facts.situation(play), ""
     if not play.orders and "ending" in now:
@@ -290,22 +333,31 @@ def story(facts: Facts, play: Play) -> Part:
 
 def _crisis(
     promise: str, day: int, sector: str, hours_left: int | None, risk: float, responds: float, fights: float
-) -> Part:
+) -> content.Crisis:
     usual = defaults()
     belief, act = (fights, "use force") if promise == "force" else (responds, "respond")
     fighting = counted(float(usual["planning.tail_hours"]) / 24, "day", spec="g")
-    gauges = [
-        (format_percent(risk, 1), risk, f"risk of direct war if you and all partners fight for {fighting}"),
-        (format_percent(belief), round(belief, 2), f"Russia's belief that you will {act}"),
+    gauges: list[content.Gauge] = [
+        {
+            "value": format_percent(risk, 1),
+            "share": risk,
+            "label": f"risk of direct war if you and all partners fight for {fighting}",
+        },
+        {
+            "value": format_percent(belief),
+            "share": round(belief, 2),
+            "label": f"Russia's belief that you will {act}",
+        },
     ]
     if hours_left is not None:
         share = round(hours_left / float(usual["endings.collapse_hours"]), 2)
-        gauges.insert(0, (f"{hours_left} h", share, "until the cease-fire collapses, unless the attack ends"))
+        label = "until the cease-fire collapses, unless the attack ends"
+        gauges.insert(0, {"value": f"{hours_left} h", "share": share, "label": label})
     return {
         "step": f"Day {day}",
         "title": f"You promised {PROMISES[promise]}. Do you keep your word?",
         "text": [f"Monitors report a major attack in the {sector} sector, which has not been halted."],
-        "gauges": [dict(zip(("value", "share", "label"), gauge, strict=True)) for gauge in gauges],
+        "gauges": gauges,
         "options": [
             {"name": name, "label": name.capitalize(), "text": text, "promised": name == promise}
             for name, text in zip(RESPONSES, MAJOR, strict=True)
@@ -315,9 +367,8 @@ def _crisis(
     }
 
 
-def _ending(day: int, kind: str, side: str, war_after: bool) -> Part:
+def _ending(day: int, kind: str, side: str, war_after: bool) -> content.Ending:
     title, text = ENDINGS[kind]
-    drawn_in = (
-        " As your doctrine is carried out, Western forces are drawn into direct war with Russia." * war_after
-    )
-    return {"kind": kind, "step": f"Day {day}", "title": title.format(side=side), "text": text + drawn_in}
+    if war_after:
+        text += " As your doctrine is carried out, Western forces are drawn into direct war with Russia."
+    return {"kind": kind, "step": f"Day {day}", "title": title.format(side=side), "text": text}

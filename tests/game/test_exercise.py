@@ -23,7 +23,7 @@ STALE = "stale: run `python -m game.exercise.precomputed`"
 @pytest.fixture(scope="module")
 def stored():
     assert not precomputed.why_outdated(), STALE
-    return Exercise(precomputed.known())
+    return Exercise(precomputed.stored_facts())
 
 
 def signed(facts, seed, treaty, doctrine, ceasefire):

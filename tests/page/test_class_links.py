@@ -40,7 +40,7 @@ def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 def link(address: str) -> str:
     """Return the link of table 1 after it has signed a treaty and chosen a doctrine."""
     seed = precomputed.stakes()[0]
-    replies = Exercise(precomputed.known()).part(f"talks/flexible/{seed}")["rounds"][1]["replies"]
+    replies = Exercise(precomputed.stored_facts()).part(f"talks/flexible/{seed}")["rounds"][1]["replies"]
     draft = next(draft for draft, reply in replies.items() if reply["agreed"])
     return (
         f"{address}#model={SEMANTICS}&seed={seed}&table=1&drafts=0000.{draft}&doctrine=12&guess=70&at=story"

@@ -27,7 +27,7 @@ SEED = precomputed.stakes()[0]
 @pytest.fixture(scope="module")
 def library() -> Exercise:
     assert not precomputed.why_outdated()
-    return Exercise(precomputed.known())
+    return Exercise(precomputed.stored_facts())
 
 
 @pytest.fixture(scope="module")
@@ -125,7 +125,7 @@ def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> Non
 
 
 def test_only_new_estimates_wait_in_the_queue(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(precomputed, "known", lambda model_version: {})
+    monkeypatch.setattr(precomputed, "stored_facts", lambda model_version: {})
     monkeypatch.setattr("page.exercise.Exercise", partial(Exercise, runs=8))
     parts, request = Parts(), {"path": "doctrine/0200"}
     assert parts.quick({"path": "talks/firm/5"}) and parts.quick(request) is None
