@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis import phrases
-from analysis.answer import Answer, Clauses, EstimateRow, Result, assuming_briefly, long_list
+from analysis.answer import Answer, Clauses, assuming_briefly, long_list
 from analysis.cases import Case, Cases
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import (
@@ -29,6 +29,7 @@ from analysis.phrases import capital
 from analysis.quantities import HOLDS, LASTS, QUANTITIES, UNMEANT, Arm
 from analysis.released_keys import CONTRIBUTION_KEY, LIKELY_ROWS
 from analysis.reproduction import Reproduction
+from analysis.result import EstimateRow, Result
 from analysis.results import Results
 from analysis.results_folder import open_results
 from analysis.setting_words import describe_settings, value_words

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -11,13 +11,14 @@ import numpy as np
 import pandas as pd
 
 from analysis import phrases
-from analysis.answer import Answer, EstimateRow, Result, assuming_briefly
+from analysis.answer import Answer, assuming_briefly
 from analysis.cases import Case
 from analysis.estimates import Estimate, Paired
 from analysis.estimators import FEWEST_SETS, conditional_level
 from analysis.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
 from analysis.reproduction import Reproduction
 from analysis.residuals import adjusted_survival
+from analysis.result import EstimateRow, Result
 from analysis.setting_words import describe_setup
 from analysis.study_answer import early_period_notes
 from analysis.tables import json_rows
@@ -108,7 +109,8 @@ class OutlookResults(Result):
     seed: int
     histories: int
     futures: Mapping[str, pd.DataFrame]
-    reproduction: Reproduction = field(default_factory=Reproduction.of_new_runs)
+    _command: str = "ceasefire outlook"
+    reproduction: Reproduction | None = None
 
     @cached_property
     def _odds(self) -> dict[str, Odds]:
@@ -192,7 +194,9 @@ class OutlookResults(Result):
         return plot_cases(ax, cases, self._finding, f"lasts {period} from then on", notes, heads)
 
     def _reproduction(self) -> Reproduction:
-        return self.reproduction
+        if self.reproduction:
+            return self.reproduction
+        return replace(Reproduction.of_new_runs(self.scenario.model_version), command=self._command)
 
     def as_json(self) -> dict[str, Any]:
         """Return what ``ceasefire outlook --format json`` prints."""

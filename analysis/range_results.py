@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import pandas as pd
 
 from analysis import phrases
-from analysis.answer import Answer, EstimateRow, Result, assuming_briefly
+from analysis.answer import Answer, assuming_briefly
 from analysis.cases import Case, Cases, End
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, WITHOUT_RESPONSE
@@ -18,6 +18,7 @@ from analysis.phrases import NO_CLEAR_DIFFERENCE, capital
 from analysis.quantities import UNMEANT, VALUES_PEACE, WAR
 from analysis.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
 from analysis.reproduction import Reproduction
+from analysis.result import EstimateRow, Result
 from analysis.results_folder import ResultsFolder
 from analysis.setting_words import describe_setup, setting_name, value_words
 from analysis.study_answer import StudyAnswer

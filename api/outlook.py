@@ -144,7 +144,7 @@ def outlook(
         "scenario": reproduction.scenario(sources[1]),
     }
     reproduction.set_command("outlook", options, given)
-    return OutlookResults(news, days, continued, given, seed, histories, cases, reproduction)
+    return OutlookResults(news, days, continued, given, seed, histories, cases, reproduction=reproduction)
 
 
 def _simulated(mapped: Map, tasks: list[Batch]) -> pd.DataFrame:

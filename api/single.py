@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from analysis.answer import Answer, Result, axes_or_new
+from analysis.answer import Answer, axes_or_new
 from analysis.one_run.explanation import Explanation, explain_ending
 from analysis.one_run.history import CeasefireHistory, Engine, simulate_history
 from analysis.one_run.summary import (
@@ -18,6 +18,7 @@ from analysis.one_run.summary import (
     outcome_lines,
     why_sentences,
 )
+from analysis.result import Result
 from analysis.without_effect import announce_unused_settings
 from api.errors import names_arguments
 from environment.errors import BadInput, nearest

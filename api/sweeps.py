@@ -22,8 +22,8 @@ from experiments.study_faults import blamed
 from experiments.study_files import with_files
 
 if TYPE_CHECKING:
-    from analysis.answer import Result
     from analysis.changes import ChangeResults
+    from analysis.result import Result
     from analysis.results import Results
 
 

@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer, Result
+from analysis.answer import Answer
 from analysis.colours import GREY, Colour
 from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import ABSENT, DIVIDED, NOTHING, RETEST_MULTIPLE, RIGHT, UNCLEAR, WRONG
+from analysis.result import Result
 from analysis.table_files import csv_text, with_copies
 from analysis.tables import json_rows
 from environment.formatting import PARENTHESES, counted, estimated, listed

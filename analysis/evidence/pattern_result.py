@@ -11,10 +11,11 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer, Result
+from analysis.answer import Answer
 from analysis.colours import GREY, Colour
 from analysis.evidence.other_ceasefires import wars_fit
 from analysis.evidence.pattern_runs import SURVIVAL_RUNS
+from analysis.result import Result
 from analysis.table_files import csv_text, with_copies
 from analysis.tables import Table, json_rows
 from environment.formatting import PARENTHESES, estimated, listed

@@ -9,11 +9,12 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answer import Answer, Result, axes_or_new
+from analysis.answer import Answer, axes_or_new
 from analysis.colours import GREY, Colour
 from analysis.figures.frame import plain
 from analysis.labels import describe_key
 from analysis.point_columns import places
+from analysis.result import Result
 from analysis.results import Results
 from analysis.results_folder import open_unchecked
 from analysis.sensitivity.conclusion import Concluded

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.answer import Answer, Result, axes_or_new
+from analysis.answer import Answer, axes_or_new
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimates import rate
@@ -20,6 +20,7 @@ from analysis.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.figures.frame import house_style, plain, rendered
 from analysis.phrases import capital
 from analysis.quantities import HOLDS, Arm, common_replications
+from analysis.result import Result
 from analysis.sensitivity.harm import (
     ENDINGS,
     MARGIN,

@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answer import Answer, Result, axes_or_new
+from analysis.answer import Answer, axes_or_new
+from analysis.result import Result
 from analysis.setting_words import describe_setup, describe_study
 from analysis.talks.agreement import PAIRED_GAIN_COLUMN, talks_rows
 from analysis.talks.answer import (

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer, Result, axes_or_new
+from analysis.answer import Answer, axes_or_new
 from analysis.documents.briefing.answers import WORDS, NumberTable
 from analysis.documents.briefing.briefing_files import (
     HTML,
@@ -27,6 +27,7 @@ from analysis.quantities import HOLDS
 from analysis.released_keys import (
     CONTRIBUTION_KEY,
 )
+from analysis.result import Result
 from analysis.setting_words import describe_setup
 from analysis.tables import text_table
 from environment.user_files import write_files

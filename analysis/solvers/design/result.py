@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer, Result, axes_or_new
+from analysis.answer import Answer, axes_or_new
 from analysis.colours import GREEN, GREY, Colour
+from analysis.result import Result
 from analysis.setting_words import describe_setup
 from analysis.solvers.design import files
 from analysis.solvers.design.design_text import SHORT, as_text

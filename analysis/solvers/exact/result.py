@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from agents.policy import save
-from analysis.answer import Answer, Result
+from analysis.answer import Answer
 from analysis.colours import GREY, Colour
+from analysis.result import Result
 from analysis.solvers.exact.policy_text import level_name, policy_sentences
 from analysis.solvers.exact.policy_trace import PolicyReader
 from analysis.solvers.exact.solution import as_arrays

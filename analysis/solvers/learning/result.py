@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answer import Answer, Result
+from analysis.answer import Answer
 from analysis.colours import Colour
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimates import Estimate
 from analysis.quantities import HOLDS, QUIET, describe_period
+from analysis.result import Result
 from analysis.solvers.learning.pipeline import (
     ARMS,
     BEST,
