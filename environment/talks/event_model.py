@@ -13,6 +13,7 @@ import mesa
 
 from environment.agenda import Agenda, Entry
 from environment.log import Event, Row
+from environment.mesa_versions import cancel_default_steps
 from environment.plain_values import whole_number
 from environment.rules.draws import DAY, HOUR, uniforms
 from packaging_support.names import former_names
@@ -46,7 +47,7 @@ class EventQueueModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         self.keep_log = keep_log
         self.now = 0
         if not heartbeat:
-            self._default_schedule.stop()
+            cancel_default_steps(self)
 
     @property
     @abstractmethod

@@ -58,6 +58,13 @@ def test_a_model_without_arguments_is_the_default_scenario() -> None:
     assert CeasefireModel(fixed_parameters=True).world.p == resolve().world.p
 
 
+@pytest.mark.filterwarnings("error")
+def test_mesa_s_own_steps_are_cancelled_without_a_warning() -> None:
+    model = CeasefireModel(days=2)
+    model.run_for(5)
+    assert not model._default_schedule.is_active and model.time == 5
+
+
 def test_keys_of_the_scenario_are_arguments() -> None:
     keys = {"verification.delay_hours": 6, "framework.case.scope": "line"}
     model = CeasefireModel("article-5", "certain", 7, reliability=np.float64(0.25), days=np.int64(9), **keys)
