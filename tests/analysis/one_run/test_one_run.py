@@ -24,6 +24,7 @@ from analysis.one_run.history import (
 )
 from analysis.one_run.shortfall import shortfall
 from analysis.one_run.summary import LINES, outcome_lines, summary_lines
+from api.single import run as single_run
 from environment.choice_words import AGAINST
 from environment.platforms import WIDEST
 from experiments.compiled import run, simulate_many
@@ -363,6 +364,15 @@ def replications(scenario, *endings):
     """Replications with one of some endings."""
     found = simulate_many(scenario, 1, range(80))["ending"]
     return (k for k, ending in enumerate(found) if ending in endings)
+
+
+def test_the_columns_of_reruns_fit_their_content():
+    result = single_run(replication=188)
+    lines = summary_lines(result.history, result.comparison, result.explanation)
+    rows = [line for line in lines if line.startswith("  if ")]
+    longest = max(len(each.change.words) for each in result.explanation.reruns)
+    assert len(rows) == len(result.explanation.reruns) > 1
+    assert {row.index("  it ") for row in rows} == {len("  if ") + longest}
 
 
 def test_reruns_change_one_thing_on_the_same_random_numbers():
