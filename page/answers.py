@@ -25,7 +25,10 @@ from analysis.estimate_table import MONITORING_ONLY, EstimateTable
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.quantities import LASTS, YEAR, describe_period
-from environment.frameworks import caveats, shipped
+from analysis.setting_words import describe_setup
+from environment.framework_names import PLAN
+from environment.framework_text import differences
+from environment.frameworks import caveats, load, shipped
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.model_record import digest_of
@@ -55,7 +58,7 @@ from page.estimates import (
 )
 from page.first_section import DAYS
 from page.grid import picture_data, positions
-from page.request import CeasefireRequest
+from page.request import CeasefireRequest, own_framework
 from page.seat import stored_crisis
 from page.stored_replays import stored_replays
 from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
@@ -114,7 +117,17 @@ def _quick_answer(request: str, runs: int) -> dict[str, Any]:
     known = dict(shared)
     usual = usual or compared(CeasefireRequest.parse({}), runs, known, days)
     own, before = arm_estimates(compared(asked, runs, known), usual), arm_estimates(usual, usual)
-    text = [own_reply(own, before, runs, describe_period(days)), *caveats([asked.undrawn.framework.name])]
+    framework, name, changed_clauses = asked.undrawn.framework, "", []
+    if asked.text:
+        name = f"your own framework “{framework.name}”"
+        changed_clauses = differences(own_framework(asked.text), load(asked.framework))
+    elif asked.framework != PLAN:
+        name = f"the framework “{framework.title}”"
+    settings = describe_setup({**asked.fitted, **asked.settings}, asked.scenario)
+    text = [own_reply(own, before, runs, describe_period(days), settings, name)]
+    if changed_clauses:
+        text.append(f"Changed clauses: {' '.join(changed_clauses)}")
+    text += caveats([framework.name])
     return {"runs": runs, **own, "usual": before, "text": " ".join(text)}
 
 

@@ -7,6 +7,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
+from analysis.answer import assuming
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimate_table import FIXED
 from analysis.quantities import (
@@ -15,6 +16,7 @@ from analysis.quantities import (
     format_quantity,
 )
 from analysis.results import Results
+from analysis.setting_words import describe_study
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
 from experiments.design import run_again
@@ -98,6 +100,8 @@ def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         "question": results.study.question,
         "made": str(results.made_by),
         "caveats": results.study.caveats(),
+        "settings": " ".join(assuming(describe_study(results.study))),
+        "what_if": results.what_if_note,
         "path": str(folder.relative_to(Path.cwd()) if folder.is_relative_to(Path.cwd()) else folder),
         "varied": ", ".join(results.parameters),
         "runs": len(results.runs),

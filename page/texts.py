@@ -70,25 +70,51 @@ def risk(estimate: Sequence[float | None]) -> str:
     return f"{shown}%" + (f" ({low} to {high})" if low != high else "")
 
 
-def moved(name: str, answer: Answer, usual: Answer, period: str = "a year") -> str:
+def moved(
+    name: str, answer: Answer, usual: Answer, period: str = "a year", arms: Mapping[str, str] = ARMS
+) -> str:
     """Return a sentence on survival in one arm, and on whether it differs from that with the usual settings."""
     now, before = answer[name]["holds"][0], usual[name]["holds"][0]
     _, low, high = answer[name]["more"]
     if now == before:
-        return f"{ARMS[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
+        return f"{arms[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
     if low is None or low <= 0 <= high or in_hundred(now, before) == in_hundred(before, now):
         usually = f"no clear difference from the default of {in_hundred(before)}"
-        return f"{ARMS[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
+        return f"{arms[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
     return (
-        f"{ARMS[name]}, {in_hundred(now, before)} in 100 last {period} instead of {in_hundred(before, now)}."
+        f"{arms[name]}, {in_hundred(now, before)} in 100 last {period} instead of {in_hundred(before, now)}."
     )
 
 
-def own_reply(answer: Answer, usual: Answer, runs: int | None = None, period: str = "a year") -> str:
-    """Return sentences that compare a visitor's own settings with the usual ones."""
+def own_reply(
+    answer: Answer,
+    usual: Answer,
+    runs: int | None = None,
+    period: str = "a year",
+    settings: str = "",
+    framework: str = "",
+) -> str:
+    """Return sentences that name a visitor's own settings and compare them with the usual ones.
+
+    Parameters
+    ----------
+    settings
+        The changed settings, as clauses that fit after "What if".
+    framework
+        A noun phrase for the framework, unless it is the plan.
+    """
+    if framework and settings:
+        question = f"What if {framework} replaces the plan, and {settings}?"
+    elif framework:
+        question = f"What if {framework} replaces the plan?"
+    elif settings:
+        question = f"What if {settings}?"
+    else:
+        question = "These are the default settings."
+    arms = {**ARMS, "plan": "With this framework"} if framework else ARMS
     size = "" if runs is None else f" ({runs:,} runs each)"
-    first = f"Your settings, simulated just now over calibrated parameter sets{size}."
-    return " ".join([first, *(moved(name, answer, usual, period) for name in ARMS)])
+    method = f"These estimates were simulated on request over calibrated parameter sets{size}."
+    return " ".join([question, *(moved(name, answer, usual, period, arms) for name in arms), method])
 
 
 def first_reply(best: Answer, often: Answer) -> str:

@@ -3,6 +3,7 @@
 import { USUAL, one } from "./address.js";
 import { $, api, files, json, link, make, save, table, waiting } from "./dom.js";
 import { csv } from "./download.js";
+import { typedNumber } from "./numbers.js";
 
 const BASES = {
   calibrated: "These runs use the calibrated parameter sets.",
@@ -27,13 +28,27 @@ function group(key) {
 export function analysts({ watch, ask, place }) {
   let known, run;
   let mine = one({}); // the settings in the form
+  let numbers = { seed: "1", replication: "0" }; // its seed and replication
+  let isEdited = false; // whether the visitor has typed in the framework editor
   let beside = null; // settings A of a comparison; null means the defaults
   const drawn = {};
-  const asked = (choice = mine) => ({ ...one(choice), seed: run?.seed ?? "1", replication: run?.replication ?? "0" });
+  const asked = (choice) => ({ ...one(choice), seed: run.seed, replication: run.replication });
   const calibrated = (choice) => one({ ...choice, fixed_parameters: false }); // estimates are never at fixed parameters
   const part = (name) => $(`[data-part="${name}"]`);
 
   const busy = (name, work, word) => waiting($("[role=status]", part(name)), work, word);
+
+  /** Return the settings, seed and replication in the form, or throw an error if one of its fields is invalid. */
+  function formValues() {
+    const invalid = $("#form :invalid");
+    if (invalid) throw new Error(`Correct the field “${$("b", invalid.parentElement).textContent}”. ${invalid.validationMessage}`);
+    return { ...one(mine), ...numbers };
+  }
+  /** Update everything that depends on the form. */
+  function formChanged() {
+    commands();
+    comparedSettings();
+  }
 
   function flags(choice) {
     const file = choice.text ? `${/^name = "([^"]+)"/m.exec(choice.text)?.[1] ?? "my-framework"}.toml` : choice.framework;
@@ -41,7 +56,7 @@ export function analysts({ watch, ask, place }) {
     return [...words, ...Object.entries(choice.settings).flatMap(([key, value]) => ["--set", `${key}=${value}`])].map(quoted).join(" ");
   }
   function commands() {
-    $("#command").textContent = `ceasefire run ${flags(mine)} --seed ${run.seed} --replication ${run.replication}${mine.fixed_parameters ? " --fixed-parameters" : ""}\n`
+    $("#command").textContent = `ceasefire run ${flags(mine)} --seed ${numbers.seed} --replication ${numbers.replication}${mine.fixed_parameters ? " --fixed-parameters" : ""}\n`
       + `ceasefire compare ${flags(mine).replace("--framework ", "")}`;
   }
   function field(spec) {
@@ -50,23 +65,39 @@ export function analysts({ watch, ask, place }) {
     const usual = drawn ? "" : String(value);
     const options = [...(drawn ? [["", "calibrated"]] : []), ...choices.map((each) => [each, each])];
     const input = choices.length ? make("select", {}, ...options.map(([each, textContent]) => make("option", { value: each, textContent })))
-      : make("input", { type: "number", min: min ?? "", max: max ?? "", step: "any", placeholder: drawn ? "calibrated" : "" });
+      : make("input", { inputMode: (min ?? -1) < 0 ? "text" : "decimal", placeholder: drawn ? "calibrated" : "" });
     input.value = mine.settings[key] ?? usual;
     const evidence = range ? ` · evidence ${range[0]} to ${range[1]}` : "";
     const item = make("label", {}, make("b", { textContent: `${group(key)}: ${meaning.replace(", or FILE.py:CLASS", "")}` }), input,
       make("small", { textContent: `${key} · ${unit} · default ${value}${evidence}`, title: `${source}. Allowed: ${allowed}` }));
     const mark = () => { item.className = key in mine.settings ? "changed" : ""; };
     input.onchange = () => {
-      if (!input.reportValidity()) return;
-      if (input.value === "") input.value = usual;
+      if (!choices.length) {
+        const rangeAdvice = `For a range, run: ceasefire compare --set ${key}=LOW..HIGH`;
+        const number = typedNumber(input, { min, max, isWhole: allowed.startsWith("a whole"), rangeAdvice });
+        if (!input.validity.valid) return;
+        input.value = number ?? usual;
+      }
       if (input.value === usual) delete mine.settings[key];
       else mine.settings[key] = choices.length ? input.value : Number(input.value);
       if (key === "violator") delete mine.settings["ladder.expanded_attack.loss"]; // it would override the violator type
       mark();
-      commands();
+      formChanged();
     };
     mark();
     return item;
+  }
+  /** The field of the seed or the replication. They stay text, as JavaScript rounds large integers. */
+  function digitsField(name, usual) {
+    const input = make("input", { value: numbers[name], inputMode: "numeric" });
+    input.onchange = () => {
+      input.value = input.value.trim() || usual;
+      input.setCustomValidity(/^\d+$/.test(input.value) ? "" : `“${input.value}” is not a whole number. Type only digits.`);
+      if (!input.reportValidity()) return;
+      numbers[name] = input.value;
+      formChanged();
+    };
+    return input;
   }
   function fields(word = "") {
     const wanted = word.trim().toLowerCase();
@@ -81,21 +112,20 @@ export function analysts({ watch, ask, place }) {
     const search = make("input", { type: "search", placeholder: `Search all ${known.parameters.length} settings`, ariaLabel: "Search settings", oninput: () => fields(search.value) });
     const frameworks = select([...names("frameworks"), ...(mine.text ? [["", "your own framework"]] : [])], mine.text ? "" : mine.framework,
       (framework) => { Object.assign(mine, { framework, text: "" }); settings(); });
-    const scenarios = select(names("scenarios"), mine.scenario, (scenario) => { mine.scenario = scenario; commands(); });
-    const seed = make("input", { value: run.seed, inputMode: "numeric", pattern: "[0-9]{1,20}" });
-    const number = make("input", { value: run.replication, inputMode: "numeric", pattern: "[0-9]{1,10}" });
-    const chosen = () => ({ ...mine, seed: seed.value || "1", replication: number.value || "0" });
+    const scenarios = select(names("scenarios"), mine.scenario, (scenario) => { mine.scenario = scenario; formChanged(); });
+    const [seed, number] = [digitsField("seed", "1"), digitsField("replication", "0")];
     $("#form").replaceChildren(
       make("div", { className: "fields" }, ...[["Framework", frameworks], ["Scenario", scenarios], ["Seed", seed], ["Replication", number]]
         .map(([name, input]) => make("label", {}, make("b", { textContent: name }), input))),
       ...caveats(mine), search, make("div", { className: "fields", id: "fields" }),
       row(
-        button("Run this cease-fire", () => busy("settings", async () => { await watch(chosen()); return "The cease-fire is shown on the map above."; })),
-        button("How often does it last?", () => busy("settings", async () => { await ask(calibrated(mine)); return "The answer is above, under “What if”."; })),
+        button("Run this cease-fire", () => busy("settings", async () => { await watch(formValues()); return "The cease-fire is shown on the map above."; })),
+        button("How often does it last?", () => busy("settings", async () => { await ask(calibrated(formValues())); return "The answer is above, under “What if”."; })),
         button("Default settings", () => { mine = one({}); settings(); })),
       make("p", { textContent: "The same on the command line:" }), make("pre", { id: "command", tabIndex: 0 }));
     fields();
-    commands();
+    formChanged();
+    if (drawn.framework && !isEdited) fill("framework");
   }
 
   function words(choice) {
@@ -103,34 +133,46 @@ export function analysts({ watch, ask, place }) {
     const title = choice.text ? "your own framework" : known.frameworks[choice.framework];
     return [title, ...(choice.scenario === USUAL.scenario ? [] : [choice.scenario]), ...set].join(", ");
   }
+  const comparedPair = () => [beside ?? one({}), mine].map(calibrated);
+  function comparedSettings() {
+    const [a, b] = comparedPair();
+    $("#compared")?.replaceChildren(
+      make("p", {}, make("b", { textContent: "A: " }), words(a)), make("p", {}, make("b", { textContent: "B, from the form: " }), words(b)), ...caveats(a, b));
+  }
   function compare() {
-    const [a, b] = [beside ?? one({}), mine].map(calibrated);
     const result = make("div");
     const both = async (alone) => {
-      const found = await api("compare", { a: alone ? null : asked(a), b: asked(b) });
+      const { seed } = formValues();
+      const [a, b] = comparedPair().map((choice) => ({ ...choice, seed }));
+      if (!alone && words(a) === words(b) && a.text === b.text) throw new Error("A and B are the same. Change B under “All settings”.");
+      const found = await api("compare", { a: alone ? null : a, b });
       const rows = found.rows.map((each) => [each.name, each.a, each.b, each.change]);
-      const number = { seed: run.seed, replication: found.example };
-      const first = async () => watch({ ...(alone ? await api("alone", asked(b)) : a), ...number });
+      const [nameA, nameB] = [alone ? "monitoring only" : words(a), words(b)];
+      const file = csv([["quantity", "a", "b", "change", "settings_a", "settings_b", "seed"], ...rows.map((cells) => [...cells, nameA, nameB, seed])]);
+      const number = { seed, replication: found.example };
+      const first = async () => watch({ ...(alone ? await api("alone", b) : a), ...number });
       const parting = found.example ? [
         make("p", {}, "Watch the first of them ", link("with A", () => busy("compare", first)), " or ", link("with B", () => watch({ ...b, ...number })),
           ". These are the first events in which the two runs differ:"),
         make("ul", {}, ...found.parting.map((line, k) => make("li", { textContent: `${"AB"[k]}: ${line.trim()}` })))] : [];
       result.replaceChildren(
-        table([`${found.runs} calibrated runs each, seed ${run.seed} [95% Monte Carlo interval]`, `A: ${alone ? "monitoring only" : words(a)}`, `B: ${words(b)}`, "B minus A, paired"], rows),
+        table([`${found.runs} calibrated runs each, seed ${seed} [95% Monte Carlo interval]`, `A: ${nameA}`, `B: ${nameB}`, "B minus A, paired"], rows),
         make("p", { textContent: `${found.apart} of ${found.runs} end differently.` }), ...parting,
-        row(button("Download (CSV)", () => save("comparison.csv", csv([["quantity", "a", "b", "change"], ...rows])))));
+        row(button("Download (CSV)", () => save("comparison.csv", file))));
     };
     part("compare").lastChild.replaceChildren(
-      make("p", {}, make("b", { textContent: "A: " }), words(a)), make("p", {}, make("b", { textContent: "B, from the form: " }), words(b)), ...caveats(a, b),
+      make("div", { id: "compared" }),
       row(
         button("Compare A with B", () => busy("compare", () => both(false))),
         button("Compare monitoring only with B", () => busy("compare", () => both(true))),
-        button("Keep B as A", () => { beside = one(mine); place("compare", beside); compare(); })),
+        button("Keep B as A", () => busy("compare", () => { beside = one(formValues()); place("compare", beside); compare(); }))),
       result);
+    comparedSettings();
   }
 
   async function framework() {
     const start = mine.text || (await api("framework", { framework: mine.framework })).text;
+    if (isEdited) return;
     const found = make("div", { ariaLive: "polite" });
     const editor = make("textarea", { value: start, rows: 18, spellcheck: false, ariaLabel: "Text of the framework (TOML)" });
     let last = 0;
@@ -139,7 +181,7 @@ export function analysts({ watch, ask, place }) {
       use.disabled = faults.length > 0;
       found.replaceChildren(make("ul", { className: faults.length ? "error" : "" }, ...(faults.length ? faults : clauses).map((textContent) => make("li", { textContent }))));
     };
-    editor.oninput = () => { clearTimeout(last); last = setTimeout(() => busy("framework", check, "Checking"), 400); };
+    editor.oninput = () => { isEdited = true; clearTimeout(last); last = setTimeout(() => busy("framework", check, "Checking"), 400); };
     const use = button("Use it in the form", () => { mine.text = editor.value; settings(); tools.show("settings"); });
     part("framework").lastChild.replaceChildren(editor, row(use, button("Download (TOML)", () => save("my-framework.toml", editor.value))), found);
     await check();
@@ -159,7 +201,7 @@ export function analysts({ watch, ask, place }) {
       const keys = Object.keys(found.heads);
       const report = found.report ? [make("a", { href: `results/${encodeURIComponent(folder)}/report/report.html`, target: "_blank", textContent: "Open its report" })] : [];
       box.replaceChildren(
-        make("h4", { textContent: found.title }), make("p", { textContent: `${found.question} ${found.runs.toLocaleString("en")} runs. ${found.made} ${found.caveats.join(" ")}` }),
+        make("h4", { textContent: found.title }), make("p", { textContent: `${found.question} ${found.runs.toLocaleString("en")} runs. ${found.settings} ${found.made} ${found.caveats.join(" ")} ${found.what_if}` }),
         make("p", { textContent: `${BASES[found.basis]} Square brackets are 95% Monte Carlo intervals.` }),
         table([found.varied, ...keys.map((key) => found.heads[key]), "Watch"], found.points.map((point) => [point.values, ...keys.map((key) => point[key] ?? "-"),
           row(link("a run", () => replay(point.point, {})), link("one that ends early", () => replay(point.point, { ending: "lost" })))])),
@@ -178,10 +220,10 @@ export function analysts({ watch, ask, place }) {
       make("p", { textContent: "For a framework of your own:" }), make("pre", { tabIndex: 0, textContent: "ceasefire brief FILE.toml" }));
   }
   function downloads() {
-    const name = `ceasefire-${run.seed}-${run.replication}`;
-    const log = () => busy("downloads", async () => { save(`${name}.jsonl`, await api("log", asked(run))); });
+    const name = () => `ceasefire-${run.seed}-${run.replication}`;
+    const log = () => busy("downloads", async () => { save(`${name()}.jsonl`, await api("log", asked(run))); });
     part("downloads").lastChild.replaceChildren(
-      row(...(files ? [] : [button("Event log of the cease-fire above (JSON Lines)", log)]), button("Its replay (JSON)", () => save(`${name}.json`, JSON.stringify(run))),
+      row(...(files ? [] : [button("Event log of the cease-fire above (JSON Lines)", log)]), button("Its replay (JSON)", () => save(`${name()}.json`, JSON.stringify(run))),
         ...["answers", "settings"].map((each) => button(`All ${each} (JSON)`, async () => save(`${each}.json`, JSON.stringify(await json(`data/${each}.json`)))))),
       make("p", { textContent: "Tables, figures and workbooks come from the command line:" }),
       make("pre", { tabIndex: 0, textContent: "ceasefire sweep reliability\nceasefire effects results/FOLDER\nceasefire report results/FOLDER\nceasefire --help" }),
@@ -207,7 +249,9 @@ export function analysts({ watch, ask, place }) {
     follow(view, found) {
       run = found;
       mine = one({ ...view, version: null, fixed_parameters: view.fixed_parameters || view.version !== null, settings: { ...found.fitted, ...view.settings } });
+      numbers = { seed: run.seed, replication: run.replication };
       if (drawn.settings) fill("settings");
+      else comparedSettings();
     },
     /** Open one of the tools. */
     async show(name, other) {

@@ -6,6 +6,7 @@ import { $, all, api, files, json, link, optional, sent, waiting } from "./dom.j
 import { designer } from "./designer.js";
 import { explainer } from "./explainer.js";
 import { negotiation } from "./negotiation.js";
+import { typedNumber } from "./numbers.js";
 import { questions } from "./questions.js";
 import { replay } from "./replay.js";
 import { seat } from "./seat.js";
@@ -76,7 +77,11 @@ for (const each of all(':is(nav, #beliefs) a[href^="#"]')) { // following these 
     target.focus();
   };
 }
-$("#reveal").onclick = () => { $("#guessed").textContent = $("#guess input").value && `You guessed ${$("#guess input").value}.`; };
+$("#reveal").onclick = (event) => {
+  const guess = typedNumber($("#guess input"), { min: 0, max: 100 });
+  if (!$("#guess input").validity.valid) event.preventDefault();
+  $("#guessed").textContent = guess === null ? "" : `You guessed ${guess}.`;
+};
 $("#guess input").onkeydown = ({ key }) => { if (key === "Enter") $("#reveal").click(); };
 
 /** Show the view of an address. A new link scrolls to its section; for Back and Forward the browser restores the position. */

@@ -10,6 +10,7 @@ export function questions({ questions: answers, variants }, choose) {
   /** Show the answer to a question; returns its paragraph. */
   function show(key) {
     shown = key;
+    $("#precomputed").hidden = key === "own";
     for (const each of all("[data-q]")) each.ariaPressed = each.dataset.q === button(key);
     const choices = (variants[button(key)] ?? []).map(([other, textContent]) => make("button", {
       textContent, ariaPressed: other === key, onclick: () => { choose(other); $('#reply [aria-pressed="true"]').focus(); } }));

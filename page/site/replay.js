@@ -1,8 +1,9 @@
 // The replay section: which cease-fire is shown, why it ended, and its reruns.
 
-import { OPENING, isUsual, one } from "./address.js";
+import { OPENING, USUAL, isUsual, one } from "./address.js";
 import { $, api, files, json, link, make } from "./dom.js";
 import { downloads } from "./download.js";
+import { assumptionsText } from "./explainer.js";
 import { stage } from "./stage.js";
 
 const [data, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
@@ -76,13 +77,14 @@ export function replay(view, { remember, assumptions, follow }) {
   /** Describe the cease-fire that is shown. */
   function which() {
     const model = run.parameter_set === null ? "fixed parameters" : `parameter set ${run.parameter_set}`;
-    const changed = Object.entries(view.settings).filter(([name]) => name !== "scenario.days").map((pair) => pair.join(" = "));
-    const custom = isAssumed() ? "With the plan, under your assumptions" : `${run.title}${changed.length ? `, with ${changed.join(", ")}` : ""}`;
-    const words = run.changed ? `The same cease-fire if ${run.changed}` : usual() ? "With the plan" : custom;
+    const changed = Object.entries({ ...(view.scenario === USUAL.scenario ? {} : { scenario: view.scenario }), ...view.settings }).map((pair) => pair.join(" = "));
+    const custom = isAssumed() ? "With the plan, under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${changed.length ? `, with ${changed.join(", ")}` : ""}`;
+    const rerun = isUsual({ ...view, settings: {}, fixed_parameters: false }) ? `The same cease-fire if ${run.changed}` : `The same cease-fire if ${run.changed}. ${custom}`;
+    const words = run.changed ? rerun : usual() ? "With the plan" : custom;
     const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked for its events and is not typical." : "";
     const fate = run.ending === "survived" ? `lasts all ${run.horizon} days` : `${ENDS[run.ending][0]} on day ${Math.floor(run.end / 24)}`;
     $("#stage-title").textContent = `Hour by hour: a simulated cease-fire that ${fate}`;
-    $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, picked, ...(run.caveats ?? [])].join(" ");
+    $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, isAssumed() && !usual() ? assumptionsText() : "", picked, ...(run.caveats ?? [])].join(" ");
     const back = (text, choice) => link(text, () => { Object.assign(view, one(choice)); open("push"); });
     $("#stage-assumptions").replaceChildren(...(files
       ? ["This replay is precomputed; your assumptions do not change it. ", usual() ? "" : back("Back to the plan", {})]

@@ -3,6 +3,7 @@
 import { $, make, shape } from "./dom.js";
 import { capital, dayAndTime, lanes } from "./lanes.js";
 import { map, sectorLabel } from "./map.js";
+import { typedNumber } from "./numbers.js";
 
 const LEVELS = ["", "harassing fire", "sustained shelling", "deep strikes", "a local incursion", "a major attack"];
 const STRIKES = 3;
@@ -151,7 +152,10 @@ export function stage({ ended, moved }) {
     }
     $("#hour").value = Math.round(t);
     $("#hour").setAttribute("aria-valuetext", dayAndTime(t));
-    if (document.activeElement !== $("#day")) $("#day").value = Math.floor(t / 24);
+    if (document.activeElement !== $("#day")) {
+      $("#day").value = Math.floor(t / 24);
+      $("#day").setCustomValidity("");
+    }
     $("#before").ariaDisabled = t <= 0; // a disabled button would lose the focus, and the keys with it
     $("#after").ariaDisabled = t >= run.end;
     ended(t >= run.end);
@@ -197,7 +201,12 @@ export function stage({ ended, moved }) {
   $("#after").onclick = () => next(1);
   $("#before").onclick = () => next(-1);
   $("#hour").oninput = (event) => go(Number(event.target.value));
-  $("#day").oninput = ({ target }) => { if (target.value) { if (playing) play(false); go(24 * target.value); } };
+  $("#day").oninput = ({ target }) => {
+    const day = typedNumber(target, { min: 0 });
+    if (day === null) return;
+    if (playing) play(false);
+    go(24 * day);
+  };
   $("#stage").addEventListener("keydown", (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#day, select, ol")) return;
     const act = {
@@ -216,7 +225,6 @@ export function stage({ ended, moved }) {
       said = reveal = undefined;
       run.end = run.moments.at(-1).t;
       $("#hour").max = Math.ceil(run.end);
-      $("#day").max = Math.floor(run.end / 24);
       grow = chart(run, go);
       poster = hour == null;
       const [worst] = [...run.breaches].sort((a, b) => b.weight - a.weight || b.from - a.from);

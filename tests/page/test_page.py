@@ -300,12 +300,13 @@ def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, se
 def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_path: Path) -> None:
     assume(opened, partners="0.6")
     opened.wait_for_selector("#which:has-text('your assumptions')")  # the form starts from this replay
+    assert "Reliability of the partners: 60%" in opened.inner_text("#which")
     opened.click('a[href="#analysts"]')
     opened.get_by_label("Search settings").fill("violator")
     opened.locator("#fields label:has-text('violator ·') select").select_option("strongly")
     opened.get_by_role("button", name="How often does it last?").click()
     opened.wait_for_selector("[data-part=settings] [role=status]:has-text(': about')")  # how long it takes
-    opened.wait_for_selector("#reply:has-text('simulated just now')")
+    opened.wait_for_selector("#reply:has-text('simulated on request')")
     opened.get_by_role("button", name="Run this cease-fire").click()
     opened.wait_for_selector("#which:has-text('violator = strongly')")
     opened.locator("[data-share]").first.click()
@@ -317,6 +318,9 @@ def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_p
         friend = open_page(opened.context.new_page(), address)
     for part in ("#answer-title", "#reply", "#which"):
         assert friend.inner_text(part) == opened.inner_text(part)
+    question = friend.inner_text("#reply").partition("?")[0]
+    assert "60%" in question and "incentive to attack is high" in question
+    assert "starts from the default" not in friend.inner_text("#questions")
 
 
 def test_a_link_of_the_earlier_page_opens_the_nearest_view(context: BrowserContext, served: Served) -> None:

@@ -10,7 +10,7 @@ from analysis.results import Results
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.single import run
-from api.sweeps import comparison, sweep
+from api.sweeps import compare, comparison, sweep
 from environment.errors import BadInput
 from experiments.parameter_sets import ordered_draws, set_index
 from experiments.scenario import resolve, without_response
@@ -60,6 +60,12 @@ def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
         folders.stored(root, {"folder": "../" + name})
 
 
+@pytest.mark.slow
+def test_a_stored_what_if_says_that_its_table_shows_the_unchanged_plan(tmp_path: Path) -> None:
+    compare("plan", changes={"reliability": 0.9}, out=tmp_path / "own", runs=4, days=20, workers=1)
+    assert "what-if" in folders.stored(tmp_path, {"folder": "own"})["what_if"]
+
+
 def test_the_type_of_violator_is_among_the_settings() -> None:
     spec = next(each for each in analysts.settings()["parameters"] if each["key"] == "violator")
     asked = [CeasefireRequest.parse({"settings": {"violator": kind}}) for kind in spec["choices"]]
@@ -85,6 +91,7 @@ def test_a_stored_row_replays_with_its_folders_kind_of_run(tmp_path: Path, fixed
     assert isinstance(results, Results)
     found = folders.stored(tmp_path, {"folder": "own"})
     assert found["basis"] == ("fixed" if fixed else "calibrated")
+    assert "incentive to attack is high" in found["settings"] and not found["what_if"]
     assert found["points"][0]["holds"].startswith(f"{100 * results.table.row('holds', 0).value:.0f}%")
     story = playback(
         CeasefireRequest.parse(folders.stored_run(tmp_path, {"folder": "own", "ending": "lost"}))

@@ -13,6 +13,8 @@ from analysis.results import Results
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison
+from environment.frameworks import load
+from page.analysts import framework_text
 from page.answers import DATA, fingerprint, questions, quick_answer, with_texts
 from page.document import served_page
 from page.estimates import ARMS as TABLE_ARMS
@@ -126,6 +128,22 @@ def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatc
             results.table.row("holds", 0, arm=arm).value, abs=1e-6
         )
     assert "calibrated" in found["text"] and "last 120 days" in found["text"]
+
+
+def test_an_answer_names_its_framework_scenario_and_settings(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("page.answers.QUICK", 4)
+    month = {"scenario.days": 30}
+    text = quick_answer(
+        {"framework": "ad-hoc", "scenario": "minsk", "settings": month | {"state.DEU.takes_part": 0}}
+    )["text"]
+    question = text.partition("?")[0]
+    assert load("ad-hoc").title in question and "minsk" in question and "Germany stays out" in question
+    assert "With the plan" not in text and "last 30 days" in text
+    assert quick_answer({"settings": month})["text"].startswith("These are the default settings.")
+    own = framework_text({})["text"]
+    own = own.replace("deadline_hours = { value = 120", "deadline_hours = { value = 144", 1)
+    text = quick_answer({"text": own, "settings": month})["text"]
+    assert "your own framework “my-multi-tier”" in text and "tier_3.deadline_hours is 144" in text
 
 
 def test_unreliable_partners_leave_ukraine_alone(monkeypatch: pytest.MonkeyPatch) -> None:
