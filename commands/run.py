@@ -46,17 +46,26 @@ def run_command(
         print(for_terminal(_explained(explain)))
         return
     result = run(
-        framework, scenario, settings, days=days, seed=seed, replication=replication, engine=engine,
+        framework,
+        scenario,
+        settings,
+        days=days,
+        seed=seed,
+        replication=replication,
+        engine=engine,
         fixed_parameters=fixed_parameters,
-    )  # fmt: skip
+    )
     resolved, rows, outcomes = result.scenario, result.rows, result.outcomes
     if log_file:
         write(rows, log_file)
     chances = offered(
-        "compare", framework, *(["--fixed-parameters"] if fixed_parameters else []), settings=resolved.settings,
+        "compare",
+        framework,
+        *(["--fixed-parameters"] if fixed_parameters else []),
+        settings=resolved.settings,
         scenario=None if scenario == "baseline" else scenario,
         engine="mesa" if custom_parties(resolved.values) else None,
-    )  # fmt: skip
+    )
     if form == "text" and not (events or everything):
         chance = chance_of_holding(result.history, result.explanation) if result.explanation else ""
         print(*summary_lines(result.history, result.comparison, result.explanation, chance), sep="\n")
@@ -108,15 +117,15 @@ def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]
     values = [single_run_values(outcomes, days) for outcomes in arms.values()]
     body = []
     for measure in HEADLINE:
-        words = measure.words.format(year=describe_period(days)).replace(
-            "the chance that the cease-fire lasts", "it lasted"
-        )
-        cells = [format_quantity(measure, each[measure.key]) for each in values]
         if measure.key == "holds":
+            words = f"it lasted {describe_period(days)}"
             cells = [
                 _ended(outcomes, each["holds"] > 0)
                 for each, outcomes in zip(values, arms.values(), strict=True)
             ]
+        else:
+            words = measure.words.format(year=describe_period(days))
+            cells = [format_quantity(measure, each[measure.key]) for each in values]
         body.append(["  " + words, *cells])
     table = aligned(["", *arms], body)
     return (

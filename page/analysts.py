@@ -45,10 +45,19 @@ if not TYPE_CHECKING:
 MOST_PAIRS = 1000
 """Limit on the simulated years per arm of a comparison."""
 MAIN = (
-    "violator", "reliability.coalition", "reliability.usa", "reliability.ukraine", "us.initial_stance",
-    "verification.delay_hours", "verification.success", "monitoring.night", "opportunities.russia_per_day",
-    "rules.russia", "rules.ukraine", "scenario.days",
-)  # fmt: skip
+    "violator",
+    "reliability.coalition",
+    "reliability.usa",
+    "reliability.ukraine",
+    "us.initial_stance",
+    "verification.delay_hours",
+    "verification.success",
+    "monitoring.night",
+    "opportunities.russia_per_day",
+    "rules.russia",
+    "rules.ukraine",
+    "scenario.days",
+)
 """Parameters that the form shows before anything is searched."""
 
 
@@ -57,11 +66,18 @@ def settings() -> dict[str, Any]:
     known = schema()
     combined = {
         "violator": Spec(
-            "violator", violator_at(float(known[LOSS].value)), "type", "assumed", known[LOSS].source,
-            COMBINED["violator"].partition(":")[0], tuple(VIOLATORS),
+            "violator",
+            violator_at(float(known[LOSS].value)),
+            "type",
+            "assumed",
+            known[LOSS].source,
+            COMBINED["violator"].partition(":")[0],
+            tuple(VIOLATORS),
         ),
-        "reliability": replace(known["reliability.coalition"], key="reliability", meaning=COMBINED["reliability"]),
-    }  # fmt: skip
+        "reliability": replace(
+            known["reliability.coalition"], key="reliability", meaning=COMBINED["reliability"]
+        ),
+    }
     days = {"scenario.days": replace(known["scenario.days"], max=MOST_DAYS)}
     specs = [
         {

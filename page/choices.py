@@ -45,12 +45,16 @@ class Call:
 
     def summary(self) -> str:
         """Return sentences on the choice of the United States, and on how many other states chose each option."""
-        others, sentences = self.options, ["The tier is called again."] * self.repeated
+        others = self.options
+        sentences = ["The tier is called again."] if self.repeated else []
         if option := others.pop(UNITED_STATES, None):
             sentences.append(f"The {UNITED_STATES} {CHOICES[option]}{_because(self.choices[UNITED_STATES])}.")
         if counts := Counter(others.values()):
             parts = [f"{counts[key]} {_verb(key, counts[key])}" for key in PLURALS if counts[key]]
-            sentences.append(f"Of the {'other ' * bool(option)}states asked, {listed(parts)}.")
+            if option:
+                sentences.append(f"Of the other states asked, {listed(parts)}.")
+            else:
+                sentences.append(f"Of the states asked, {listed(parts)}.")
         return " ".join(sentences)
 
     def headline(self, tier: int) -> str:
@@ -59,19 +63,25 @@ class Call:
         if option := self.options.get(UNITED_STATES):
             total = f"; in all, {count}" if len(self.choices) > 1 else ""
             return f"At tier {tier}, the {UNITED_STATES} {CHOICES[option]}{total}."
-        return f"Asked {'again ' * self.repeated}at tier {tier}, {count}."
+        return self.asked(tier, count)
+
+    def asked(self, tier: int, response: str) -> str:
+        """Return a sentence that names this call and then gives the states' `response`, which is a clause."""
+        if self.repeated:
+            return f"Asked again at tier {tier}, {response}."
+        return f"Asked at tier {tier}, {response}."
 
     def groups(self) -> list[str]:
         """Return a sentence for each group of states with the same option and reasons, the strongest option first."""
-        found: dict[tuple[str, str], list[str]] = {}
+        states_by_choice: dict[str, list[str]] = {}
         for state, event in sorted(
             self.choices.items(), key=lambda item: [*PLURALS].index(item[1]["option"])
         ):
-            found.setdefault((event["option"], "; ".join(reason_phrases(event))), []).append(state)
-        return [
-            f"{', '.join(states)}: {CHOICES[option]}{f' ({reasons})' * bool(reasons)}."
-            for (option, reasons), states in found.items()
-        ]
+            choice = CHOICES[event["option"]]
+            if reasons := "; ".join(reason_phrases(event)):
+                choice = f"{choice} ({reasons})"
+            states_by_choice.setdefault(choice, []).append(state)
+        return [f"{', '.join(states)}: {choice}." for choice, states in states_by_choice.items()]
 
 
 def calls_of(tier: TierResponse) -> list[Call]:

@@ -14,9 +14,15 @@ if not TYPE_CHECKING:
 
 SQUARES = 100
 TIMES = {
-    30: "30 days", 91: "three months", 182: "half a year", 365: "a year", 730: "two years", 1095: "three years",
-    1460: "four years", 1825: "five years",
-}  # fmt: skip
+    30: "30 days",
+    91: "three months",
+    182: "half a year",
+    365: "a year",
+    730: "two years",
+    1095: "three years",
+    1460: "four years",
+    1825: "five years",
+}
 DAYS, YEAR = tuple(TIMES), 365
 
 

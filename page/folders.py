@@ -151,6 +151,8 @@ def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         or simulate_many(scenario, request.seed, range(k, k + 1))["days_survived"][0] != row["days_survived"]
     ):
         command = f"{run_again(study, framework, settings, request.seed)} --replication {k}"
-        return {"words": "The model has changed since this run was stored, so it cannot be replayed here. "
-                f"Run this command with the version that stored it: {command}"}  # fmt: skip
+        return {
+            "words": "The model has changed since this run was stored, so it cannot be replayed here. "
+            f"Run this command with the version that stored it: {command}"
+        }
     return choice

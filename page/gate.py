@@ -16,9 +16,19 @@ READING = ("GET", "HEAD")
 OWN_SITES = ("same-origin", "none")
 """Values of Sec-Fetch-Site for the page's own requests and for an address that the user typed."""
 UNUSED = (
-    "accelerometer", "camera", "display-capture", "geolocation", "gyroscope", "hid", "microphone", "midi",
-    "payment", "serial", "usb", "xr-spatial-tracking",
-)  # fmt: skip
+    "accelerometer",
+    "camera",
+    "display-capture",
+    "geolocation",
+    "gyroscope",
+    "hid",
+    "microphone",
+    "midi",
+    "payment",
+    "serial",
+    "usb",
+    "xr-spatial-tracking",
+)
 """Browser features that the Permissions-Policy header turns off."""
 HEADERS = {
     "x-content-type-options": "nosniff",

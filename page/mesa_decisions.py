@@ -109,7 +109,8 @@ def _bars(decision: Row, values: list[float] | None) -> str:
     taken = decision.level if event == Event.OPPORTUNITY else int(decision.x)
     low, span = min(values), max(values) - min(values) or 1.0
     for k, (name, value) in enumerate(zip(OPTION_NAMES[event], values, strict=False)):
-        html += f"""<div class="bar{" taken" * (k == taken)}"><span>{name}{" ✓" * (k == taken)}</span>
+        classes, label = ("bar taken", f"{name} ✓") if k == taken else ("bar", name)
+        html += f"""<div class="{classes}"><span>{label}</span>
             <span class="track"><i style="left:{(min(value, 0) - low) / span:.1%};width:{abs(value) / span:.1%}"></i>
             <b style="left:{-low / span:.1%}"></b></span><span>{value:z.1f}</span></div>"""
     return html

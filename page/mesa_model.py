@@ -10,10 +10,20 @@ from environment.model import CeasefireModel
 from environment.rules.draws import HOUR
 
 NOTABLE = {
-    Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES, Event.VIOLATION_ENDS, Event.HALTED, Event.VERIFIED,
-    Event.TIER_OPENED, Event.TIER_CALLED_AGAIN, Event.TIER_DELIVERED, Event.DEADLINE_MISSED, Event.EXCHANGE,
-    Event.STANCE_CHANGES, Event.STATE_WITHDRAWS, Event.ENDING,
-}  # fmt: skip
+    Event.VIOLATION_BEGINS,
+    Event.VIOLATION_ESCALATES,
+    Event.VIOLATION_ENDS,
+    Event.HALTED,
+    Event.VERIFIED,
+    Event.TIER_OPENED,
+    Event.TIER_CALLED_AGAIN,
+    Event.TIER_DELIVERED,
+    Event.DEADLINE_MISSED,
+    Event.EXCHANGE,
+    Event.STANCE_CHANGES,
+    Event.STATE_WITHDRAWS,
+    Event.ENDING,
+}
 """The events at which the "Next event" button stops."""
 _ADVANCING = threading.RLock()
 """Lock against advancing a model from two threads: Mesa plays in one, and buttons are handled in another."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from html import escape
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -135,8 +135,17 @@ def tiers(model: CeasefireModel) -> str:
 WIDE, HIGH, STRIP = 250, 66, 112
 """Width and height of a plot, and the distance from one to the next."""
 
-type Line = tuple[str, str, list[tuple[float, float]]]
-"""A step line in a plot: its CSS class, its label, and its (day, value) points."""
+
+class Line(NamedTuple):
+    """A step line in a plot. Each of its steps is a day and a value."""
+
+    css_class: str
+    label: str
+    steps: list[tuple[float, float]]
+
+    @property
+    def last_value(self) -> float:
+        return self.steps[-1][1]
 
 
 def course(model: CeasefireModel) -> str:
@@ -145,7 +154,7 @@ def course(model: CeasefireModel) -> str:
     last, calls = max(7.0, today), _calls(model)
     plots = [
         ("Most severe violation, level 0 to 5", 5.0, _levels(model)),
-        ("Partners’ choices so far", max(10.0, *(steps[-1][1] for *_, steps in calls)), calls),
+        ("Partners’ choices so far", max(10.0, *(line.last_value for line in calls)), calls),
         ("Russia’s belief that a deployed tier responds", 1.0, _beliefs(model)),
     ]
     plots, svg = [plot for plot in plots if plot[2]], ""
@@ -153,8 +162,8 @@ def course(model: CeasefireModel) -> str:
         low = 90.0 + STRIP * k
         svg += f'<text class="heading" y="{low - HIGH - 12}">{title}</text>'
         svg += f'<path class="axis" d="M1,{low - HIGH} V{low} H{WIDE}"/>'
-        lines = sorted(lines, key=lambda line: line[2][-1][1])
-        ends = [low - HIGH * steps[-1][1] / top for *_, steps in lines]
+        lines = sorted(lines, key=lambda line: line.last_value)
+        ends = [low - HIGH * line.last_value / top for line in lines]
         for (kind, name, steps), y in zip(lines, _apart(ends, low - HIGH), strict=True):
             turns = "".join(
                 f"H{WIDE * day / last:.1f}V{low - HIGH * value / top:.1f}" for day, value in steps
@@ -166,7 +175,7 @@ def course(model: CeasefireModel) -> str:
     for day in range(0, int(last) + 1, next((each for each in (1, 5, 30, 90) if last / each <= 8), 365)):
         svg += f'<text class="quiet" x="{WIDE * day / last:.0f}" y="{foot}">{day}</text>'
     svg += f'<text class="quiet" x="{WIDE + 28}" y="{foot}">days</text>'
-    said = " ".join(f"{title}: {'; '.join(name for _, name, _ in lines)}." for title, _, lines in plots)
+    said = " ".join(f"{title}: {'; '.join(line.label for line in lines)}." for title, _, lines in plots)
     return f'<svg class="chart" viewBox="0 0 430 {foot + 6}" role="img" aria-label="{said}">{svg}</svg>'
 
 
@@ -186,7 +195,7 @@ def _levels(model: CeasefireModel) -> list[Line]:
             going[row.actor][row.sector] = row.level if row.event <= Event.VIOLATION_ESCALATES else 0
             steps[row.actor].append((row.time / DAY, max(going[row.actor].values())))
     return [
-        (side.lower(), f"{side}: {LEVELS[int(line[-1][1])] or 'none'}", line)
+        Line(side.lower(), f"{side}: {LEVELS[int(line[-1][1])] or 'none'}", line)
         for side, line in zip(SIDES, steps, strict=True)
     ]
 
@@ -198,7 +207,7 @@ def _calls(model: CeasefireModel) -> list[Line]:
             line = steps[int(row.x)]
             line.append((row.time / DAY, line[-1][1] + 1))
     return [
-        ("quiet" if option == "decline" else "done", f"{option}: {line[-1][1]}", line)
+        Line("quiet" if option == "decline" else "done", f"{option}: {line[-1][1]}", line)
         for option, line in zip(OPTIONS, steps, strict=True)
     ]
 
@@ -211,5 +220,5 @@ def _beliefs(model: CeasefireModel) -> list[Line]:
         if values := found.get(f"belief_{k}") if "hours" in found else None:
             changes = np.flatnonzero(np.diff(np.round(values, 2), prepend=-1.0))
             steps = [(min(found["hours"][i], _hour(model)) / 24, values[i]) for i in changes]
-            lines.append(("", f"tier {k}: {values[-1]:.0%}", steps))
+            lines.append(Line("", f"tier {k}: {values[-1]:.0%}", steps))
     return lines

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from html import escape
+from typing import NamedTuple
 
 from agents.doing import BLOCKED, DELIVERED, Activity, Snapshot
 from environment import tables
@@ -26,11 +27,18 @@ STATUSES = {
 NAMED_FROM = 8
 """Strength from which a tile has room for the state's name instead of its code."""
 
-type Box = tuple[float, float, float, float]
+
+class Box(NamedTuple):
+    """A tile's position and size, as fractions of the whole treemap."""
+
+    left: float
+    top: float
+    width: float
+    height: float
 
 
 def treemap(weights: Sequence[float]) -> Iterator[Box]:
-    """Yield left, top, width and height of a squarified treemap's tiles, as fractions, for descending weights."""
+    """Yield the tiles of a squarified treemap, for descending weights."""
     areas = [ASPECT * weight / sum(weights) for weight in weights]
     x = y = 0.0
     while areas:
@@ -41,9 +49,9 @@ def treemap(weights: Sequence[float]) -> Iterator[Box]:
         for area in areas[: last + 1]:
             length = area / depth
             if is_column:
-                yield x / ASPECT, y + offset, depth / ASPECT, length
+                yield Box(x / ASPECT, y + offset, depth / ASPECT, length)
             else:
-                yield (x + offset) / ASPECT, y, length / ASPECT, depth
+                yield Box((x + offset) / ASPECT, y, length / ASPECT, depth)
             offset += length
         x, y = (x + depth, y) if is_column else (x, y + depth)
         areas = areas[last + 1 :]
@@ -67,9 +75,17 @@ def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
         is_known = shown.option and not overrides_decisions(model.parties.responders[k], CAST["states"])
         probability = probabilities.get((k, shown.sector, shown.tier)) if is_known else None
         is_named = weights[k] >= NAMED_FROM
-        tiles += f"""<li class="party {status}{" arrived" * (shown.what == DELIVERED)}{" named" * bool(is_named)}"
+        classes = ["party", status]
+        if shown.what == DELIVERED:
+            classes.append("arrived")
+        if is_named:
+            classes.append("named")
+        label = state.name if is_named else state.iso3
+        if state.rules_out_troops:
+            label += "*"
+        tiles += f"""<li class="{" ".join(classes)}"
             style="--x:{x:.3%};--y:{y:.3%};--w:{width:.3%};--h:{height:.3%}"><div class="tile" tabindex="0">
-            <b>{state.name if is_named else state.iso3}{"*" * state.rules_out_troops}</b>
+            <b>{label}</b>
             <span>{STATUSES[status][0]} {"" if probability is None else f"{probability:.0%}"}</span></div>
             <p class="tip"><b>{state.name}</b>, strength {weights[k]:g}. Public pledge: {escape(state.pledge)}.
             {"".join(response_text(each, now) for each in activities)}</p></li>"""

@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
-from typing import Any
+from typing import Any, NamedTuple
 
 from analysis.one_run.history import (
     DEEP_STRIKES,
@@ -281,7 +281,7 @@ def breaches_of(history: Playback, tiers: Sequence[Tier], since: float = 0.0) ->
             "to": _hour(max(ends)),
             "ceased": _hour(ends[0] or start),
             "rows": breach_rows(history, subject, history.numbered_cases, start, max(ends)),
-            "weight": 10 * (violation.level if violation else 1) + 5 * (case is not None),
+            "weight": 10 * (violation.level if violation else 1) + (0 if case is None else 5),
             "tiers": [
                 {"states": _states(start, violation, case, number, tier), **_turnout(case, number)}
                 for number, tier in enumerate(tiers, 1)
@@ -311,8 +311,13 @@ def idle(tier: Tier) -> str:
     }[tier.trigger.value]
 
 
-type State = tuple[float, str, str, float | None]
-"""A tier's status: its starting hour, its CSS class, its text, and the hour to which the text counts down."""
+class State(NamedTuple):
+    """A tier's status from an hour on. The browser fills ``{hours}`` in its text with the time left."""
+
+    start: float
+    css_class: str
+    text: str
+    counts_down_to: float | None
 
 
 def _states(
@@ -325,22 +330,27 @@ def _states(
     large = next((t for t, level in steps if level == EXPANDED_ATTACK), math.inf)
     states: list[State] = []
     if tier.trigger.value == "expanded" and large > opens:
-        states.append((start, "", "Only for a major attack.", None))
+        states.append(State(start, "", "Only for a major attack.", None))
         opens = large
     elif opens > start:
         text = "Can be called in {hours} hours if the fighting goes on and the breach is verified."
-        states.append((start, "", text, opens))
+        states.append(State(start, "", text, opens))
     if opens < math.inf:
-        states.append((opens, "waits", "Waits for verification. {hours} hours left.", due))
+        states.append(State(opens, "waits", "Waits for verification. {hours} hours left.", due))
         states.append(
-            (max(due, opens), "failed", "The breach is not verified yet, and the deadline has passed.", None)
+            State(
+                max(due, opens),
+                "failed",
+                "The breach is not verified yet, and the deadline has passed.",
+                None,
+            )
         )
     limit = response.opened if response else case.opened if case else math.inf
-    states = [state for state in states if state[0] < limit]
+    states = [state for state in states if state.start < limit]
     if response is not None:
-        states += sorted(_states_once_called(response, due), key=lambda state: state[0])
+        states += sorted(_states_once_called(response, due), key=lambda state: state.start)
     elif case is not None:
-        states.append((case.opened, "", "Not called so far.", None))
+        states.append(State(case.opened, "", "Not called so far.", None))
     return [[round(t, 2), state, text, until and round(until, 2)] for t, state, text, until in states]
 
 
@@ -349,22 +359,22 @@ def _states_once_called(tier: TierResponse, due: float) -> Iterable[State]:
     late = " Called late, because verification took too long." if tier.late else ""
     if list(tier.answers) == ["Ukraine"]:
         if not tier.honoured:
-            yield tier.opened, "failed", f"Ukraine does not take the agreed local action.{late}", None
+            yield State(tier.opened, "failed", f"Ukraine does not take the agreed local action.{late}", None)
             return
-        yield tier.opened, "waits", f"Ukraine prepares to act.{late}", None
+        yield State(tier.opened, "waits", f"Ukraine prepares to act.{late}", None)
         delivered = "The warning is given and Ukraine acts."
     else:
         calls = calls_of(tier)
         for call, following in zip_longest(calls, calls[1:]):
             text = call.summary()
-            yield call.t, "waits" if call.responding else "failed", text + late, None
+            yield State(call.t, "waits" if call.responding else "failed", text + late, None)
             if call.responding and call.t <= tier.missed < min(
                 tier.delivered, following.t if following else math.inf
             ):
-                yield tier.missed, "failed", f"{text} Too few arrive by the deadline.{late}", None
+                yield State(tier.missed, "failed", f"{text} Too few arrive by the deadline.{late}", None)
         delivered = f"{calls[-1].summary() if calls else ''} The promised strength has arrived.".lstrip()
     if tier.delivered < math.inf:
-        yield tier.delivered, "waits" if tier.delivered > due else "done", delivered + late, None
+        yield State(tier.delivered, "waits" if tier.delivered > due else "done", delivered + late, None)
 
 
 def merge_moments(notes: Iterable[Moment]) -> list[Moment]:

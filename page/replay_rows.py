@@ -6,7 +6,7 @@ import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from analysis.one_run.history import (
     FALSE_REPORT,
@@ -30,6 +30,22 @@ NAMED_STATES = 3
 """Number of states named in a sentence before the others are counted."""
 
 
+class Bar(NamedTuple):
+    """The hours of an action, which is either in effect or being prepared. An open bar has no end."""
+
+    start: float
+    end: float | None
+    in_effect: bool
+
+
+class Note(NamedTuple):
+    """A sentence on what happens at an hour, with any lines of detail."""
+
+    hour: float
+    text: str
+    details: list[str]
+
+
 @dataclass
 class Row:
     """One party's part in a breach, as ``lanes.js`` draws it.
@@ -38,28 +54,24 @@ class Row:
     ----------
     name, colour, idle : str
         The row's label, its CSS colour variable, and its text before the first note.
-    bars : list
-        Start hour, end hour (None if open) and whether the action is in effect rather than being prepared.
-    notes : list
-        Hour, sentence, and any lines of detail.
     """
 
     name: str
     colour: str
     idle: str = ""
-    bars: list[tuple[float, float | None, bool]] = field(default_factory=list)
-    notes: list[tuple[float, str, list[str]]] = field(default_factory=list)
+    bars: list[Bar] = field(default_factory=list)
+    notes: list[Note] = field(default_factory=list)
 
     def bar(self, start: float, end: float, in_effect: bool = True) -> None:
         """Add a bar between two hours, unless the period is empty."""
         if start < end:
-            self.bars.append((round(start, 2), round(end, 2) if end < math.inf else None, in_effect))
+            self.bars.append(Bar(round(start, 2), round(end, 2) if end < math.inf else None, in_effect))
 
     def note(self, hour: float, text: str, details: Iterable[str] = ()) -> None:
         """Add a sentence in order of time, unless its hour is infinite because the event never happened."""
         if hour < math.inf:
-            self.notes.append((round(hour, 2), text, list(details)))
-            self.notes.sort(key=lambda note: note[0])
+            self.notes.append(Note(round(hour, 2), text, list(details)))
+            self.notes.sort(key=lambda note: note.hour)
 
 
 def breach_rows(
@@ -198,9 +210,7 @@ def _add_coalition(row: Row, tier: TierResponse, number: int, closed: float) -> 
     if agreed := [call.t for call in calls if call.responding]:
         row.note(tier.missed, f"Tier {number} lacks the required strength at its deadline.")
     for call in calls:
-        row.note(
-            call.t, f"Asked {'again ' * call.repeated}at tier {number}, {_roll_call(call)}.", call.groups()
-        )
+        row.note(call.t, call.asked(number, _roll_call(call)), call.groups())
     if agreed:
         _add_build_up(row, agreed[0], tier.delivered, closed, f"Tier {number} reaches the required strength.")
 

@@ -157,9 +157,16 @@ def ending_screen(game: Game, built_in: Summary) -> dict[str, Any]:
             {"when": when(each.situation["hours"]), "title": _title(each), "chosen": OPTION_NAMES[choice]}
             for each, choice in zip(game.earlier_decisions, game.choices, strict=True)
         ],
-        "hindsight": f"What you could not know is drawn again, except {listed(FIXED)}."
-        + f" {COST}" * any(question.kind == "call" for question in game.course.asked),
+        "hindsight": _hindsight(game),
     }
+
+
+def _hindsight(game: Game) -> str:
+    """Return the debrief's note on what is simulated again, and on costs if the player was asked to respond."""
+    note = f"What you could not know is drawn again, except {listed(FIXED)}."
+    if any(question.kind == "call" for question in game.course.asked):
+        return f"{note} {COST}"
+    return note
 
 
 def summary(game: Game) -> Summary:

@@ -49,7 +49,9 @@ def listen(host: str, port: int | None) -> socket.socket:
         except OSError as error:
             taken = error.errno in (errno.EADDRINUSE, errno.EACCES)
             if port is not None or not taken:
-                reason = (error.strerror or str(error)).lower() + "; choose another with --port" * taken
+                reason = (error.strerror or str(error)).lower()
+                if taken:
+                    reason += "; choose another with --port"
                 raise CannotListen(f"cannot listen on {url_host(host)}:{number}: {reason}") from error
             continue
         if port is None and number != USUAL_PORT:
@@ -125,10 +127,17 @@ def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show
     import uvicorn
 
     settings: dict[str, Any] = {
-        "loop": "asyncio", "http": "h11", "ws": "none", "limit_concurrency": CONNECTIONS + rules.sessions,
-        "timeout_graceful_shutdown": 1, "proxy_headers": False, "server_header": False, "access_log": False,
-        "log_config": None, "log_level": "error",
-    }  # fmt: skip
+        "loop": "asyncio",
+        "http": "h11",
+        "ws": "none",
+        "limit_concurrency": CONNECTIONS + rules.sessions,
+        "timeout_graceful_shutdown": 1,
+        "proxy_headers": False,
+        "server_header": False,
+        "access_log": False,
+        "log_config": None,
+        "log_level": "error",
+    }
 
     class Server(uvicorn.Server):  # type: ignore[misc]
         async def startup(self, sockets: Any = None) -> None:

@@ -57,4 +57,9 @@ def _dullness(story: Mapping[str, Any]) -> float:
     """Score a replay for the opening; lower is better: short, with one major attack, and with every party acting."""
     attacks = sum(any(level == 5 for _, level in spell["steps"]) for spell in story["spells"])
     complete = any(all(row["notes"] for row in breach["rows"]) for breach in story["breaches"])
-    return float(story["days"]) + 100 * (not attacks) + 40 * (not complete) + 5 * attacks
+    score = float(story["days"])
+    if not attacks:
+        score += 100
+    if not complete:
+        score += 40
+    return score + 5 * attacks

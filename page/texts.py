@@ -169,12 +169,11 @@ def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, 
     """Return a heading and a text for each uncertainty of the answer."""
     best = usual["best"]
 
-    def kind(name: str) -> str:
-        shares = [in_hundred(tempted[name][arm]["holds"][0]) for arm in ARMS]
+    def survival_if(name: str) -> str:
+        plan, ukraine_alone, monitoring = (in_hundred(tempted[name][arm]["holds"][0]) for arm in ARMS)
         return (
-            "{} in 100 last a year with the plan, {} with Ukraine alone and {} with monitoring only".format(
-                *shares
-            )
+            f"{plan} in 100 last a year with the plan, {ukraine_alone} with Ukraine alone "
+            f"and {monitoring} with monitoring only"
         )
 
     return [
@@ -186,7 +185,8 @@ def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, 
         ),
         (
             "Nobody can measure Russia's incentive to attack",
-            f"If an attack hardly ever pays, {kind('hardly')}. If it often pays, {kind('strongly')}.",
+            f"If an attack hardly ever pays, {survival_if('hardly')}. "
+            f"If it often pays, {survival_if('strongly')}.",
         ),
         (
             "Nobody knows what a new war is worth to Russia",

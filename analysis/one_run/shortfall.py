@@ -84,9 +84,9 @@ def misses_quorum(response: TierResponse, tier: Tier) -> bool:
     return tier.decision.value == "quorum" and tier.quorum is not None and pledged < tier.quorum.value
 
 
-def subject(state: str) -> str:
-    """Return the name of a state as the subject of a sentence."""
-    return f"The {state}" if state.startswith("United ") else state
+def subject(state: str, article: str = "The") -> str:
+    """Return the name of a state as the subject of a sentence, after `article` if it needs one."""
+    return f"{article} {state}" if state.startswith("United ") else state
 
 
 def share_below(share: float, required: float) -> str:

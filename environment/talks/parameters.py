@@ -53,9 +53,17 @@ def _the(party: str) -> str:
 def _stake(key: str, worth: tuple[float, float, float], meaning: str, status: str, source: str) -> Spec:
     low, mode, high = worth
     return Spec(
-        key, float(mode), "war-years", status, source, meaning,
-        min=-LARGEST_STAKE, max=LARGEST_STAKE, low=float(low), high=float(high),
-    )  # fmt: skip
+        key,
+        float(mode),
+        "war-years",
+        status,
+        source,
+        meaning,
+        min=-LARGEST_STAKE,
+        max=LARGEST_STAKE,
+        low=float(low),
+        high=float(high),
+    )
 
 
 @cache
