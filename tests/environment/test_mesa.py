@@ -62,7 +62,7 @@ def test_a_model_without_arguments_is_the_default_scenario() -> None:
 def test_mesa_s_own_steps_are_cancelled_without_a_warning() -> None:
     model = CeasefireModel(days=2)
     model.run_for(5)
-    assert not model._default_schedule.is_active and model.time == 5
+    assert model._default_schedule.next_scheduled_time is None and model.time == 5
 
 
 def test_keys_of_the_scenario_are_arguments() -> None:
