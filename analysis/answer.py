@@ -8,12 +8,9 @@ from html import escape
 from typing import TYPE_CHECKING
 
 from environment.formatting import aligned, filled, listed
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
-else:
-    __getattr__ = former_names(__name__)
 
 RESIZABLE = "resizable"
 """The label of a figure that takes the size that a result's plot asks for."""

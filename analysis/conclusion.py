@@ -24,7 +24,6 @@ from analysis.stored_tables import refuse_all_failed, store_table
 from analysis.table_files import csv_text
 from experiments.storage.folder import store_file, store_files
 from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.solvers.closed_forms import ClosedForms
@@ -148,7 +147,3 @@ def alternatives_files(study: Study, runs: pd.DataFrame, caption: str) -> dict[s
     table = compare_alternatives(build_panel(runs, study.varied(), study.outcomes), study.outcomes[0])
     figures = draw_alternatives(table, caption)
     return {ALTERNATIVES: csv_text(table).encode()} | {f"figures/{k}": data for k, data in figures.items()}
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

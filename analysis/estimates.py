@@ -25,8 +25,6 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from scipy import special
 
-from packaging_support.names import former_names
-
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
@@ -630,6 +628,3 @@ def corrected_interval(
     return value - inverse_hall_transform(reach, skew, size) * error, value - inverse_hall_transform(
         -reach, skew, size
     ) * error
-
-
-__getattr__ = former_names(__name__)

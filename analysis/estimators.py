@@ -27,7 +27,6 @@ from analysis.quantities import (
     estimate_change,
 )
 from experiments.parameter_sets import BLOCK, COLUMN
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -257,7 +256,3 @@ def _with_sets(found: Estimate, draws: Floats, bounds: tuple[float, float], runs
         low, high = np.quantile(known, PERCENTILES)
         p05, p95 = np.clip([min(low, found.value), max(high, found.value)], *bounds).tolist()
     return replace(found, p05=p05, p95=p95, runs=runs)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -13,12 +13,11 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.estimates import Estimate
 from environment.errors import BadInput
 from environment.formatting import between, exact, fixed, typeset
-from packaging_support.names import former_names
 
 JSON, TEX = "numbers.json", "numbers.tex"
 """Names of the files that list a document's numbers."""
@@ -368,7 +367,3 @@ def printed(number: NamedEstimate) -> dict[str, str]:
     for name, end in (("low", number.low), ("high", number.high)):
         texts[f"percent_{name}"] = typeset(100 * end, percent)
     return texts
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

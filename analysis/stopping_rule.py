@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 import pandas as pd
 
 from analysis.effects.deterrence import effect_rows
 from analysis.results_folder import run_columns
 from experiments.study import Study
-from packaging_support.names import former_names
 
 
 class PrecisionRule:
@@ -32,7 +30,3 @@ class PrecisionRule:
         narrow = f"{len(table) - int(wide.sum())} of {len(table)} design points done"
         self.reached = f"widest interval {widest}, target {self._study.precision:g}, {narrow}"
         return {int(point) for point in table.loc[wide, "point"]}
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -7,7 +7,7 @@ import textwrap
 import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -16,7 +16,6 @@ from analysis.named_numbers import NamedEstimate, finite
 from analysis.point_columns import Row, joined
 from analysis.table_files import csv_text
 from environment.formatting import aligned
-from packaging_support.names import former_names
 
 MOST_ROWS = 120
 """Maximum number of rows that a document shows of a table. Its CSV file has all rows."""
@@ -224,7 +223,3 @@ def json_rows(table: pd.DataFrame) -> list[dict[str, Any]]:
         }
         for row in joined(table).to_dict("records")
     ]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -1,1 +1,5 @@
 """The public functions of Ceasefire. Import them from ``ceasefire``; commands and the web app call them too."""
+
+from packaging_support.names import FormerNames, install
+
+install(FormerNames)

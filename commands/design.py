@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from api.design import SearchInterrupted, design
 from commands.options import check_installed, check_out, figure_names, table_names
 from commands.workers import shared
 from environment.formatting import for_terminal
 from environment.platforms import prints_unicode
-from packaging_support.names import former_names
 
 
 def design_command(
@@ -65,7 +63,3 @@ def design_command(
         )
     else:
         print(for_terminal(f"{result}\n\nAdd --all for the Pareto front and the proposed clauses.{files}"))
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

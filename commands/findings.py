@@ -12,7 +12,6 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from analysis.documents.findings import (
@@ -42,7 +41,6 @@ from experiments.model_record import recorded
 from experiments.running.progress import say
 from experiments.running.warmup import warm
 from experiments.sweep import design_of
-from packaging_support.names import former_names
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
 """The two files that are written next to the findings page instead of into its subfolder."""
@@ -232,7 +230,3 @@ def _readme(name: str | None) -> Readme | None:
     if not 0 <= text.find(HEADLINE_BEGINS) < text.find(HEADLINE_ENDS):
         raise BadInput("--readme", name, f"a file with the lines {HEADLINE_BEGINS} and {HEADLINE_ENDS}")
     return output_file(path, "--readme"), text
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

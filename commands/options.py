@@ -7,16 +7,12 @@ import re
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 from click import Choice, FloatRange, IntRange, option
 
 from environment.platforms import shell_join
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 SECTIONS = (
     "reach", "headline", "contrasts", "differences", "pairs", "parts", "same", "along", "interactions", "precision",

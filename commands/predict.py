@@ -6,7 +6,6 @@ import json
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from analysis.evidence import prediction_text
 from analysis.evidence.prediction import FILE, REGISTERED, Prediction, stored
@@ -15,7 +14,6 @@ from commands.options import check_out
 from commands.workers import shared
 from environment.errors import BadInput
 from environment.user_files import user_path, write_files
-from packaging_support.names import former_names
 
 PAGE_FILE = "prediction.md"
 
@@ -66,7 +64,3 @@ def _make(folder: Path, runs: int, workers: int | None, seed: int) -> None:
     files = {FILE.name: json.dumps(prediction) + "\n", PAGE_FILE: prediction_text.page(prediction)}
     write_files(folder, files, "--out")
     print(*(folder / name for name in files), sep="\n")
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -96,8 +96,10 @@ def remaining_steps(
     if package_values.stale():  # first, since the other steps use them
         yield Step("python -m experiments.talks.shipped", 160, partial(package_values.renew, workers))
     if outdated := briefings.stale():  # in one step, since they share runs
+        from api import precomputed_briefings
+
         command = f"python -m analysis.documents.briefing.shipped {' '.join(outdated)}"
-        yield Step(command, 50 * len(outdated), partial(briefings.main, *outdated))
+        yield Step(command, 50 * len(outdated), partial(precomputed_briefings.main, *outdated))
     if answers.stale():
         yield Step("python -m page.answers", 240, answers.renew)
     if exercise.why_outdated():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.one_run.explanation import chance_of_holding
 from analysis.one_run.summary import describe_parameters, outcome_lines, summary_lines
@@ -20,10 +20,6 @@ from environment.sentences import story
 from experiments.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 def run_command(

@@ -17,7 +17,6 @@ import click
 from commands.options import expand_home, parse_settings
 from environment.formatting import for_terminal
 from environment.platforms import shell_join, tolerant_output, wait_for_parent
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from socket import socket
@@ -265,10 +264,6 @@ def sweep_and_conclude[Found](
     with resumable(folder):
         run(finish=lambda folder: conclusions.append(conclusion(folder)))
     return conclusions[0]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 def _resume(folder: Path) -> str:

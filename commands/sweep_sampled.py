@@ -13,13 +13,10 @@ from analysis.documents.printed_sweep import effect_table
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 from analysis.tables import json_rows
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.sensitivity.sampled_results import SampledResults
     from analysis.sensitivity.uncertainty import Uncertainty
-else:
-    __getattr__ = former_names(__name__)
 
 
 def band_line(row: Mapping[Any, Any]) -> str:

@@ -5,11 +5,10 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from environment.formatting import for_terminal
 from packaging_support.deferred import deferred
-from packaging_support.names import former_names
 
 DEFERRED_MODULES = (
     "pandas", "scipy.special", "mesa.space", "mesa.discrete_space", "mesa.experimental.continuous_space",
@@ -34,9 +33,6 @@ with deferred(*DEFERRED_MODULES):
     from experiments.explaining import explain_parameters, meanings_of
     from experiments.study import Study
     from experiments.talks.setting import explained, guarantees_of
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 def talks_command(

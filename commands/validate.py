@@ -6,7 +6,6 @@ import json
 from collections.abc import Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS
 from analysis.evidence.direction_result import FILE, INCENTIVES, DirectionValidation
@@ -16,7 +15,6 @@ from api.validate import ARMS_AT_ONCE, validate
 from commands.options import check_out, figure_names, table_names
 from commands.workers import shared
 from environment.errors import BadInput, RunFailed
-from packaging_support.names import former_names
 
 
 def patterns_command(
@@ -131,7 +129,3 @@ def events_command(
             else f"{comparison}\n\nAdd --all for every measure and all notes."
         )
         print(f"Figure and tables: {folder or 'add --out DIR'}")
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

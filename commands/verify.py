@@ -11,7 +11,6 @@ from environment.errors import CeasefireError
 from environment.formatting import for_terminal
 from experiments.identity import describe_model_version
 from experiments.storage.folder import read_provenance
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from experiments.storage.integrity import Report
@@ -63,7 +62,3 @@ def _shortfall(report: Report, advice: str) -> str:
             f"incomplete: all {report.expected} shards so far are stored, but the sweep has not ended; {do}"
         )
     return f"incomplete: {report.shards} of {report.expected} shards; {do}"
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

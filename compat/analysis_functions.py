@@ -92,10 +92,9 @@ def second_tier(study: Study, theory: ClosedForms) -> list[tuple[float, float]]:
 
 def assess(scenario: Scenario) -> Assessment:
     """Return the posterior estimates of a scenario and the loopholes of its framework."""
-    from analysis.documents.briefing import shipped
+    from compat.briefing import assessed
 
-    found: Assessment = shipped.assessed(scenario)
-    return found
+    return assessed(scenario)
 
 
 def text_of(made: Briefing) -> str:

@@ -7,14 +7,10 @@ from __future__ import annotations
 
 import heapq
 from enum import IntEnum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from environment.compiler.kernel import compiled
 from environment.record_types import StateRecord
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 class EventKind(IntEnum):

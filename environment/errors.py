@@ -14,13 +14,7 @@ import sys
 from collections.abc import Iterable, Sequence
 from datetime import date, time
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any
-
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
+from typing import Any
 
 LONGEST_NAME = 200  # characters that are compared: comparing takes quadratic time
 BACKSLASH = r"; write a Windows path in single quotes: 'C:\Users\me\own.toml'"

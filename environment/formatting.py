@@ -9,13 +9,8 @@ import math
 import textwrap
 from collections.abc import Callable, Iterable, Sequence
 from itertools import zip_longest
-from typing import TYPE_CHECKING
 
 from environment.platforms import printable, terminal_width, text_width
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 MISSING = "-"
 """The text of a number that is not known."""

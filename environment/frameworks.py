@@ -10,7 +10,7 @@ import os
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Annotated, Any, Self
+from typing import Annotated, Any, Self
 
 from pydantic import BaseModel, Field, StringConstraints, ValidationError, ValidationInfo, model_validator
 
@@ -51,10 +51,6 @@ from environment.spellings import as_name, one_value_each
 from environment.tables import states
 from environment.toml_files import is_toml, parse_toml, read_text
 from environment.user_files import user_path, write_file
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 BOUND = Leaf("parties", tuple, choices=PARTIES)
 Kebab = Annotated[str, StringConstraints(max_length=60, pattern=r"^[a-z0-9]+(-[a-z0-9]+)*$")]

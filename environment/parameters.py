@@ -8,14 +8,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from environment.errors import BadInput, nearest
 from environment.measures import MEASURE_FIELDS, load_measures, measure_bounds
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 DATA = Path(__file__).parent / "data"
 type Value = int | float | str | bool

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from environment.choice_words import CHOICES, reason_phrases
 from environment.formatting import format_points, who
@@ -15,10 +14,6 @@ from environment.talks.sentences import (
     EventRecord,
     Retelling,
 )
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 def _level(number: int | None) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from environment import frameworks, parameters
 from environment.errors import BadInput, nearest
@@ -14,10 +14,6 @@ from environment.spellings import as_kind, meant, one_value_each, same_value
 from environment.user_files import note_input, user_path
 from experiments import earlier_versions, what_ifs
 from experiments.plain_names import INCENTIVE, VIOLATOR, stored_value
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 DAYS, TALKS_DAYS = "scenario.days", "talks.horizon_days"
 """The settings for which ``days`` stands in a cease-fire and in talks."""

@@ -27,11 +27,6 @@ from experiments.keys import schema
 from experiments.plain_names import stored_settings
 from experiments.posterior import draws, posterior_file, spaced_draws
 from experiments.priors import keys as calibrated_keys
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 MOST_SAMPLED = 100_000
 LARGEST_SEED = 2**32 - 1

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from pydantic import ValidationError
 from pydantic_core import ErrorDetails
@@ -42,10 +42,6 @@ from experiments.study_model import (
     Violator,
 )
 from experiments.study_toml import ALLOWED, commas_noticed, read_study_toml
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 __all__ = [
     "DEFAULT_SEED",

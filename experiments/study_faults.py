@@ -4,16 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from environment.errors import BadInput
 from experiments.sampling import within
 from experiments.study_model import Study
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 OPTIONS = (None, "--set", "--days")
 """Origins in a scenario's error messages that are replaced by the name of the study."""

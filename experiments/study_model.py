@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 from itertools import product
-from typing import TYPE_CHECKING, Annotated, Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
 from pydantic_core import PydanticCustomError
@@ -20,11 +20,6 @@ from experiments.ranges import ranges_in
 from experiments.sampling import ASSUMPTIONS, OVER_SETS, Sample, draw, within
 from experiments.study_toml import MOST_RUNS
 from experiments.violators import LOSS
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 DEFAULT_SEED = 1
 DEFAULT_RUNS = 400

@@ -15,7 +15,7 @@ from collections.abc import Callable, Sequence
 from functools import cache
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
-from importlib.machinery import ModuleSpec
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import find_spec
 from pathlib import Path
 from types import CodeType, ModuleType
@@ -138,16 +138,35 @@ def former_names(module: str) -> Callable[[str], Any]:
     return find
 
 
+class _WithFormerNames(SourceFileLoader):
+    """The usual loader of a source file, whose module also resolves the names that it has lost."""
+
+    def create_module(self, spec: ModuleSpec) -> ModuleType:
+        module = ModuleType(spec.name)
+        vars(module)["__getattr__"] = former_names(spec.name)
+        return module
+
+
 class FormerNames(MetaPathFinder, Loader):
-    """Import finder for modules that were moved or renamed. It runs only if an ordinary import fails."""
+    """Import finder that keeps the modules and names of earlier releases importable.
+
+    It precedes Python's `PathFinder`, and answers only for our modules. The table is read only when a module or
+    name is missing.
+    """
 
     def find_spec(
         self, fullname: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """Return an import spec if `fullname` was a module or package in an earlier release, and None otherwise."""
+        """Return an import spec if `fullname` is one of our modules or was in an earlier release, and else None."""
         old = checkout_name(fullname)
         if not fullname.startswith(PREFIX) or "." not in old or old.partition(".")[0] not in FOLDERS:
             return None
+        spec = PathFinder.find_spec(fullname, path, target)
+        if spec and spec.origin:  # the folder that Git leaves behind when a package moves has no origin
+            # A package is asked for each submodule before that is imported, which would read the table.
+            if isinstance(spec.loader, SourceFileLoader) and spec.submodule_search_locations is None:
+                spec.loader = _WithFormerNames(fullname, spec.origin)
+            return spec
         holds = any(name.startswith(f"{old}.") for name in former_places())
         return ModuleSpec(fullname, self, is_package=holds) if holds or old in former_places() else None
 
@@ -170,4 +189,5 @@ class FormerNames(MetaPathFinder, Loader):
 def install(finder: type[MetaPathFinder] = OtherNames) -> None:
     """Add an import finder to ``sys.meta_path``, unless it is already there."""
     if not any(type(known).__name__ == finder.__name__ for known in sys.meta_path):
-        sys.meta_path.append(finder())
+        place = sys.meta_path.index(PathFinder) if finder is FormerNames else len(sys.meta_path)
+        sys.meta_path.insert(place, finder())

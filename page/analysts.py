@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import zip_longest
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -35,12 +35,8 @@ from experiments.design import OBSERVE_ONLY
 from experiments.parameter_sets import ordered_draws
 from experiments.scenario import shipped, title_and_summary
 from experiments.violators import LOSS, violator_at
-from packaging_support.names import former_names
 from page.estimates import RUNS, compared
 from page.request import MOST_DAYS, CeasefireRequest, baseline_request, own_framework
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 MOST_PAIRS = 1000
 """Limit on the simulated years per arm of a comparison."""

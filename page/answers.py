@@ -18,7 +18,7 @@ from dataclasses import replace
 from datetime import date
 from functools import lru_cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.atomic_folder import place_whole
 from analysis.estimate_table import MONITORING_ONLY, EstimateTable
@@ -41,7 +41,6 @@ from experiments.parameter_sets import (
 )
 from experiments.storage.journal import journal
 from experiments.study import DEFAULT_SEED
-from packaging_support.names import former_names
 from page.deterrence import SETS, deterrence_data
 from page.document import DATA
 from page.estimates import RUNS as RUNS
@@ -62,9 +61,6 @@ from page.request import CeasefireRequest, own_framework
 from page.seat import stored_crisis
 from page.stored_replays import stored_replays
 from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 QUICK = RUNS
 """Runs per arm for a visitor's own settings."""

@@ -12,7 +12,7 @@ import sys
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -38,14 +38,10 @@ from experiments.parameter_sets import BLOCK, COLUMN, conditional_draws
 from experiments.running.workers import processors
 from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED
-from packaging_support.names import former_names
 from page.estimates import ARMS, Known, arms_of, as_json, compared, intervals
 from page.first_section import CONTROLS, DAYS, SQUARES, USUAL
 from page.request import CeasefireRequest, baseline_request
 from page.texts import risk
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 VERSIONS = 100
 STAGES = (48, 192)

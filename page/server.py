@@ -10,7 +10,7 @@ import threading
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager, nullcontext
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 from uuid import uuid4
 
 from starlette.applications import Starlette
@@ -24,7 +24,6 @@ from starlette.staticfiles import StaticFiles
 
 from environment.errors import CeasefireError
 from experiments.running.warmup import compile_in_background, is_compiled, warm
-from packaging_support.names import former_names
 from page.document import (
     PAPER,
     SITE,
@@ -38,9 +37,6 @@ from page.document import (
 from page.gate import AccessRules, Gate
 from page.queues import Line, RequestRefused, Visitors
 from page.theme import style_sheet
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 BODY_BYTES = 1 << 18
 """Size limit of a request body. It leaves room for the text of a framework file."""

@@ -31,12 +31,9 @@ from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
 from analysis.table_files import cell
 from analysis.tables import Columns, Table, json_rows, narrow_head
 from environment.formatting import MISSING, fixed, format_points, typeset
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.results import Results
-else:
-    __getattr__ = former_names(__name__)
 
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))

@@ -10,7 +10,7 @@ import copy
 import tomllib
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.documents.findings_map import response_map
 from analysis.documents.paper.claims import ABSENT, NUMBERS, as_markdown, studies_of
@@ -25,7 +25,6 @@ from environment.framework_names import PLAN
 from experiments.identity import SEMANTICS
 from experiments.study import DEFAULT_SEED
 from experiments.study_model import DEFAULT_RUNS
-from packaging_support.names import former_names
 
 HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headline figures -->"
 DETAILS_BEGIN, DETAILS_END = "<!-- further figures -->", "<!-- end of further figures -->"
@@ -191,7 +190,3 @@ def _stored_rows(paper: Paper, table: Mapping[str, Any]) -> Iterator[list[str]]:
 def _table(paper: Paper, table: Mapping[str, Any]) -> str:
     rows = [[as_markdown(cell, paper.numbers) for cell in row] for row in _stored_rows(paper, table)]
     return text_table(table["heads"], "l", rows).text("github")
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

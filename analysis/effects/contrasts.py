@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import combinations, pairwise
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -32,7 +32,6 @@ from analysis.estimates import (
     t_quantile,
 )
 from experiments.running.progress import if_long
-from packaging_support.names import former_names
 
 CONTROL, PAIRS = "observe-only", "pairs"
 KINDS = (CONTROL, PAIRS)
@@ -212,7 +211,3 @@ def _kept_weights(size: int, resamples: int, seed: int) -> Floats:
 def _drawn_weights(random: np.random.Generator, size: int, resamples: int) -> Floats:
     weights: Floats = random.multinomial(size, np.full(size, 1 / size), resamples) / size
     return weights
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -43,7 +43,6 @@ from environment.errors import BadInput, nearest
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.study import NESTED
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -362,7 +361,3 @@ def replications_text(study: Study, table: pd.DataFrame) -> str:
     """Format the number of runs per design point, as a range if the points differ in it."""
     least, most = int(table["runs"].min()), replications(study, table)
     return str(most) if study.precision is None or least == most else f"{least} to {most}"
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

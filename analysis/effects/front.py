@@ -18,7 +18,6 @@ from analysis.effects.panel import Panel, paired_estimates
 from analysis.estimates import CONFIDENCE, Floats, block_sums
 from analysis.labels import improvement_sign
 from analysis.residuals import WarRisk
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -117,7 +116,3 @@ def _bootstrap_front(table: Panel, outcome: str, seed: int) -> tuple[Floats, Flo
         on_front += np.count_nonzero(~beats.any(axis=1), axis=0)
         dominance += beats.sum(axis=0)
     return on_front / RESAMPLES, dominance / RESAMPLES
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

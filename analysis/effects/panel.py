@@ -26,7 +26,6 @@ from analysis.table_files import cell
 from environment.errors import BadInput, nearest
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -157,6 +156,3 @@ def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paire
     return Paired(np.where(same, 0.0, found.value), np.where(same, 0.0, found.influence), most).by_block(
         table.blocks
     )
-
-
-__getattr__ = former_names(__name__)

@@ -26,7 +26,6 @@ from analysis.table_files import cell
 from environment.parameters import VIOLATORS
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.violators import LOSS
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -314,7 +313,3 @@ def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], targe
         }
         rows.append({**place, "target": target, **vars(found), **tested, **kept})
     return pd.DataFrame(rows)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimates import Floats
-from packaging_support.names import former_names
 
 PRIMARY, DAYS = "violence", "days_survived"
 
@@ -104,7 +102,3 @@ def _earliest(runs: pd.DataFrame, ending: str) -> int:
     if not len(places):
         return -1
     return int(places[np.argmin(runs[DAYS].to_numpy(float)[places])])
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -47,7 +47,6 @@ from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
 from experiments.storage.layout import UKRAINE_ACTS_RUNS
 from experiments.violators import LOSS, violator_at
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.quantities import Runs
@@ -308,7 +307,3 @@ def likely_table(means: Iterable[tuple[int, str, Estimate, int]]) -> pd.DataFram
     """Return a table of posterior means, given each one's design point, key, estimate and number of parameter sets."""
     rows = [(point, key, each.value, each.p05, each.p95, sets) for point, key, each, sets in means]
     return pd.DataFrame(rows, columns=["point", "quantity", "best", "likely_low", "likely_high", "draws"])
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -12,7 +12,7 @@ import struct
 import zipfile
 import zlib
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, cast
+from typing import IO, Any, cast
 
 import pandas as pd
 from pyarrow import ArrowException, parquet
@@ -34,7 +34,6 @@ from environment.errors import BadInput
 from environment.formatting import listed
 from environment.toml_files import MARKS
 from environment.user_files import note_input, user_path
-from packaging_support.names import former_names
 
 SAMPLE = 1 << 16
 SPARE = 8
@@ -198,7 +197,3 @@ def _decoded(texts: list[str]) -> list[str]:
     for place in legacy:
         decoded[place] = texts[place].encode(BYTES).decode(page, "replace")
     return decoded
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -4,12 +4,9 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
-
-from packaging_support.names import former_names
 
 type Ints = NDArray[np.int64]
 type Floats = NDArray[np.float64]
@@ -120,7 +117,3 @@ def effective_places(tally: Tally, rows: NDArray[np.bool_]) -> float:
     counts = np.bincount(tally.place[rows], tally.number[rows])
     alike = (counts * (counts - 1.0)).sum()
     return float(counts.sum() * (counts.sum() - 1.0) / alike) if alike else math.nan
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

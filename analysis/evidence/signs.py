@@ -18,7 +18,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from itertools import pairwise
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -36,7 +36,6 @@ from experiments.engines import ENGINES, load_engine
 from experiments.keys import refuse_two_names
 from experiments.scenario import Scenario, resolve
 from experiments.violators import LOSS
-from packaging_support.names import former_names
 
 FILE = Path(__file__).with_name("signs.toml")
 TESTED_INCENTIVES = ("marginally", "strongly")
@@ -465,7 +464,3 @@ def _word(value: Any) -> str:
     if value is None:
         return "default"
     return ", ".join(map(str, value)) if isinstance(value, list) else str(value)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -34,7 +34,6 @@ from analysis.quantities import HOLDS, describe_period
 from analysis.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
 from environment.formatting import format_percent, format_points
 from experiments.design import FULL
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -424,7 +423,3 @@ def _between(line: Floats, taken: Sequence[Floats]) -> Floats:
         score -= np.all(np.abs(points - other) < LABEL, axis=1)
     best: Floats = points[int(np.argmax(score))]
     return best
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -18,7 +18,6 @@ from analysis.labels import is_reliability
 from analysis.point_columns import varied
 from analysis.talks.agreement import PAIRED_GAIN_COLUMN, WITH_TROOPS
 from environment.formatting import estimated
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -246,7 +245,3 @@ def _mark(axes: Axes, marks: Sequence[Line], named: bool) -> None:
 def _wrapped(values: Sequence[str]) -> str:
     parts = (plain(value).replace("|", " or ").replace("-", NO_BREAK) for value in values)
     return "\n".join(textwrap.fill(part, LABEL_WIDTH, break_long_words=False) for part in parts)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -11,7 +11,7 @@ import itertools
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from analysis.one_run.history import (
     CeasefireHistory,
@@ -26,7 +26,6 @@ from environment.framework_names import PLAN
 from experiments.compiled import run, simulate_many
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario, partner_tiers, resolve
-from packaging_support.names import former_names
 
 RELIABLE = 0.9
 """The reliability of coalition states in the counterfactual with reliable partners."""
@@ -306,7 +305,3 @@ def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
         return f"The attack would have gone on until {end} ended."
     how = "halted" if violation.halted else "called off" if violation.called_off else "over"
     return f"The attack would have been {how} after {violation.end - hour:.0f} hours."
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -35,7 +35,6 @@ from experiments.sampling import ASSUMPTIONS
 from experiments.storage.folder import store_file, store_files
 from experiments.storage.points import read_points
 from experiments.study import Study, stored_study
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.sensitivity.outputs import Outputs
@@ -139,7 +138,3 @@ def _regions(folder: Path, results: list[Outputs]) -> list[str]:
     if not any(each.weakens for each in steps):
         lines.append("No significant increase was found, either over all points or in any region.")
     return [*lines, ""]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

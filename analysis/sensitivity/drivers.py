@@ -16,7 +16,6 @@ from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, Outputs, grid_text
 from analysis.tables import Table
 from environment.formatting import estimated
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -167,7 +166,3 @@ def _intervals(rows: pd.DataFrame, name: str, digits: int = 2) -> list[str]:
     """Format each estimate in a column together with its interval."""
     columns = (rows[name], rows[f"{name}_low"], rows[f"{name}_high"])
     return [estimated(*row, digits) for row in zip(*columns, strict=True)]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -29,7 +29,6 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimates import CONFIDENCE, Estimate
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -191,7 +190,3 @@ def ranks(total: Floats) -> Floats:
     """Rank the values within each row, with 1 for the largest."""
     ordered: Floats = (np.argsort(np.argsort(-total, axis=1, kind="stable"), axis=1) + 1).astype(float)
     return ordered
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -29,7 +29,6 @@ from analysis.quantities import common_replications
 from analysis.residuals import RESIDUALS, adjusted_outcome, war_risk
 from analysis.sensitivity.outputs import DRAWS, EFFECT, Outputs
 from experiments.design import OBSERVE_ONLY
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -251,7 +250,3 @@ def band_rows(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> 
         "high",
     ]
     return pd.concat([rows[names], pd.DataFrame(spreads), rows["runs"]], axis=1)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -38,7 +38,6 @@ from analysis.survival.adjusted import ALIVE, adjusted_curves
 from analysis.survival.adjusted import CAUSES as CAUSES
 from analysis.survival.weibull import weibull_shape
 from experiments.design import OBSERVE_ONLY
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -399,7 +398,3 @@ def survival_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
             row |= estimate.columns(name)
         rows.append(row)
     return pd.DataFrame(rows)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

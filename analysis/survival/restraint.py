@@ -12,13 +12,11 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from analysis.estimates import CONFIDENCE, NOTHING, Blocks, Estimate, Floats, too_few_blocks
 from environment.log import Event, Row
-from packaging_support.names import former_names
 
 RESAMPLES = 300
 SEED = 1
@@ -166,7 +164,3 @@ def _fit(mean: Floats, number: Floats, start: Floats | None) -> Floats:
     bounds = ([0.0, 0.0, math.log(SHORTEST)], [math.inf, 1.0, math.log(LONGEST_HALF_LIFE)])
     fitted, _ = curve_fit(logs, days, counts, p0=first, sigma=errors, bounds=bounds, max_nfev=2000)
     return np.array([fitted[0], fitted[1], math.exp(fitted[2])])
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

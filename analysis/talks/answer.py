@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -34,7 +34,6 @@ from experiments.talks.course import Course, Meeting
 from experiments.talks.outcomes import admitted, share
 from experiments.talks.setting import RESPONDING, WITHOUT_GUARANTEE, Setting
 from experiments.talks.worth import PackageValues
-from packaging_support.names import former_names
 
 type Bools = NDArray[np.bool_]
 type Group = tuple[Meeting, Bools]
@@ -366,7 +365,3 @@ def format_days(days: float) -> str:
 def _label(issue: str, option: str) -> str:
     found = issue_of(issue)
     return found.options[found.place(option)].label
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

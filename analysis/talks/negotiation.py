@@ -50,7 +50,6 @@ from experiments.talks.course import Course, Meeting
 from experiments.talks.outcomes import admitted, course_outcomes, in_zone, room, zone_outcomes
 from experiments.talks.setting import Setting
 from experiments.talks.worth import PackageValues
-from packaging_support.names import former_names
 
 POINTS = {
     "nash": "Nash",
@@ -313,6 +312,3 @@ def zone_error(setting: Setting, worth: PackageValues, values: Mapping[str, Valu
         preferences = Preferences(setting.space, values, table)
         shares.append(in_zone(setting, preferences.gains(float(values["forecast.donetsk_km2"]))).mean())
     return math.sqrt((len(shares) - 1) * float(np.var(shares)))
-
-
-__getattr__ = former_names(__name__)

@@ -7,7 +7,6 @@ events is part of the model, whereas Mesa runs them first in, first out. One Mes
 from __future__ import annotations
 
 from abc import abstractmethod
-from typing import TYPE_CHECKING
 
 import mesa
 
@@ -16,10 +15,6 @@ from environment.log import Event, Row
 from environment.mesa_versions import cancel_default_steps
 from environment.plain_values import whole_number
 from environment.rules.draws import DAY, HOUR, uniforms
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 class EventQueueModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types

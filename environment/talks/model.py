@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -24,11 +23,6 @@ from environment.talks.event_model import EventQueueModel
 from environment.talks.front import WEEK, Front
 from environment.talks.packages import RUSSIA, UKRAINE, RedLine, Space, red_lines
 from environment.talks.parties import Consulted, HasRedLines, Mask, Table, Turn
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 AGREED, DEADLINE, WALKOUT, BREAKDOWN, HORIZON, EXHAUSTION = range(6)
 """The ways in which talks end, as indices into `log.TALKS_ENDINGS`."""

@@ -23,7 +23,7 @@ from concurrent.futures import CancelledError
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 from uuid import uuid4
 
 from tqdm import tqdm
@@ -42,11 +42,6 @@ from experiments.running.versions import (
 )
 from experiments.running.warmup import warm
 from experiments.running.workers import Show, Stopped, Worker, Workers
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 CONNECT_SECONDS = 10.0
 CLOSE_SECONDS = 3.0

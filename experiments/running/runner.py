@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 from tqdm import tqdm
 
@@ -26,10 +26,6 @@ from experiments.running.shards import RUN_MEMORY, Receipt, Task
 from experiments.running.workers import Show, Stopped, Workers
 from experiments.storage.folder import write_atomically
 from experiments.storage.layout import run_file
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 RUN_TIMEOUT = 300.0  # seconds per run, including compilation before the first
 MOST_SHARDS = 4096  # in progress at once

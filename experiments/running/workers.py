@@ -21,17 +21,13 @@ from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
 from queue import LifoQueue
 from types import ModuleType
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from environment.errors import CeasefireError, RunFailed
 from environment.platforms import interrupts_blocked, limit_memory, start_fork_server
 from environment.platforms import processors as processors
 from experiments.engines import DEFAULT_ENGINE, ENGINES, RunResult, error_line, load_engine
 from experiments.running.shards import Receipt, Task, run_shard
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 ATTEMPTS = 2  # attempts at a run that kills its worker
 LOST_SHARDS = 4  # worker deaths per shard that no single run explains, before the sweep stops

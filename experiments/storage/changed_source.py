@@ -14,7 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from environment.errors import BadInput
 from experiments.design import Design, Shard
@@ -27,11 +27,6 @@ from experiments.storage.folder import make_subfolders, read_provenance, store_f
 from experiments.storage.layout import LEDGER, is_shard, run_file
 from experiments.storage.resume import check_same_sweep
 from experiments.study import Study, stored_study
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 RUNS_COMPARED, FEWEST_SHARDS, MOST_SHARDS = 4000, 6, 100
 """Size of the spot check after a change of source code, chosen to take a few seconds."""

@@ -11,7 +11,7 @@ import uuid
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from environment.errors import BadInput, FolderInUse
 from environment.platforms import flush_folder, move
@@ -37,7 +37,6 @@ from experiments.storage.lock import (
     lease_is_ours,
 )
 from experiments.study import Study
-from packaging_support.names import former_names
 
 BEGINNING = {LEASE, LEDGER, TEMPORARY, *SHARD_FOLDERS, "study.toml", "provenance.json", "points.csv"}
 
@@ -241,7 +240,3 @@ def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
         target.parent.mkdir(parents=True, exist_ok=True)
         (folder / TEMPORARY).mkdir(exist_ok=True)  # Git drops empty folders
         append_entry(folder, name, 0, write_atomically(folder, name, data))
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

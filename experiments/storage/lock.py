@@ -14,17 +14,12 @@ import time
 from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from filelock import FileLock, Timeout, lock_descriptor
 
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from environment.platforms import can_remove_open_files
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 LEASE = "lease"
 MARK = b"ceasefire lease"

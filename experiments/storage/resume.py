@@ -12,7 +12,7 @@ import shutil
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import flush_folder, move
@@ -34,10 +34,6 @@ from experiments.storage.layout import (
 )
 from experiments.storage.store import failure_file
 from experiments.study import Study, stored_study
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 class Difference(NamedTuple):

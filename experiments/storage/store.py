@@ -39,11 +39,6 @@ from experiments.storage.layout import (
     RUNS,
     run_file,
 )
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from agents.talks.delegations import Europe, GainCache, Principal, USMediator, negotiator
 from agents.talks.preferences import Preferences, drawn
@@ -28,11 +28,6 @@ from experiments.talks.memory import Memory
 from experiments.talks.setting import Setting
 from experiments.talks.terms import ceasefire
 from experiments.talks.worth import PackageValues, ProgressCallback
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 type Simulate = Callable[[Scenario, int, int, bool], tuple[list[Row], dict[str, Outcome]]]
 """A function ``(scenario, seed, replication, keep_log)`` that returns one cease-fire's event log and outcomes."""

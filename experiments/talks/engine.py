@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from environment.compiler.kernel import ROOT, files_digest, rule_sources
 from environment.log import Row
 from environment.outcomes import Outcome
@@ -20,11 +18,6 @@ from experiments.talks.outcomes import (
 from experiments.talks.run_cache import simulated
 from experiments.talks.setting import Setting
 from experiments.talks.worth import PackageValues, ProgressCallback
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
-
 
 __all__ = [
     "ENGINES",

@@ -35,12 +35,9 @@ from experiments.engines import custom_parties
 from experiments.plain_names import stored_settings
 from experiments.scenario import read_patch, resolve
 from experiments.what_ifs import refuse_what_ifs
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from experiments.study import Study
-else:
-    __getattr__ = former_names(__name__)
 
 RESPONDING = tuple(
     option.name for option in issue_of("guarantee").options if frameworks.load(option.framework).tiers

@@ -28,7 +28,6 @@ from experiments.talks.additive_outcomes import Rates, Summary, Times
 from experiments.talks.run_cache import simulated
 from experiments.talks.setting import resolve_talks
 from experiments.talks.worth import PackageValues
-from packaging_support.names import former_names
 
 type Floats = NDArray[np.float64]
 
@@ -114,8 +113,6 @@ def _read() -> tuple[Any, dict[int, Floats]]:
 def _why_unusable() -> str:
     return _key().why_outdated(_read()[0])
 
-
-__getattr__ = former_names("experiments.talks.shipped")  # not `__name__`, which may be "__main__"
 
 if __name__ == "__main__":
     from experiments.running.warmup import warm

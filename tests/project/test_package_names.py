@@ -17,8 +17,10 @@ from packaging_support.names import (
     as_in_checkout,
     as_installed,
     checkout_name,
+    former_places,
     load_module,
 )
+from tests.support.command_line import python
 
 SOURCES = sorted(path for folder in FOLDERS for path in (ROOT / folder).rglob("*.py"))
 
@@ -88,3 +90,19 @@ def test_a_conflicting_package_imported_first_is_named_in_the_error(tmp_path: Pa
     assert done.returncode == 1
     last = done.stderr.splitlines()[-1]
     assert last.startswith("ImportError: the package 'agents' resolves to") and str(tmp_path) in last
+
+
+def test_a_row_in_the_table_is_enough_to_keep_a_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    module = importlib.import_module("api.extras")
+    assert not hasattr(module, "loader")
+    monkeypatch.setitem(former_places(), "api.extras:loader", ["packaging_support.names:load_module"])
+    assert module.loader is load_module
+
+
+@pytest.mark.slow
+def test_current_names_are_imported_without_reading_the_table_of_former_names() -> None:
+    program = (
+        "from ceasefire import compare, main, run; from packaging_support.names import former_places; "
+        "print(former_places.cache_info().misses)"
+    )
+    assert python("-c", program).stdout == "0\n"

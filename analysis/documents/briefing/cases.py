@@ -6,7 +6,7 @@ import tomllib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from environment import frameworks
 from environment.errors import BadInput
@@ -14,7 +14,6 @@ from environment.frameworks import Framework
 from experiments.scenario import partner_tiers
 from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
 from experiments.study_files import with_files
-from packaging_support.names import former_names
 
 CASE = "case"
 """The name of the swept parameter whose values are the briefing's cases."""
@@ -145,7 +144,3 @@ def study_of(
 def _overlaps(key: str, others: Iterable[str]) -> bool:
     """Return whether a dotted key equals, contains or is contained in any of the other keys."""
     return any(f"{key}.".startswith(f"{other}.") or f"{other}.".startswith(f"{key}.") for other in others)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -52,7 +52,6 @@ from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers, resolve
 from experiments.storage.store import load
 from experiments.study import DEFAULT_SEED, Study
 from experiments.violators import LOSS
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.results_folder import ResultsFolder
@@ -363,7 +362,3 @@ def recalculated(stored: ResultsFolder, number: NamedEstimate) -> NamedEstimate 
     case = AGREED if case in BASELINES else case
     cases = [str(row[CASE]) for row in stored.study.rows()]
     return measured(stored, cases.index(case) if case in cases else None).numbers.get(number.name)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -22,7 +22,7 @@ from experiments.identity import SEMANTICS
 from experiments.outdated import Key, current_key, describe_study
 from experiments.study import DEFAULT_SEED, Study
 from experiments.study_model import DEFAULT_RUNS
-from packaging_support.names import former_names
+from packaging_support.names import load_module
 
 FOLDER = Path(__file__).with_name("data")
 RUNS = DEFAULT_RUNS
@@ -85,7 +85,5 @@ def stale() -> list[str]:
     return [*filter(why_outdated, frameworks.shipped())]
 
 
-__getattr__ = former_names("analysis.documents.briefing.shipped")  # not `__name__`, which may be "__main__"
-
 if __name__ == "__main__":
-    __getattr__("main")(*sys.argv[1:])
+    load_module("api.precomputed_briefings").main(*sys.argv[1:])

@@ -42,7 +42,6 @@ from environment.frameworks import caveats, shipped
 from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
 from experiments.scenario import UKRAINE_ACTS
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     pass
@@ -301,7 +300,3 @@ def claims_table(verdicts: Mapping[str, Verdict], numbers: Mapping[str, NamedEst
         case = f", case {each.case} of {each.cases}" if each.verdict == HOLDS and each.cases > 1 else ""
         rows.append((f"C{number}", each.about, each.when, values, each.verdict + case))
     return text_table(("", "claim", "condition", "numbers", "verdict"), "lpppl", rows)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

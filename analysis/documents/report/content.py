@@ -7,7 +7,7 @@ import tomllib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
@@ -29,7 +29,6 @@ from environment.platforms import shell_join
 from experiments.identity import UKRAINE_APART, describe_model_version, describe_other_version
 from experiments.study import Study
 from experiments.talks.setting import guarantees_of
-from packaging_support.names import former_names
 
 TEXTS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_VALUES = 12
@@ -234,7 +233,3 @@ def reference(key: str) -> str:
     place = ", ".join(filter(None, (publisher, volume, work.get("pages", "").replace("--", "-"))))
     head = f"{work['author'].replace(' and ', '; ')} ({work['year']})"
     return ". ".join(filter(None, (head, work["title"], place))) + "."
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pandas as pd
 
@@ -26,7 +26,6 @@ from experiments.design import OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.storage.layout import BASELINES
 from experiments.storage.store import load
-from packaging_support.names import former_names
 
 
 class ReportContext:
@@ -284,7 +283,3 @@ def typical_points(data: ReportContext) -> list[ComparedArms]:
         paired = common_replications([arms[OWN].runs, arms[MONITORING_ONLY].runs])
         compared.append(ComparedArms(row, *map(pd.DataFrame, paired)))
     return [arms for arms in compared if len(arms.full)]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 import numpy as np
 
@@ -19,7 +19,6 @@ from analysis.evidence.calibration.surrogate import (
     fit_surrogate,
 )
 from experiments.priors import priors, values
-from packaging_support.names import former_names
 
 SPACING = 1 << 20
 """Gap between the seeds of parameter sets, so that no two sets share random numbers."""
@@ -141,7 +140,3 @@ def posterior_median(draws: Floats) -> Floats:
     are convex in the parameters, so cease-fires last longer at the medians than on average over the posterior.
     """
     return np.asarray(np.median(draws, axis=0))
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -12,7 +12,6 @@ from tabulate import tabulate
 from analysis.evidence.calibration.fit import Fit
 from analysis.evidence.calibration.space import fitted_targets, settings, unscaled
 from experiments.priors import keys, priors
-from packaging_support.names import former_names
 
 DIGITS = "%.6g"
 
@@ -164,7 +163,3 @@ def report_tables(fit: Fit) -> Mapping[str, bytes]:
         name: table.to_csv(index=False, float_format=DIGITS, lineterminator="\n").encode()
         for name, table in tables.items()
     }
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from scipy import stats
@@ -21,10 +21,6 @@ from environment.toml_files import read_toml
 from experiments.compiled import simulate_many
 from experiments.priors import priors
 from experiments.scenario import Scenario, resolve
-from packaging_support.names import former_names
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
 
 
 @cache

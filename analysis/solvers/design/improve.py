@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -14,7 +14,6 @@ from analysis.solvers.design.space import DesignSpace
 from analysis.solvers.design.variables import Point, Value, Variable
 from analysis.solvers.design.wording import FrameworkChange, changes, describe_changes, reverted
 from environment.frameworks import TIER_KEYS
-from packaging_support.names import former_names
 
 ALONE, STEP = "change", "step"
 """Labels for evaluations made to test a single change, and to simplify an improvement."""
@@ -176,7 +175,3 @@ def proposal(
     return everyone[chosen], (
         "the lowest sum of normalised objectives, since no eligible framework beats the plan"
     )
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

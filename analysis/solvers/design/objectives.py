@@ -17,7 +17,6 @@ from environment import frameworks
 from environment.errors import BadInput, nearest
 from environment.formatting import fixed
 from environment.frameworks import Framework
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -200,7 +199,3 @@ def evaluate_task(task: Task) -> Objectives:
     evaluate, table, settings = task
     framework = frameworks.from_mapping(table, "a framework of the search")
     return evaluate(framework, settings) if settings else evaluate(framework)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

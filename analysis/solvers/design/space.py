@@ -26,7 +26,6 @@ from environment import frameworks
 from environment.errors import BadInput, nearest
 from environment.formatting import counted
 from environment.frameworks import TIER_KEYS, Framework
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     import numpy as np
@@ -250,7 +249,3 @@ def parse_excluded(text: str | None) -> tuple[str, ...]:
         if name not in allowed:
             raise BadInput("--without", name, f"any of {', '.join(allowed)}", nearest=nearest(name, allowed))
     return tuple(name for name in allowed if name in names)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

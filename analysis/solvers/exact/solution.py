@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,7 +14,6 @@ from analysis.solvers.exact.joint import COMPONENTS, Joint, Side, build
 from environment.compiled_scenario import World
 from environment.errors import BadInput
 from environment.parties import Responder
-from packaging_support.names import former_names
 
 TOLERANCE = 0.0002
 """Default error tolerance of the solver, as a fraction of the value of shelling that meets no response."""
@@ -161,7 +159,3 @@ def _state_keys(side: Side) -> tuple[Ints, Ints]:
 def _sorted(known: dict[int, int]) -> tuple[Ints, Ints]:
     keys = np.array(sorted(known), np.int64)
     return keys, np.array([known[key] for key in keys.tolist()], np.int64)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

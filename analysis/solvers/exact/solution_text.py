@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.estimates import Estimate
 from analysis.solvers.exact.policy_text import policy_sentences
@@ -13,7 +13,6 @@ from environment import tables
 from environment.formatting import counted
 from environment.frameworks import caveats
 from experiments.reduced import SELF_DEFENCE
-from packaging_support.names import former_names
 
 
 @dataclass(frozen=True)
@@ -227,7 +226,3 @@ def _simulated_lines(s: SimulationCheck, solution: Solution) -> list[str]:
         lines += ["", "Yearly gain of the policy when one simplification of the reduced scenario is removed"]
         lines += [_row(name, e) for name, e in s.elsewhere.items()]
     return lines
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

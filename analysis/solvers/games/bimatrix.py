@@ -8,14 +8,13 @@ from __future__ import annotations
 
 import itertools
 import math
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 from scipy.optimize import linprog
 
 from analysis.solvers.games.flat import Floats
 from environment.errors import BadInput, RunFailed
-from packaging_support.names import former_names
 
 TOLERANCE = 1e-9
 MOST_BASES = 50_000
@@ -137,7 +136,3 @@ def stackelberg(a: Floats, b: Floats) -> Commitment:
     if best is None:
         raise RunFailed("no Stackelberg equilibrium was found: all linear programmes failed")
     return best
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -17,7 +17,7 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from agents.ladder import DAY_HOURS, confirmed_by, stage_hours
 from analysis.solvers.games.ceasefire_parameters import EXPANDED_LEVEL, CaseParameters, Stakes, shipped_stakes
@@ -26,7 +26,6 @@ from environment.errors import BadInput
 from environment.parameters import level_names
 from environment.rules.incidents import climb_cost
 from environment.rules.tiers import BREACH, EXPANDED, halting_rate
-from packaging_support.names import former_names
 
 VIOLATOR, COALITION = 0, 1
 PLAYERS = ("Russia", "Coalition")
@@ -247,7 +246,3 @@ class _TreeBuilder:
         return nature(
             f"{paid.history}: war", {"war": (war, self._end(lost)), "no war": (1.0 - war, then(paid))}
         )
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

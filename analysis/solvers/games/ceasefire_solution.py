@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import itertools
 import math
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -36,7 +36,6 @@ from analysis.solvers.games.tree import Game
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from experiments.scenario import Scenario
-from packaging_support.names import former_names
 
 NOISES = (0.01, 0.05, 0.2)
 """Probabilities of Russia misreading the coalition's commitment, for which the game is solved."""
@@ -312,7 +311,3 @@ def _ranged(outcomes: list[tuple[float, float, float]]) -> dict[str, Any]:
     rows = [{"carried_out": p, "coalition": c, "russia": r} for p, c, r in unique]
     worths = [row["coalition"] for row in rows]
     return {"equilibria": rows, "best": max(worths), "worst": min(worths)}
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

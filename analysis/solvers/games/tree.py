@@ -15,10 +15,8 @@ import math
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 from environment.errors import BadInput
-from packaging_support.names import former_names
 
 type Number = int | float | Fraction
 type Node = End | Chance | Move
@@ -204,7 +202,3 @@ def _check_set(
 
 def _describe_memory(memory: tuple[tuple[str, str], ...]) -> str:
     return " > ".join(f"{known}: {action}" for known, action in memory) or "no move of its own"
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)
