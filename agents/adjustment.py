@@ -1,6 +1,6 @@
 """Adjustments to a leadership's decisions: a small family of policies around the built-in agent (R19, R20).
 
-`analysis.solvers.learning` searches this family. No setting switches it on, so ordinary runs never use it. The
+`solvers.learning` searches this family. No setting switches it on, so ordinary runs never use it. The
 functions read only the leadership's own record and what it is shown. They change its choices, never its payoffs.
 """
 

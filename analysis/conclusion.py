@@ -26,7 +26,7 @@ from experiments.storage.folder import store_file, store_files
 from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
 
 if TYPE_CHECKING:
-    from analysis.solvers.closed_forms import ClosedForms
+    from analysis.closed_forms import ClosedForms
     from experiments.study import Study
 
 HEADLINE = "headline.csv"

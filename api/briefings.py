@@ -188,11 +188,11 @@ def known_loopholes(scenario: Scenario) -> list[str] | None:
 
 def loopholes(scenario: Scenario) -> list[str] | None:
     """Return how an optimal violator evades a framework at fixed parameters; None if it cannot be solved exactly."""
-    from analysis.solvers.exact.iteration import NotSolved
-    from analysis.solvers.exact.policy_text import policy_sentences
-    from analysis.solvers.exact.solution import solve
     from experiments.compose import compose
     from experiments.reduced import reduced
+    from solvers.exact.iteration import NotSolved
+    from solvers.exact.policy_text import policy_sentences
+    from solvers.exact.solution import solve
 
     settings = {key: value for key, value in scenario.settings.items() if not key.startswith("framework.")}
     try:

@@ -6,11 +6,11 @@ from functools import partial
 
 from threadpoolctl import threadpool_limits
 
-from analysis.evidence.calibration.fit import Fit, Sizes, calibrate
-from analysis.evidence.calibration.space import summaries
 from api.pool import Workers, worker_map
 from experiments.running.progress import stage
 from experiments.running.warmup import warm
+from publishing.calibration.fit import Fit, Sizes, calibrate
+from publishing.calibration.space import summaries
 
 SETS_AT_ONCE = 2
 

@@ -6,11 +6,6 @@ import os
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from analysis.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
-from analysis.solvers.design.objectives import Evaluations, parse_objectives
-from analysis.solvers.design.pipeline import Question, search_frameworks
-from analysis.solvers.design.result import DesignResult
-from analysis.solvers.design.space import parse_excluded
 from api.errors import names_arguments
 from api.extras import check_installed
 from api.inputs import merged_settings, name_or_path
@@ -22,6 +17,11 @@ from environment.plain_values import plain_arguments, whole_number
 from experiments.running.progress import showing_progress, stage
 from experiments.running.warmup import warm
 from experiments.scenario import resolve
+from solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
+from solvers.design.objectives import Evaluations, parse_objectives
+from solvers.design.pipeline import Question, search_frameworks
+from solvers.design.result import DesignResult
+from solvers.design.space import parse_excluded
 
 
 class SearchInterrupted(KeyboardInterrupt):

@@ -19,7 +19,7 @@ from experiments.running.warmup import warm
 from experiments.scenario import Scenario, partner_tiers, resolve
 
 if TYPE_CHECKING:
-    from analysis.solvers.learning.result import LearningResult
+    from solvers.learning.result import LearningResult
 
 NEEDS = "the search for a policy needs cma", "design", "cma"
 
@@ -94,9 +94,9 @@ def learn(
     """
     # The search needs Numba, so it is not imported with the other public names.
     from analysis.setting_words import describe_setup
-    from analysis.solvers.learning.pipeline import train_and_evaluate
-    from analysis.solvers.learning.result import LearningResult
     from analysis.without_effect import announce_unused_settings
+    from solvers.learning.pipeline import train_and_evaluate
+    from solvers.learning.result import LearningResult
 
     check_installed(*NEEDS)
     generations, runs = whole_number("generations", generations), whole_number("runs", runs, least=2)

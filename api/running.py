@@ -17,9 +17,9 @@ from experiments.study_checks import check_names, horizon_key
 from experiments.study_files import with_stored_files
 
 if TYPE_CHECKING:
+    from analysis.closed_forms import ClosedForms
     from analysis.results import Results
     from analysis.sensitivity.sampled_results import SampledResults
-    from analysis.solvers.closed_forms import ClosedForms
 
 PRECISION_LIMIT = 1_000_000
 """Runs per design point at which a sweep gives up on its precision, unless it was given a number of runs."""
@@ -171,7 +171,7 @@ class Sweep:
         self.closed_forms = cache(self._closed_forms)
 
     def _closed_forms(self) -> ClosedForms:
-        from analysis.solvers.closed_forms import closed_forms  # not needed for the answer
+        from analysis.closed_forms import closed_forms  # not needed for the answer
 
         return closed_forms(self.study, self.design.scenarios, self.folder)
 

@@ -18,8 +18,8 @@ from experiments.running.warmup import warm
 from experiments.scenario import Scenario
 
 if TYPE_CHECKING:
-    from analysis.solvers.exact.result import SolveResult
-    from analysis.solvers.exact.solution_text import SolvedFramework
+    from solvers.exact.result import SolveResult
+    from solvers.exact.solution_text import SolvedFramework
 
 
 @names_arguments
@@ -84,9 +84,9 @@ def solve(
     """
     # The solver needs Numba, so it is not imported with the other public names.
     from analysis.setting_words import describe_setup
-    from analysis.solvers.exact.pipeline import simulated_check, solve_framework, with_game
-    from analysis.solvers.exact.result import SolveResult
     from analysis.without_effect import announce_unused_settings
+    from solvers.exact.pipeline import simulated_check, solve_framework, with_game
+    from solvers.exact.result import SolveResult
 
     runs, seed = whole_number("runs", runs), whole_number("seed", seed, 64)
     if runs == 1:

@@ -24,11 +24,11 @@ def calibrate_command(
     """Calibrate and print the result. The parameters are the options of ``ceasefire calibrate``."""
     folder = check_out(out)
     check_installed("calibration needs emcee and scikit-learn", "calibration", "emcee", "sklearn")
-    from analysis.evidence.calibration.answer import calibration_answer
-    from analysis.evidence.calibration.figures import report_figures
-    from analysis.evidence.calibration.report import report_json, report_tables, report_text
     from analysis.table_files import with_copies
     from api.calibration import SETS_AT_ONCE, fit_parameters
+    from publishing.calibration.answer import calibration_answer
+    from publishing.calibration.figures import report_figures
+    from publishing.calibration.report import report_json, report_tables, report_text
 
     with shared("calibrate", workers) as pool:
         fit = fit_parameters(sets, unseen, draws, seed, partial(pool.map, chunksize=SETS_AT_ONCE))

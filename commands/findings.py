@@ -14,20 +14,6 @@ from dataclasses import replace
 from pathlib import Path
 from urllib.parse import quote
 
-from analysis.documents.findings import (
-    HEADLINE_BEGINS,
-    HEADLINE_ENDS,
-    findings_page,
-    study_figures,
-    with_headline,
-)
-from analysis.documents.findings_downloads import downloads, downloads_section, step_files
-from analysis.documents.paper import committed
-from analysis.documents.paper.archive import write_paper
-from analysis.documents.paper.claims import refuse_unsupported
-from analysis.documents.paper.committed import CommittedEstimates
-from analysis.documents.paper.plan import STUDIES, PaperResults, load_plan
-from analysis.documents.paper.working_paper import Paper, build_paper, build_parts
 from analysis.documents.rendering import has_typst
 from commands.options import check_out
 from commands.regeneration import basis, main_steps, outdated_steps, remaining_steps, run_steps
@@ -41,6 +27,20 @@ from experiments.model_record import recorded
 from experiments.running.progress import say
 from experiments.running.warmup import warm
 from experiments.sweep import design_of
+from publishing.findings import (
+    HEADLINE_BEGINS,
+    HEADLINE_ENDS,
+    findings_page,
+    study_figures,
+    with_headline,
+)
+from publishing.findings_downloads import downloads, downloads_section, step_files
+from publishing.paper import committed
+from publishing.paper.archive import write_paper
+from publishing.paper.claims import refuse_unsupported
+from publishing.paper.committed import CommittedEstimates
+from publishing.paper.plan import STUDIES, PaperResults, load_plan
+from publishing.paper.working_paper import Paper, build_paper, build_parts
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
 """The two files that are written next to the findings page instead of into its subfolder."""

@@ -9,10 +9,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from analysis.documents.paper.archive import check_archive, check_paper_folder, write_archive, write_paper
-from analysis.documents.paper.claims import ABSENT, HOLDS, UNSUPPORTED
-from analysis.documents.paper.plan import SIGNS, PaperResults, load_plan
-from analysis.documents.paper.working_paper import Paper, build_paper
 from commands.options import check_out
 from commands.step_folders import claim_folder
 from commands.stopping import FAILED, PART, stoppable
@@ -24,6 +20,10 @@ from environment.user_files import check_suffix, output_file
 from experiments.running.warmup import warm
 from experiments.running.workers import processors
 from packaging_support.names import PACKAGE, PREFIX
+from publishing.paper.archive import check_archive, check_paper_folder, write_archive, write_paper
+from publishing.paper.claims import ABSENT, HOLDS, UNSUPPORTED
+from publishing.paper.plan import SIGNS, PaperResults, load_plan
+from publishing.paper.working_paper import Paper, build_paper
 
 
 def paper_command(

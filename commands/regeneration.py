@@ -9,8 +9,6 @@ from dataclasses import dataclass
 from functools import partial
 
 from analysis.documents.briefing import shipped as briefings
-from analysis.documents.paper.committed import CommittedEstimates
-from analysis.documents.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 from analysis.results_folder import open_results
 from api.sweeps import sweep
 from commands.paper import make_results, unmade
@@ -24,6 +22,8 @@ from experiments.running.workers import processors
 from experiments.talks import shipped as package_values
 from game.exercise import precomputed as exercise
 from page import answers
+from publishing.paper.committed import CommittedEstimates
+from publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 
 PRIOR_SECONDS = 60.0
 """The weight of the initial speed estimate, in seconds of work. After that much work, measured times dominate."""

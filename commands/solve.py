@@ -5,8 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 
-from analysis.solvers.exact.result import write_comparison, write_framework
-from analysis.solvers.exact.solution_text import SolvedFramework, as_text
 from api.solve import solve
 from commands.options import check_out, figure_names, table_names
 from commands.stopping import stoppable
@@ -14,6 +12,8 @@ from environment import frameworks
 from environment.framework_names import PLAN
 from environment.platforms import prints_unicode
 from experiments.plain_names import stored_framework
+from solvers.exact.result import write_comparison, write_framework
+from solvers.exact.solution_text import SolvedFramework, as_text
 
 
 def solve_command(

@@ -7,12 +7,12 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from analysis.documents.paper.plan import STUDIES, PaperResults
-from analysis.documents.paper.step_keys import step_key
 from environment.errors import BadInput
 from environment.platforms import move
 from environment.user_files import write_files
 from experiments.running.progress import say
+from publishing.paper.plan import STUDIES, PaperResults
+from publishing.paper.step_keys import step_key
 
 
 def _key_file(results: PaperResults, name: str) -> Path:

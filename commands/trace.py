@@ -31,7 +31,7 @@ def trace_command(number: str, report: str | None, form: str) -> None:
     report
         A report or its results folder. By default, all reports under ``results/`` are searched.
     """
-    from analysis.documents.trace import as_json, as_text, full, trace
+    from publishing.trace import as_json, as_text, full, trace
 
     matches = _find(number, report)
     if len(matches) > 1:
@@ -68,8 +68,8 @@ def _as_list(number: str, matches: Sequence[tuple[Path, NamedEstimate]]) -> str:
 
 def _find(number: str, report: str | None) -> list[tuple[Path, NamedEstimate]]:
     """Return the reported numbers that match a name, macro or value, each with the path of its report."""
-    from analysis.documents.trace import candidates, reports_under, unknown_number
     from analysis.named_numbers import JSON, read_numbers
+    from publishing.trace import candidates, reports_under, unknown_number
 
     if report is not None:
         places = reports_under([Path(report)])

@@ -21,9 +21,9 @@ from analysis.talks.agreement import talks_rows
 from compat.study_tables import StudyTables
 
 if TYPE_CHECKING:
+    from analysis.closed_forms import ClosedForms
     from analysis.documents.briefing.answers import Briefing
     from analysis.documents.briefing.assessment_file import Assessment
-    from analysis.solvers.closed_forms import ClosedForms
     from experiments.scenario import Scenario
     from experiments.study import Study
 

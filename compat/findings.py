@@ -11,7 +11,12 @@ from pathlib import Path
 
 import pandas as pd
 
-from analysis.documents.paper.plan import (
+from analysis.labels import describe_incentive
+from analysis.point_columns import Row, places
+from analysis.quantities import ENDS, YEAR, describe_period
+from analysis.tables import Columns, Table, text_table
+from environment.formatting import between, estimated, fixed, short
+from publishing.paper.plan import (
     DRIVERS,
     OTHERS,
     SIGNS,
@@ -19,13 +24,8 @@ from analysis.documents.paper.plan import (
     VALIDATION,
     PaperResults,
 )
-from analysis.documents.paper.selections import INCENTIVES
-from analysis.documents.paper.table_numbers import main_drivers
-from analysis.labels import describe_incentive
-from analysis.point_columns import Row, places
-from analysis.quantities import ENDS, YEAR, describe_period
-from analysis.tables import Columns, Table, text_table
-from environment.formatting import between, estimated, fixed, short
+from publishing.paper.selections import INCENTIVES
+from publishing.paper.table_numbers import main_drivers
 
 MOST_DRIVERS = 10
 """The number of parameters listed in the table of sensitivity indices."""

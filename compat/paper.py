@@ -13,13 +13,13 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from analysis.colours import Colour
-from analysis.documents.paper import selections
 from analysis.estimate_table import CHANGES, UKRAINE_ALONE
 from analysis.estimates import Estimate, Paired
 from analysis.figures.frame import headline, house_style, rendered
 from analysis.quantities import Arm, Quantity, common_replications
 from analysis.residuals import adjusted_outcome
 from compat.study_tables import StudyTables
+from publishing.paper import selections
 
 if TYPE_CHECKING:
     from analysis.quantities import Runs
@@ -99,7 +99,7 @@ class StudyRuns(StudyTables):
 
 
 def read_study(name: str, folder: Path, quantities: Sequence[str]) -> StudyRuns:
-    """Open the stored results of a study; use `analysis.documents.paper.selections.open_study` instead."""
+    """Open the stored results of a study; use `publishing.paper.selections.open_study` instead."""
     results = selections.open_study(folder, quantities)
     return StudyRuns(name, results.study, results.core_runs, results.without_partners)
 

@@ -22,9 +22,9 @@ from experiments.scenario import Scenario, has_same_baselines
 from experiments.sweep import design_of
 
 if TYPE_CHECKING:
+    from analysis.closed_forms import ClosedForms
     from analysis.likely import Gain
     from analysis.quantities import Runs
-    from analysis.solvers.closed_forms import ClosedForms
     from experiments.study import Study
 
 RENAMED = {"effects": "all_effects", "headline": "levels", "runs": "core_runs"}

@@ -14,7 +14,7 @@ from analysis.effects.deterrence import replications_text
 from commands.sweep_results import alternatives_text, precision_sentence
 
 if TYPE_CHECKING:
-    from analysis.solvers.closed_forms import ClosedForms
+    from analysis.closed_forms import ClosedForms
     from experiments.study import Study
 
 

@@ -29,6 +29,8 @@ FOLDERS = (
     "agents",
     "experiments",
     "analysis",
+    "solvers",
+    "publishing",
     "api",
     "game",
     "commands",

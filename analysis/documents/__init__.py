@@ -1,1 +1,1 @@
-"""Documents built from stored results: printed tables, reports, briefings, the paper and the findings page."""
+"""Documents built from stored results: printed tables, reports and briefings."""

@@ -1,1 +1,1 @@
-"""Comparisons of the model with evidence: calibration, empirical patterns, directional tests and event data."""
+"""Comparisons of the model with evidence: empirical patterns, directional tests and event data."""

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
-    from analysis.solvers.closed_forms import ClosedForms
+    from analysis.closed_forms import ClosedForms
     from experiments.study import Study
 
     type Floats = NDArray[np.float64]

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
-    from analysis.solvers.closed_forms import ClosedForms
+    from analysis.closed_forms import ClosedForms
     from experiments.study import Study
 
 SPLIT = (("general", BLACK, "o"), ("immediate", PURPLE, "s"), ("denial", GREEN, "D"))

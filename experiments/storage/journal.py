@@ -21,7 +21,8 @@ from environment.platforms import move
 from environment.sources import ROOT, files_digest
 from experiments.running.versions import CODE
 
-SOURCES = [path for folder in ("analysis", "page") for path in sorted((ROOT / folder).rglob("*.py"))]
+FOLDERS = ("analysis", "solvers", "publishing", "page")
+SOURCES = [path for folder in FOLDERS for path in sorted((ROOT / folder).rglob("*.py"))]
 DIGEST = hashlib.sha256((CODE + files_digest(SOURCES)).encode()).hexdigest()
 """Digest of the code at import time. The files on disk may change while the process runs."""
 

@@ -12,9 +12,9 @@ from analysis.changes import ChangeResults
 from analysis.documents.effect_summary import _effect_sentence
 from analysis.one_run.shortfall import share_below
 from analysis.results import Results
-from analysis.solvers.design.wording import gains
 from experiments.study import parse_study
 from page import texts
+from solvers.design.wording import gains
 
 
 def sweep(*chances, runs=10_000):

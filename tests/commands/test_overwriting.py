@@ -9,10 +9,10 @@ import pandas as pd
 import pytest
 
 from analysis.figures.picture import Picture
-from analysis.solvers.learning.result import LearningResult
 from ceasefire import BadInput, Framework, Game, Results, Study, TalksResults, compare, compare_events
 from environment.user_files import output_file, tracking_files, write_file, write_files
 from experiments.storage.store import load
+from solvers.learning.result import LearningResult
 from tests.support.command_line import ceasefire, printed
 
 COUNTS = pd.DataFrame({"date": pd.date_range("2025-06-01", periods=28), "count": [40] * 14 + [10] * 14})

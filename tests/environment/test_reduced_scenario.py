@@ -24,8 +24,6 @@ from agents.policy import (
     sector_key,
     tier_key,
 )
-from analysis.solvers.exact import iteration, joint
-from analysis.solvers.exact.solution import as_arrays
 from environment import frameworks
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
@@ -38,6 +36,8 @@ from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.reduced import HOURS_IN_TICK, reduced
 from experiments.scenario import Scenario, resolve
+from solvers.exact import iteration, joint
+from solvers.exact.solution import as_arrays
 
 YEAR = 365.0 * 24.0
 SEED, REPLICATIONS = 3, range(3)

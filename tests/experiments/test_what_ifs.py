@@ -12,7 +12,7 @@ import mesa
 import numpy as np
 import pytest
 
-from analysis.solvers.closed_forms import closed_forms, reliability_threshold
+from analysis.closed_forms import closed_forms, reliability_threshold
 from environment import log, tables
 from environment.errors import BadInput
 from environment.model import CeasefireModel

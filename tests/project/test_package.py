@@ -133,6 +133,8 @@ def test_a_wheel_has_one_top_level_name(built):
         "agents",
         "experiments",
         "analysis",
+        "solvers",
+        "publishing",
         "api",
         "game",
         "commands",

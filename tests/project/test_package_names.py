@@ -106,3 +106,9 @@ def test_current_names_are_imported_without_reading_the_table_of_former_names() 
         "print(former_places.cache_info().misses)"
     )
     assert python("-c", program).stdout == "0\n"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("package", ["solvers", "publishing"])
+def test_a_missing_backend_is_ignored_whichever_package_is_imported_first(package: str) -> None:
+    assert python("-c", f"import {package}, matplotlib", MPLBACKEND="no-such-backend").returncode == 0

@@ -22,7 +22,7 @@ from packaging_support.names import FOLDERS as NAMED
 from tests.conftest import SLOW_MODULES
 from tests.support.command_line import python
 
-FOLDERS = ("environment", "agents", "experiments", "analysis")
+FOLDERS = ("environment", "agents", "experiments", "analysis", "solvers", "publishing")
 ORACLES = {"negmas", "ema_workbench", "pygambit"}
 """Libraries that only tests may import, as reference implementations."""
 STATUSES = {"stated", "inferred", "assumed"}
@@ -84,6 +84,8 @@ def test_imports_run_one_way() -> None:
         "agents",
         "experiments",
         "analysis",
+        "solvers",
+        "publishing",
         "api",
         "game",
         "page",
@@ -96,19 +98,32 @@ def test_imports_run_one_way() -> None:
     assert [edge for edge, one, other in layers if other in order[order.index(one) + 1 :]] == []
 
 
+def test_nothing_in_or_below_the_analysis_names_the_solvers_or_publishing_in_a_string() -> None:
+    """`load_module` takes a string, which the order of imports would not reveal."""
+    found = [
+        (name, node.value)
+        for name in names_in("environment", "agents", "experiments", "analysis")
+        for node in ast.walk(parsed(name))
+        if isinstance(node, ast.Constant) and re.match(r"(solvers|publishing)\.\w", str(node.value))
+    ]
+    assert found == []
+
+
 ENGINES = {
     "environment.loop", "environment.model", "experiments.compiled", "experiments.compose", "experiments.single",
     "experiments.running.runner", "experiments.running.in_memory", "experiments.restraint_runs", "environment.live",
 }  # fmt: skip
-SIMULATING = ("analysis.evidence", "analysis.solvers", "analysis.one_run")
-"""The analysis packages that may run simulations, because they choose their own parameters."""
+SIMULATING = ("analysis.evidence", "analysis.closed_forms", "analysis.one_run", "publishing.calibration")
+"""The parts of the analysis and of publishing that may run simulations, because they choose their own parameters."""
 
 
 def test_estimators_figures_and_documents_import_no_engine() -> None:
     found = [
         (module, imported)
         for module, imported in import_graph().edges
-        if imported in ENGINES and module.startswith("analysis") and not module.startswith(SIMULATING)
+        if imported in ENGINES
+        and module.startswith(("analysis", "publishing"))
+        and not module.startswith(SIMULATING)
     ]
     assert found == [
         ("analysis.results", "experiments.restraint_runs")

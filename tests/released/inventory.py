@@ -303,8 +303,8 @@ def as_run(name: str, words: str) -> str:
 @contextmanager
 def reduced_searches() -> Iterator[None]:
     """Reduce the work of `design` and `calibrate` without changing the columns that they write."""
-    from analysis.evidence.calibration.space import settings
-    from analysis.solvers.design import improve
+    from publishing.calibration.space import settings
+    from solvers.design import improve
 
     whole = improve.alternatives
     sizes = {

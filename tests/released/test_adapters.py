@@ -9,8 +9,8 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.closed_forms import closed_forms
 from analysis.results import Results
-from analysis.solvers.closed_forms import closed_forms
 from environment import loop
 from environment.errors import BadInput
 from environment.parties import CALLED, CAME, COMING, WILL_NOT

@@ -12,6 +12,7 @@ import io
 import json
 import lzma
 import math
+import pickle
 import re
 import tarfile
 import tomllib
@@ -24,9 +25,9 @@ from typing import Any
 import pytest
 
 from analysis.changes import ChangeResults
+from analysis.closed_forms import ClosedForms
 from analysis.likely import ADDED
 from analysis.results import Results
-from analysis.solvers.closed_forms import ClosedForms
 from ceasefire import main
 from environment import frameworks
 from environment.errors import CeasefireError, FolderInUse
@@ -376,6 +377,21 @@ def test_former_names_are_aliases_of_the_current_objects() -> None:
     assert importlib.import_module("environment.framework.schema").Framework is frameworks.Framework
     with pytest.raises(ModuleNotFoundError):
         importlib.import_module("environment.framework.never")
+
+
+@pytest.mark.slow
+def test_every_former_name_leads_somewhere_and_no_other_does() -> None:
+    if not IN_CI:
+        pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
+    for former in former_places().keys() - {"experiments.ready"}:  # prepares its process for forking
+        module, _, name = former.partition(":")
+        loaded = importlib.import_module(module)
+        assert not name or hasattr(loaded, name), former
+        assert not hasattr(loaded, "never_released"), former
+
+
+def test_a_pickle_finds_its_class_in_a_module_that_has_moved() -> None:
+    assert pickle.loads(b"canalysis.solvers.closed_forms\nClosedForms\n.") is ClosedForms
 
 
 def test_a_module_can_be_asked_for_a_name_while_it_is_imported(

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import math
 
-from analysis.documents.findings import TEXTS, table_rows
-from analysis.documents.paper.claims import NUMBERS, judge, load_claims
-from analysis.documents.paper.plan import SOURCES
-from analysis.documents.paper.working_paper import Paper
 from analysis.named_numbers import NamedEstimate, number
+from publishing.findings import TEXTS, table_rows
+from publishing.paper.claims import NUMBERS, judge, load_claims
+from publishing.paper.plan import SOURCES
+from publishing.paper.working_paper import Paper
 
 KINDS = {"helps": (0.1, 0.2, 0.3), "harms": (-0.3, -0.2, -0.1), "unclear": (-0.1, 0.02, 0.14)}
 KINDS |= {"unknown": (math.nan, 0.05, math.nan)}

@@ -10,6 +10,7 @@ from typing import Any
 
 import pandas as pd
 
+from analysis.closed_forms import ClosedForms, closed_forms
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.report.replay import ReplayCommands, replay_commands
 from analysis.estimate_table import MONITORING_ONLY, OWN
@@ -19,7 +20,6 @@ from analysis.point_columns import with_cells
 from analysis.quantities import common_replications
 from analysis.results import Results
 from analysis.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
-from analysis.solvers.closed_forms import ClosedForms, closed_forms
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
 from experiments.design import OBSERVE_ONLY, typed_arm

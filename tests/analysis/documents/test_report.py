@@ -24,7 +24,6 @@ from analysis.documents.report.replay import replay_commands, sweep_again
 from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
-from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
 from analysis.named_numbers import Selector, read_numbers, round_significant
@@ -37,6 +36,7 @@ from environment.compiler.kernel import ROOT
 from experiments.storage.lock import FolderLock
 from experiments.storage.manifest import read_manifest
 from experiments.study import load_study, override
+from publishing.trace import trace
 from tests.support import small_sweep
 from tests.support.command_line import ceasefire, in_a_process, printed
 from tests.support.stored_sweeps import digests

@@ -30,7 +30,11 @@ def test_percentages_get_the_decimals_that_their_ticks_need(limits, example):
 
 
 def test_no_figure_sets_the_decimals_of_an_axis_itself():
-    sources = (path for folder in ("analysis", "page", "game") for path in (ROOT / folder).rglob("*.py"))
+    sources = (
+        path
+        for folder in ("analysis", "solvers", "publishing", "page", "game")
+        for path in (ROOT / folder).rglob("*.py")
+    )
     marks = ("PercentFormatter(", "FormatStrFormatter(", "ScalarFormatter(")
     assert not [path.name for path in sources if any(mark in path.read_text("utf-8") for mark in marks)]
 
@@ -38,7 +42,7 @@ def test_no_figure_sets_the_decimals_of_an_axis_itself():
 @pytest.mark.slow  # the quick tests run without extras
 def test_the_scale_of_a_prior_is_labelled_at_the_labelled_values():
     pytest.importorskip("emcee")
-    from analysis.evidence.calibration.figures import _label_prior_scale
+    from publishing.calibration.figures import _label_prior_scale
 
     axes = Figure().subplots()
     for prior in priors():

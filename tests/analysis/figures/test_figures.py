@@ -12,6 +12,7 @@ import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
+from analysis.closed_forms import map_thresholds, reliability_threshold
 from analysis.conclusion import Draft
 from analysis.effects.spread import NotableRun, empirical_distribution, notable_runs
 from analysis.figures import sweep
@@ -27,7 +28,6 @@ from analysis.figures.maps import (
 )
 from analysis.figures.spread import draw_spread
 from analysis.results import Results
-from analysis.solvers.closed_forms import map_thresholds, reliability_threshold
 from experiments.scenario import resolve
 from experiments.study import parse_study
 from experiments.sweep import compare_study, design_of

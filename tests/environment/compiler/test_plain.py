@@ -40,9 +40,9 @@ ELSEWHERE = (
     "agents.ukraine.Ukraine.trusts",
     "environment.loop.read_status",
     "environment.events.changes.undo_changes",  # between the runs of a batch: tests/experiments/test_what_ifs.py
-    "agents.adjustment.",  # the learning Russia: tests/analysis/solvers/test_learning.py
+    "agents.adjustment.",  # the learning Russia: tests/solvers/learning/test_learning.py
     "agents.weighing.choose_adjusted",
-    "agents.policy.",  # the optimal violator: tests/analysis/solvers/test_exact.py
+    "agents.policy.",  # the optimal violator: tests/solvers/exact/test_exact.py
     "environment.rules.draws.tail",  # beyond 6.6 standard deviations: tests/environment/test_draws.py
     "environment.rules.talks.",
 )

@@ -13,7 +13,6 @@ import platformdirs
 import pytest
 
 from analysis.documents.briefing import shipped
-from analysis.documents.paper.plan import PaperResults, load_plan
 from commands import paper
 from environment.errors import RunFailed
 from experiments.running import in_memory
@@ -23,6 +22,7 @@ from experiments.scenario import resolve
 from experiments.storage import journal
 from experiments.talks import run_cache
 from page import answers, grid
+from publishing.paper.plan import PaperResults, load_plan
 from tests.support.processes import ROOT, await_that, group_members, start
 
 posix = pytest.mark.skipif(sys.platform != "linux", reason="signals, and /proc")

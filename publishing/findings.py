@@ -1,0 +1,192 @@
+"""Write the findings page and the README's main result as Markdown.
+
+``findings.toml`` lists the questions with their tables and code. Sentences about results are the paper's claims
+(``paper/claims.toml``), so the page, the README and the paper always agree.
+"""
+
+from __future__ import annotations
+
+import copy
+import tomllib
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from analysis.figures.estimates import NAME, draw_estimates
+from analysis.results import Results
+from analysis.study_answer import StudyAnswer
+from analysis.tables import text_table
+from environment.framework_names import PLAN
+from experiments.identity import SEMANTICS
+from experiments.study import DEFAULT_SEED
+from experiments.study_model import DEFAULT_RUNS
+from publishing.findings_map import response_map
+from publishing.paper.claims import ABSENT, NUMBERS, as_markdown, studies_of
+from publishing.paper.plan import STUDIES as STUDIES
+from publishing.paper.selections import point_at
+from publishing.paper.working_paper import Paper
+
+HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headline figures -->"
+DETAILS_BEGIN, DETAILS_END = "<!-- further figures -->", "<!-- end of further figures -->"
+"""The comments that enclose the generated parts of a README."""
+TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+PICTURE = "headline"
+"""The name of the figure that compares the plan with its two baselines."""
+
+type Finding = Mapping[str, Any]
+"""One ``[[findings]]`` table of findings.toml."""
+
+
+def findings_page(
+    paper: Paper,
+    command: str,
+    figures: Mapping[str, str] | None = None,
+    more: Sequence[str] = (),
+    verdict: str = "",
+) -> str:
+    """Return the findings page as Markdown. Findings whose studies have not been run are omitted.
+
+    Parameters
+    ----------
+    paper
+        The numbers and claims of at least the four `STUDIES`.
+    command
+        The command that generates the page.
+    figures
+        The path of each figure relative to the page, by name. Missing figures are omitted.
+    more
+        Sections to append.
+    verdict
+        A sentence to append to the main result.
+    """
+    study = paper.studies["frameworks"].study
+    reading = TEXTS["reading"].format(command=command, version=SEMANTICS, runs=study.runs, seed=study.seed)
+    if (study.runs, study.seed) != (DEFAULT_RUNS, DEFAULT_SEED):
+        reading += "\n" + TEXTS["other_size"].format(runs=study.runs, seed=study.seed)
+    limits = [*TEXTS["limits"]["scope"], *map(paper.text, TEXTS["limits"]["claims"])]
+    parts = [
+        "# Findings",
+        TEXTS["introduction"],
+        answer(paper, verdict),
+        "## How to read this page",
+        reading,
+        *(part for finding in TEXTS["findings"] for part in _finding(paper, finding, figures or {})),
+        "## Limits",
+        "\n".join(f"- {limit}" for limit in limits if limit),
+        *more,
+    ]
+    return "\n\n".join(filter(None, parts)) + "\n"
+
+
+def answer(paper: Paper, verdict: str = "") -> str:
+    """Return the main result as Markdown: the result to quote, then its details."""
+    return f"{_quote(paper)}\n\n{_details(paper, verdict)}"
+
+
+def _quote(paper: Paper) -> str:
+    return f"> **{paper.text('quote')}** {paper.text(*TEXTS['main']['conditions'])}"
+
+
+def _details(paper: Paper, verdict: str) -> str:
+    """Return survival and risk in a three-row table, and how the result changes with its assumptions."""
+    main = TEXTS["main"]
+    parts = [_table(paper, main["table"]), f"{main['note']} {verdict}".strip()]
+    cases = {label: paper.text(*claims) for label, claims in main["depends"].items()}
+    if listed := "\n".join(f"- **{label}.** {text}" for label, text in cases.items() if text):
+        parts += [main["other_cases"], listed]
+    return "\n\n".join(parts)
+
+
+def with_headline(readme: str, paper: Paper, command: str, verdict: str = "") -> str:
+    """Return the text of a README with the current main result between its marker comments.
+
+    If the README has a second pair of comments for the details, the first pair gets only the result to quote.
+    """
+    note = f"<!-- Written by `{command}` with model version {SEMANTICS}. -->"
+    if not 0 <= readme.find(DETAILS_BEGIN) < readme.find(DETAILS_END):
+        return _replaced(readme, HEADLINE_BEGINS, f"{answer(paper, verdict)}\n\n{note}", HEADLINE_ENDS)
+    readme = _replaced(readme, HEADLINE_BEGINS, f"{_quote(paper)}\n", HEADLINE_ENDS)
+    return _replaced(readme, DETAILS_BEGIN, f"{_details(paper, verdict)}\n\n{note}", DETAILS_END)
+
+
+def _replaced(text: str, begin: str, content: str, end: str) -> str:
+    before, opening, rest = text.partition(begin)
+    _, closing, after = rest.partition(end)
+    return f"{before}{opening}\n{content}\n{closing}{after}"
+
+
+def study_figures(studies: Mapping[str, Results]) -> dict[str, bytes]:
+    """Return the page's charts of some studies as PNG files by name. All but the map are the sweeps' own."""
+    figures = {PICTURE: headline_figure(studies["frameworks"])} if "frameworks" in studies else {}
+    for name in ("reliability", "states", "levers"):
+        if name in studies:
+            figures[name] = draw_estimates(studies[name].wording)[f"{NAME}.png"]
+    if "response" in studies:
+        figures["response"] = response_map(studies["response"])
+    return figures
+
+
+def headline_figure(frameworks: Results) -> bytes:
+    """Return the main figure of ``compare multi-tier`` as a PNG, from the same runs in the study of all frameworks."""
+    table, plan = copy.copy(frameworks.table), point_at(frameworks, {"framework": PLAN}, PICTURE)
+    table.points = {plan: table.points[plan]}
+    return draw_estimates(StudyAnswer(frameworks.study, table))[f"{NAME}.png"]
+
+
+def table_rows(table: Mapping[str, Any]) -> list[list[str]]:
+    """Expand a table of findings.toml into rows of cell templates, each starting with the row's label."""
+    return [
+        [label, *(row if isinstance(row, list) else (cell.format(*row.split()) for cell in table["cells"]))]
+        for label, row in table["rows"].items()
+    ]
+
+
+def main_claims() -> list[str]:
+    """Return the names of the claims that make up the main result."""
+    main = TEXTS["main"]
+    return ["quote", *main["conditions"], *(name for names in main["depends"].values() for name in names)]
+
+
+def cited_numbers(paper: Paper) -> list[str]:
+    """Return the names of the numbers that the findings page prints, without duplicates."""
+    main, findings = TEXTS["main"], [each for each in TEXTS["findings"] if _lead(paper, each)]
+    claims = [*main_claims(), *TEXTS["limits"]["claims"]]
+    claims += [name for each in findings for name in (*each["claims"], *each["change"])]
+    texts = [paper.verdicts[name].say for name in claims if paper.verdicts[name].verdict != ABSENT]
+    tables = [each["table"] for each in (main, *findings) if "table" in each]
+    texts += [cell for table in tables for row in _stored_rows(paper, table) for cell in row]
+    return list(dict.fromkeys(NUMBERS.findall(" ".join(texts))))
+
+
+def _lead(paper: Paper, finding: Finding) -> str:
+    return paper.text(f"{finding['name']}-lead")
+
+
+def _finding(paper: Paper, finding: Finding, figures: Mapping[str, str]) -> Iterator[str]:
+    """Yield a finding's paragraphs: the question, the answer, a table or chart, the code, and what would change it."""
+    if not (lead := _lead(paper, finding)):
+        return
+    yield f"## {finding['asks']}"
+    yield f"**{lead}**"
+    yield as_markdown(finding.get("context", ""), paper.numbers)
+    if "table" in finding:
+        yield _table(paper, finding["table"])
+    elif finding["figure"] in figures:
+        yield f"![{finding['shows']}]({figures[finding['figure']]})"
+    yield from map(paper.text, finding["claims"])
+    yield f"```python\n{finding['code']}```"
+    if change := paper.text(*finding["change"]):
+        yield f"**What would change it.** {change}"
+
+
+def _stored_rows(paper: Paper, table: Mapping[str, Any]) -> Iterator[list[str]]:
+    """Yield the rows of a table's cell templates, skipping those whose study has not been run."""
+    stored = studies_of(paper.numbers)
+    for row in table_rows(table):
+        if all(name.partition(".")[0] in stored for name in NUMBERS.findall(" ".join(row))):
+            yield row
+
+
+def _table(paper: Paper, table: Mapping[str, Any]) -> str:
+    rows = [[as_markdown(cell, paper.numbers) for cell in row] for row in _stored_rows(paper, table)]
+    return text_table(table["heads"], "l", rows).text("github")

@@ -1,0 +1,320 @@
+"""Test the findings page, the README's main result and the steps of ``ceasefire findings --all``."""
+
+from __future__ import annotations
+
+import base64
+import io
+import re
+from collections import defaultdict
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+from PIL import Image
+
+from analysis.documents.briefing import shipped
+from analysis.estimate_table import UKRAINE_ALONE
+from analysis.named_numbers import number
+from api.sweeps import compare, comparison
+from commands import paper, regeneration
+from commands.findings import Step, basis, remaining_steps, run_steps
+from commands.step_folders import claim_folder, key_of_runs
+from commands.workers import format_duration
+from compat.findings import points_section, sections, signs_section, talks_section
+from environment.errors import BadInput, RunFailed
+from environment.sources import ROOT
+from experiments import identity, outdated
+from experiments.study import load_study
+from experiments.talks import shipped as worth
+from page import answers, document
+from publishing import findings as findings_document
+from publishing.findings import (
+    DETAILS_BEGIN,
+    DETAILS_END,
+    HEADLINE_BEGINS,
+    HEADLINE_ENDS,
+    STUDIES,
+    TEXTS,
+    findings_page,
+    with_headline,
+)
+from publishing.paper.plan import PaperResults, load_plan
+from tests.support.command_line import ceasefire
+from tests.support.made_numbers import CLAIMS, made_paper
+
+
+def page(*studies: str, **figures: str) -> str:
+    """Return the findings page for invented numbers in which the plan helps, optionally for only some studies."""
+    swept = {"frameworks": SimpleNamespace(study=SimpleNamespace(runs=4, seed=7))}
+    made = made_paper("helps", *studies)
+    tabled = defaultdict(lambda: number("in.table", 0.5), made.numbers)
+    paper = replace(made, studies=swept, numbers=tabled)
+    return findings_page(paper, "ceasefire findings --runs 4 --seed 7", figures)
+
+
+def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
+    head, reading, *_ = page().split("\n## ")
+    order = ("> **In the model, the partners raise", "90% interval", "gain a pause", "six days", "direct war")
+    assert sorted(order, key=head.index) == [*order]
+    assert "`ceasefire findings --runs 4 --seed 7` with model version" in reading
+    assert "add `runs=4, seed=7` to the code" in reading
+
+
+def test_every_finding_has_a_question_an_answer_one_exhibit_code_and_what_would_change_it():
+    parts = page(
+        headline="a.png", reliability="b.png", response="c.png", states="d.png", levers="e.png"
+    ).split("\n## ")[2:-1]
+    assert len(parts) == len(TEXTS["findings"])
+    for part in parts:
+        assert re.match(r".+\?\n\n\*\*.+\.\*\*\n", part), part
+        assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == 1, part
+        assert re.search(r"```python\n(.+\n){2,5}```\n\n\*\*What would change it\.\*\* .+\n$", part), part
+        assert part.count("\n|") <= 7 and len(part.split()) < 350, part
+
+
+def test_every_finding_begins_with_one_sentence_without_a_bracket_whatever_the_numbers():
+    for finding in TEXTS["findings"]:
+        for case in CLAIMS[f"{finding['name']}-lead"].cases:
+            assert re.fullmatch(r"[^.#([]+\.", case.say), case.say
+
+
+def test_findings_and_figures_without_results_are_left_out():
+    text = page("frameworks", "reliability")
+    assert "What wears the partners down" not in text and "Ukraine prefers" not in text
+    assert "\n## How reliable do the partners need to be?\n" in text
+    assert "**In the model" in text and "If every assumption varies" not in text
+    assert "If every assumption varies" in page()
+    rows = page(*STUDIES)
+    assert "Starts fully committed" in rows and "Withdraws on day 180" not in rows
+    assert "![" not in page() and "](findings/headline.png)" in page(headline="findings/headline.png")
+
+
+def test_the_released_picture_of_parameter_sets_gives_the_range_of_survival():
+    shares = [(0.2, 0.4, 0.6), (0.9, 0.95, 0.85), (0.5, 0.7, 0.6)]
+    versions = [dict(zip(("monitors", "acts", "plan"), each, strict=True)) for each in shares]
+    with Image.open(io.BytesIO(findings_document.versions_figure(versions))) as picture:
+        assert picture.info["Title"] == "One-year survival in 3 parameter sets"
+        assert picture.info["Description"] == "monitoring only: 20 to 90; the plan: 60 to 85"
+
+
+def test_the_web_app_embeds_the_csv_files_as_downloads(tmp_path, monkeypatch):
+    (tmp_path / "findings").mkdir()
+    (tmp_path / "findings" / "talks.csv").write_bytes(b"a,b\n1,2\n")
+    (tmp_path / "findings.md").write_text("[talks.csv](findings/talks.csv)", "utf-8")
+    monkeypatch.setattr(document, "FINDINGS", tmp_path / "findings.md")
+    link = re.search(
+        r'download="talks.csv" href="data:text/csv;base64,([^"]+)"', document.findings_page.__wrapped__()
+    )
+    assert base64.b64decode(link[1]) == b"a,b\n1,2\n"
+
+
+def test_the_answer_replaces_the_text_between_the_marks():
+    old = f"before\n{HEADLINE_BEGINS}\nold\n{HEADLINE_ENDS}\nafter\n"
+    found = with_headline(old, made_paper("helps"), "ceasefire findings")
+    assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model, the partners raise")
+    assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
+    assert re.search(r"\| The plan +\| 65% \(60 to 70\) +\| 65% \(60 to 70\)", found)
+    assert found.count("\n| ") == 1 + 3
+    assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
+
+
+def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
+    old = f"{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nbetween\n{DETAILS_BEGIN}\nold\n{DETAILS_END}\nafter\n"
+    found = with_headline(old, made_paper("helps"), "ceasefire findings")
+    first, second = found.split("\nbetween\n")
+    assert "within about a day" in first and "six days" in first and "|" not in first
+    assert "| The plan" in second and "- **Speed.**" in second and "In the model" not in second
+    assert second.endswith(f"{DETAILS_END}\nafter\n") and "\nold\n" not in found
+    assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
+
+
+def test_bad_readme_and_output_paths_are_refused_before_simulating(tmp_path):
+    (tmp_path / "README.md").write_text("nothing", "utf-8")
+    for words, said in ((("--readme", "README.md"), "headline figures"), (("--out", "."), "findings.md")):
+        done = ceasefire("findings", *words, cwd=tmp_path)
+        assert done.exit_code == 2 and said in done.output
+    assert (tmp_path / "README.md").read_text("utf-8") == "nothing"
+
+
+def test_a_waiting_time_is_rounded_up():
+    assert [format_duration(s) for s in (3, 41, 95, 3700, 7300)] == [
+        "10 seconds", "50 seconds", "2 minutes", "62 minutes", "3 hours",
+    ]  # fmt: skip
+
+
+STUDY = 'title = "Speed"\nquestion = "Does speed matter?"\nruns = 500\n'
+
+
+def test_points_section_lists_survival_by_design_point(tmp_path):
+    (tmp_path / "study.toml").write_text(STUDY, "utf-8")
+    (tmp_path / "headline.csv").write_text(
+        "violator,parameter,value,holds,holds_low,holds_high,attacks,attacks_low,attacks_high\n"
+        "strongly,,,0.25,0.2,0.3,4.4,4.1,4.7\nstrongly,assumption;answer,as assumed;as agreed,0.6,0.5,0.7,1.25,1,1.5\n",
+        "utf-8",
+    )
+    text = points_section(tmp_path)
+    assert "60.0% [50.0, 70.0]" in text and "1.25 [1.00, 1.50]" in text and "High incentive" in text
+    assert "25.0%" not in text, "monitoring only is not a design point of the study"
+
+
+def test_talks_section_lists_agreement_and_acceptance(tmp_path):
+    (tmp_path / "study.toml").write_text(STUDY, "utf-8")
+    (tmp_path / "talks.csv").write_text(
+        "parameter,value,agreed,agreed_low,agreed_high,agreed_with_response,accepts_ukraine_with_response,"
+        "accepts_russia_with_response,zone_with_response\nreliability,0.41,0.67,0.6,0.73,0.25,0.6,0.2,0.1\n",
+        "utf-8",
+    )
+    text = talks_section(tmp_path)
+    assert "67.0% [60.0, 73.0]" in text and "| 60.0%" in text and "500 negotiations" in text
+
+
+def test_signs_section_counts_verdicts_and_lists_failed_tests(tmp_path):
+    (tmp_path / "signs.csv").write_text(
+        "name,outcome,expected,violator,difference,low,high,verdict\n"
+        "one,violence,falls,marginally,-2,-3,-1,as expected\ntwo,violence,rises,strongly,-8,-12,-5,wrong\n",
+        "utf-8",
+    )
+    text = signs_section(tmp_path)
+    assert (
+        "Of 2 directional tests" in text
+        and "| two " in text
+        and "-8 [-12, -5]" in text
+        and "| one " not in text
+    )
+
+
+def test_every_table_names_the_command_that_makes_it(tmp_path):
+    places = PaperResults(load_plan(), tmp_path)
+    assert findings_document.sections is sections and sections(places) == []
+    (tmp_path / "signs").mkdir()
+    (tmp_path / "signs" / "signs.csv").write_text("name,verdict\none,as expected\n", "utf-8")
+    label, found = sections(places, {"signs": "A finding."})
+    assert label.startswith("## Results at fixed parameters") and "theory\n\nA finding.\n\n" in found
+    assert "Of 1 directional tests" in found and found.endswith(
+        "From `ceasefire validate --signs --runs 800 --out results/paper/signs`."
+    )
+
+
+@pytest.fixture
+def results(tmp_path, monkeypatch):
+    """Return an empty folder of results, and treat all precomputed files as up to date."""
+    for stored in (shipped, answers, worth):
+        monkeypatch.setattr(stored, "stale", list)
+    monkeypatch.setattr("game.exercise.precomputed.why_outdated", str)
+    return PaperResults(load_plan(), tmp_path)
+
+
+def test_stored_results_are_not_simulated_again(results, tmp_path, monkeypatch):
+    def left() -> list[str]:
+        return [step.command for step in remaining_steps(results, None)]
+
+    every = left()
+    assert (
+        len(every)
+        == len(set(every))
+        == len({*results.plan.studies, *results.plan.other_results} - {*STUDIES})
+    )
+    for name, file in (("signs", "signs.csv"), ("term", "effect.csv")):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / file).touch()
+    assert {*every} - {*left()} == {results.command("signs"), results.command("term")}
+    monkeypatch.setattr(shipped, "stale", lambda: ["none", "ad-hoc"])
+    assert left()[0] == f"python -m {shipped.__name__} none ad-hoc"
+
+
+def test_outdated_package_values_are_regenerated_before_the_studies(results, monkeypatch):
+    renewed = []
+    monkeypatch.setattr(worth, "stale", lambda: True)
+    monkeypatch.setattr(worth, "renew", renewed.append)
+    first = next(remaining_steps(results, 3))
+    first.do()
+    assert first.command == "python -m experiments.talks.shipped" and renewed == [3]
+
+
+def test_the_default_results_folder_changes_with_the_model(monkeypatch):
+    before = basis(load_plan())
+    assert basis(load_plan()) == before and len(before) == 8
+    monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
+    changed = basis(load_plan())
+    monkeypatch.setattr(identity, "SEMANTICS", 0)
+    assert len({before, changed, basis(load_plan())}) == 3
+
+
+def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(results, monkeypatch):
+    claim_folder(results, "backing")
+    results.folder("backing").mkdir()
+    results.file("backing").write_text("mine", "utf-8")
+    claim_folder(results, "backing")
+    monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
+    with pytest.raises(BadInput, match=r"behaves differently.*move this folder away"):
+        claim_folder(results, "backing")
+    claim_folder(results, "backing", movable=True)
+    assert (results.home / "backing-outdated-1" / "effect.csv").read_text("utf-8") == "mine"
+    assert not results.is_stored("backing") and key_of_runs(results, "backing")["probe"] == "0" * 16
+
+
+def test_new_estimators_keep_the_runs_of_a_sweep_but_not_a_finished_table(results, monkeypatch):
+    for name in ("backing", "learning"):
+        claim_folder(results, name)
+        results.folder(name).mkdir()
+    monkeypatch.setattr(identity, "ESTIMATOR", 99)
+    claim_folder(results, "backing")
+    assert key_of_runs(results, "backing")["estimator"] == 99
+    with pytest.raises(BadInput, match="estimators have changed"):
+        claim_folder(results, "learning")
+
+
+def test_a_folder_of_unknown_origin_gets_no_key(results):
+    results.folder("signs").mkdir()
+    claim_folder(results, "signs")
+    assert key_of_runs(results, "signs") is None
+
+
+def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
+    done: list[str] = []
+    clock = iter([0.0, 1800.0, 1800.0, 1900.0])
+    monkeypatch.setattr(regeneration, "slowness", lambda usual: 2.0)
+    monkeypatch.setattr(regeneration.time, "monotonic", lambda: next(clock))
+    run_steps(
+        [Step("one", 540, lambda: done.append("one")), Step("two", 600, lambda: done.append("two"))], 1.0, 2
+    )
+    assert done == ["one", "two"]
+    first, second = (line for line in capsys.readouterr().err.splitlines() if line)
+    assert first == "1 of 2, about 19 minutes left: one"
+    assert second == "2 of 2, about 31 minutes left: two", "the first took three times as long as planned"
+
+
+def test_every_study_of_the_paper_has_the_runs_of_the_headline():
+    headline = comparison((), {})
+    for name, each in load_plan().studies.items():
+        study = load_study(ROOT / each.source if each.study.endswith(".toml") else each.study)
+        assert (study.name, each.runs, study.runs) == (name, headline.runs, headline.runs)
+        assert (study.seed, study.precision, study.fixed_parameters) == (headline.seed, None, False)
+
+
+def test_the_papers_talks_are_a_subset_of_the_built_in_study():
+    own, whole = load_study(ROOT / "paper" / "commitment.toml"), load_study("commitment")
+    assert all(row in whole.rows() for row in own.rows())
+    apart = {"parameters", "figure"}
+    assert own.model_dump(exclude=apart) == whole.model_dump(exclude=apart)
+
+
+def test_a_failed_step_raises_an_error_with_its_command(results, monkeypatch):
+    monkeypatch.setattr(paper, "run_part", lambda words, workers: 1)
+    with pytest.raises(RunFailed, match=r"ceasefire sweep paper/term.toml .* ended with exit code 1"):
+        paper.make_results(results, "term", None)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_the_published_headline_is_what_compare_prints(tmp_path):
+    results = compare("multi-tier", out=tmp_path / "results", workers=1, progress=False)
+    _, alone, plan = (row[1].split()[0] for row in results.answer().rows)
+    added = results.table.row("holds", 0, UKRAINE_ALONE)
+    mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))
+    for name in ("README.md", "docs/findings.md"):
+        text = " ".join((ROOT / name).read_text("utf-8").split())
+        assert f"from {alone} with Ukraine acting alone to {plan} under the plan" in text
+        assert f"{mean} percentage points (90% interval {low} to {high})" in text
+        rows = results.answer().rows
+        assert all(f"| {cell} |" in text for cell in (*(row[1] for row in rows), rows[-1][-1]))

@@ -1,0 +1,264 @@
+"""Test the published documents against the committed estimates, and those against the model."""
+
+from __future__ import annotations
+
+import io
+import re
+import shutil
+from dataclasses import replace
+from pathlib import Path
+
+import pandas as pd
+import pytest
+
+from api.sweeps import sweep
+from commands import findings, regeneration
+from environment.sources import ROOT
+from publishing.findings import cited_numbers
+from publishing.findings_downloads import step_files
+from publishing.paper import committed
+from publishing.paper.claims import HOLDS, load_claims
+from publishing.paper.committed import CommittedEstimates
+from publishing.paper.committed_study import NotCommitted
+from publishing.paper.plan import SOURCES, PaperResults, load_plan
+from publishing.paper.working_paper import build_parts
+from tests.project.test_recipes import needs_git, tree
+from tests.support.command_line import ceasefire, python
+from tests.support.stored_sweeps import rendering_nothing
+
+PUBLISHED = CommittedEstimates(load_plan(), committed.FOLDER)
+STORED = "run `ceasefire findings --stored --out docs/findings.md --readme README.md`"
+
+
+@pytest.fixture(scope="module")
+def paper():
+    return build_parts(PUBLISHED, [*PUBLISHED.plan.studies], figures=False)
+
+
+@pytest.fixture
+def copied(tmp_path, monkeypatch):
+    """Let the commands read a copy of the committed estimates."""
+    monkeypatch.setattr(committed, "FOLDER", shutil.copytree(committed.FOLDER, tmp_path / "estimates"))
+    return replace(PUBLISHED, home=committed.FOLDER)
+
+
+@pytest.mark.slow
+def test_no_published_result_is_outdated():
+    done = ceasefire("findings", "--check")
+    assert (done.exit_code, done.stdout) == (0, "All published results are current.\n")
+
+
+def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper, tmp_path):
+    readme = (ROOT / "README.md").read_text("utf-8")
+    emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", readme)
+    assert parts == 2
+    command = findings._command(PUBLISHED)
+    findings.publish(paper, PUBLISHED, command, tmp_path / "findings.md", (tmp_path / "README.md", emptied))
+    assert (tmp_path / "README.md").read_text("utf-8") == readme, STORED
+    for name in ("findings.md", "findings/numbers.csv", "findings/violence-prevented.csv"):
+        assert (tmp_path / name).read_text("utf-8") == (ROOT / "docs" / name).read_text("utf-8"), STORED
+    written, kept = ({*map(Path.as_posix, _files(each / "findings"))} for each in (tmp_path, ROOT / "docs"))
+    assert written == kept
+
+
+def _files(folder: Path) -> list[Path]:
+    return [path.relative_to(folder) for path in folder.rglob("*.*") if not path.name.startswith(".")]
+
+
+def test_the_estimates_support_every_claim_and_have_the_numbers_of_all_its_cases(paper):
+    assert {each.verdict for each in paper.verdicts.values()} == {HOLDS}
+    assert {
+        name for claim in load_claims(SOURCES).values() for name in claim.numbers()
+    } <= paper.numbers.keys()
+
+
+def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
+    linked = re.findall(r"\]\(findings/([^)]+\.csv)\)", (ROOT / "docs" / "findings.md").read_text("utf-8"))
+    assert {*linked} == {path.name for path in committed.FOLDER.glob("*.csv")}
+    rows = pd.read_csv(committed.FOLDER / "frameworks.csv").set_index(["incentive", "framework", "quantity"])
+    assert rows.index.is_unique
+    name = "frameworks.posterior.holds.multi-tier"
+    row, number = rows.loc["calibrated", "multi-tier", "survival"], paper.numbers[name]
+    assert name in cited_numbers(paper)
+    assert (row["estimate"], row["p05"], row["p95"]) == pytest.approx((number.value, number.low, number.high))
+    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_500_000
+
+
+def test_an_estimate_that_was_not_committed_is_an_error(paper):
+    with pytest.raises(NotCommitted, match=r"doubts lack .* `ceasefire findings --all`"):
+        paper.studies["doubts"].table.row("cost", 0)
+
+
+def test_a_table_that_was_edited_is_outdated_but_other_line_ends_do_not_matter(copied):
+    file = copied.file("fatigue")
+    file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
+    assert copied.why_outdated("fatigue", "") == "the model behaves differently"
+    assert copied.why_outdated("fatigue") == ""
+    assert copied.open("fatigue").table.known == PUBLISHED.open("fatigue").table.known
+    file.write_bytes(file.read_bytes().replace(b",0.8", b",0.9", 1))
+    assert copied.why_outdated("fatigue") == "fatigue.csv is missing or has been edited"
+    (copied.home / "provenance" / "frameworks.json").write_text("{", "utf-8")
+    done = ceasefire("findings", "--stored")
+    assert done.exit_code and "estimates of frameworks are outdated" in done.stderr and not done.stdout
+
+
+def test_reworded_reasons_reach_the_published_table(tmp_path, monkeypatch):
+    file = Path(shutil.copy(committed.PROSE_SOURCES["signs.csv"], tmp_path))
+    edit(file, 'reason = "', 'reason = "In short, ')
+    monkeypatch.setitem(committed.PROSE_SOURCES, "signs.csv", file)
+    files = PUBLISHED.files("signs")
+    assert (
+        files["signs.csv"].replace(b"In short, ", b"").count(b"\n") > 100
+        and b"In short, " in files["signs.csv"]
+    )
+    assert committed.checksum(files["signs.csv"]).encode() in files["provenance/signs.json"]
+
+
+def test_a_new_quantity_outdates_its_study_but_a_reworded_contrast_does_not():
+    plan, name = PUBLISHED.plan, "frameworks.argued"
+    studies = plan.studies | {"doubts": plan.studies["doubts"].model_copy(update={"quantities": ("kept",)})}
+    contrasts = plan.contrasts | {name: plan.contrasts[name].model_copy(update={"what": "other words"})}
+    edited = replace(PUBLISHED, plan=plan.model_copy(update={"studies": studies, "contrasts": contrasts}))
+    assert "requests other estimates" in edited.why_outdated("doubts") and not edited.why_outdated(
+        "frameworks"
+    )
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "--stored --all",
+        "--stored --runs 8",
+        "--stored --seed 2",
+        "--stored --results r",
+        "--check --out a.md",
+    ],
+)
+def test_options_that_would_have_no_effect_are_refused(words, tmp_path):
+    done = ceasefire("findings", *words.split(), cwd=tmp_path)
+    assert done.exit_code == 2 and all(option in done.stderr for option in words.split()[:2])
+    assert not [*tmp_path.iterdir()]
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_a_small_study_is_simulated_again_with_the_committed_estimates(tmp_path):
+    """Detect estimators that have changed although `experiments.identity.ESTIMATOR` has not."""
+    results = PaperResults(PUBLISHED.plan, tmp_path)
+    sweep(results.study("first-month"), results.folder("first-month"), workers=1, progress=False)
+    again = pd.read_csv(io.BytesIO(step_files(results, "first-month", None)["first-month.csv"]))
+    pd.testing.assert_frame_equal(again, pd.read_csv(PUBLISHED.file("first-month")), rtol=1e-6, atol=1e-9)
+
+
+@pytest.mark.slow
+def test_findings_all_simulates_only_the_outdated_step(copied, tmp_path, monkeypatch):
+    def simulate(results, name, workers):
+        simulated.append(name)
+        with rendering_nothing():
+            sweep(results.study(name), results.folder(name), workers=1, progress=False)
+
+    simulated: list[str] = []
+    monkeypatch.setattr(regeneration, "make_results", simulate)
+    copied.file("first-month").unlink()
+    done = ceasefire("findings", "--check")
+    assert done.exit_code == 1 and done.stdout.startswith("first-month: first-month.csv is missing or has")
+    assert "\n1 outdated." in done.stdout
+    for _ in range(2):  # the second time, the estimates beside the page are current
+        done = ceasefire("findings", "--all", "--out", "docs/findings.md", cwd=tmp_path)
+        assert done.exit_code == 0, done.output
+        shutil.rmtree(tmp_path / "results")
+    assert simulated == ["first-month"]
+    assert (tmp_path / "docs/findings.md").read_text("utf-8") == (ROOT / "docs/findings.md").read_text(
+        "utf-8"
+    )
+
+
+WITHOUT_ENGINE = """
+import ceasefire
+from environment import loop
+from experiments.running import warmup
+for name in ("run_task", "run_many", "allocate_workspace"):
+    assert hasattr(loop, name), name
+    setattr(loop, name, None)
+warmup.warm = None
+ceasefire.main(["findings", "--stored", "--out", "docs/findings.md", "--readme", "README.md"])
+"""
+
+
+@needs_git
+@pytest.mark.slow
+def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_text(tmp_path):
+    import pypdf
+
+    clone, cache = tree(tmp_path / "clone"), tmp_path / "cache"
+    for name in (
+        "findings.md",
+        "paper.pdf",
+        "reliability.png",
+        "findings/numbers.csv",
+        "findings/headline.png",
+    ):
+        (clone / "docs" / name).unlink()
+    python("-c", WITHOUT_ENGINE, cwd=clone, CEASEFIRE_CACHE=str(cache))
+    assert not [*cache.rglob("*.nb[ic]")], "nothing was compiled"
+    for name in (
+        "README.md",
+        "docs/findings.md",
+        *(f"docs/findings/{each}" for each in _files(committed.FOLDER)),
+    ):
+        assert name.endswith(".png") or (clone / name).read_bytes() == (ROOT / name).read_bytes(), name
+    ours, theirs = (
+        [page.extract_text() for page in pypdf.PdfReader(folder / "docs" / "paper.pdf").pages]
+        for folder in (clone, ROOT)
+    )
+    assert ours == theirs and len(ours) > 6, STORED
+
+
+def edit(file: Path, old: str, new: str) -> None:
+    text = file.read_text("utf-8")
+    assert old in text
+    file.write_text(text.replace(old, new, 1), "utf-8")
+
+
+def outdated_in(clone: Path) -> dict[str, str]:
+    done = python(clone / "ceasefire.py", "findings", "--check", cwd=clone, check=False)
+    lines = done.stdout.partition("\n\n")[0].splitlines() if done.returncode else []
+    assert done.returncode == bool(lines), done.stderr
+    return dict(line.split(": ", 1) for line in lines)
+
+
+NEW_PARAMETER = """[line.unused]
+value = 0.0
+unit = "share"
+min = 0.0
+max = 1.0
+status = "assumed"
+source = "a test"
+meaning = "a mechanism that is switched off"
+
+[line.openings]"""
+EVERYTHING = len(PUBLISHED.plan.steps) + 11 + 3
+"""The number of steps: the paper's, the briefings, the web answers, the package values and the exercise."""
+
+
+@needs_git
+@pytest.mark.slow
+def test_only_the_edited_study_is_outdated_by_a_comment_a_new_parameter_and_an_edited_study(tmp_path):
+    clone = tree(tmp_path)
+    edit(clone / "agents/talks/mediation.py", "\nfrom ", "\n# A comment.\nfrom ")
+    edit(clone / "environment/data/parameters.toml", "[line.openings]", NEW_PARAMETER)
+    edit(clone / "analysis/evidence/signs.toml", 'reason = "', 'reason = "In short, ')
+    edit(clone / "paper/fatigue.toml", 'title = "', 'title = "On ')
+    edit(clone / "paper/doubts.toml", "= 240.0", "= 200.0")
+    assert outdated_in(clone) == {"doubts": "its scenarios have changed"}
+
+
+@needs_git
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("new", "count"), [("  # a comment", 0), (" / 2.0", EVERYTHING)], ids=["a comment", "a halved payoff"]
+)
+def test_a_changed_payoff_in_the_source_outdates_everything_and_a_comment_nothing(new, count, tmp_path):
+    old = "return float(leader.means * reached * patience(leader.peace_ends, leader.discount))"
+    edit(tree(tmp_path) / "agents/weighing.py", old, old + new)
+    assert [*outdated_in(tmp_path).values()] == ["the model behaves differently"] * count
