@@ -65,7 +65,7 @@ if TYPE_CHECKING:
     from environment.errors import BadInput, CeasefireError
     from environment.frameworks import Framework
     from environment.model import CeasefireModel
-    from experiments.ranges import between
+    from experiments.settings.ranges import between
     from game.core import Game
     from game.talks_game import TalksGame
 
@@ -98,7 +98,7 @@ __all__ = [
 ]
 
 _PLACES = {
-    "between": "experiments.ranges",
+    "between": "experiments.settings.ranges",
     "outlook": "api.outlook",
     "brief": "api.briefings",
     "compare": "api.sweeps",

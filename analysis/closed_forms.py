@@ -29,7 +29,7 @@ from agents.choice import by_gravity, promptness
 from agents.ladder import due_on_clock
 from agents.leadership import Leadership
 from agents.reliability import full_probabilities
-from analysis.labels import RELIABILITY, varies_reliability
+from analysis.answers.labels import RELIABILITY, varies_reliability
 from environment.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.parameters import patched
 from environment.parties import Situation
@@ -37,12 +37,12 @@ from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import delivery_probabilities, live_run
 from experiments.running.progress import if_long
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
+from experiments.settings.what_ifs import is_what_if, refuse_what_ifs
 from experiments.storage.checksums import describe_damage, scan_ledger
-from experiments.what_ifs import is_what_if, refuse_what_ifs
 
 if TYPE_CHECKING:
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 
 EXPANDED = 5

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.without_effect import announce_unused_settings
 from analysis.documents.briefing import shipped
 from analysis.documents.briefing.annexes import annex_studies
 from analysis.documents.briefing.assessment_file import Assessment
@@ -16,28 +17,27 @@ from analysis.documents.briefing.cases import AGREED, CASE, brief_study
 from analysis.documents.briefing.measurements import scenario_of, stored_results
 from analysis.documents.briefing.result import BriefingResult
 from analysis.effects.deterrence import effect_csv, effect_rows
-from analysis.estimate_table import CALIBRATED
-from analysis.likely import estimates_by_set
-from analysis.results_folder import open_unchecked, run_columns
-from analysis.without_effect import announce_unused_settings
+from analysis.estimation.estimate_table import CALIBRATED
+from analysis.storage.likely import estimates_by_set
+from analysis.storage.results_folder import open_unchecked, run_columns
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
 from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
+from experiments.designs.study import DEFAULT_SEED, Study
+from experiments.designs.study_model import DEFAULT_RUNS
+from experiments.designs.toml_text import study_toml
 from experiments.engines import DEFAULT_ENGINE, custom_parties, engine_path, engine_rules_digest
-from experiments.identity import SEMANTICS
-from experiments.plain_names import stored_framework, stored_settings
 from experiments.running.progress import say
 from experiments.running.warmup import warm
-from experiments.scenario import Scenario
+from experiments.settings.plain_names import stored_framework, stored_settings
+from experiments.settings.scenario import Scenario
 from experiments.storage.folder import store_file
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.store import load
-from experiments.study import DEFAULT_SEED, Study
-from experiments.study_model import DEFAULT_RUNS
 from experiments.sweep import run_sweep
-from experiments.toml_text import study_toml
+from experiments.versioning.identity import SEMANTICS
 
 HOME = Path("results")
 FEWEST_RUNS = 20
@@ -189,7 +189,7 @@ def known_loopholes(scenario: Scenario) -> list[str] | None:
 def loopholes(scenario: Scenario) -> list[str] | None:
     """Return how an optimal violator evades a framework at fixed parameters; None if it cannot be solved exactly."""
     from experiments.compose import compose
-    from experiments.reduced import reduced
+    from experiments.settings.reduced import reduced
     from solvers.exact.iteration import NotSolved
     from solvers.exact.policy_text import policy_sentences
     from solvers.exact.solution import solve

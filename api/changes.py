@@ -6,21 +6,21 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from analysis.changes import CANDIDATES, CHANGE, ChangeResults, most_runs
+from analysis.answers.changes import CANDIDATES, CHANGE, ChangeResults, most_runs
 from analysis.results import Results
-from analysis.stored_tables import first_failure
+from analysis.storage.stored_tables import first_failure
 from api.running import Execution, Sweep
 from environment.errors import BadInput, RunFailed, notice
 from environment.parameters import expanded, schema
-from experiments.design import MOST_WITH_UKRAINE_ALONE
-from experiments.keys import overridden, refuse_two_names
-from experiments.plain_names import stored_settings
-from experiments.scenario import Scenario
+from experiments.designs.design import MOST_WITH_UKRAINE_ALONE
+from experiments.designs.study import Study, parse_study
+from experiments.settings.keys import overridden, refuse_two_names
+from experiments.settings.plain_names import stored_settings
+from experiments.settings.scenario import Scenario
 from experiments.storage.folder import store_files
 from experiments.storage.layout import CHANGED
 from experiments.storage.lock import FolderLock
 from experiments.storage.resume import quarantine
-from experiments.study import Study, parse_study
 from experiments.sweep import scenario_at
 
 SCREENING_RUNS = 240

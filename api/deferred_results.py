@@ -9,19 +9,19 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from analysis.results import Results
-from analysis.results_folder import ResultsFolder
+from analysis.storage.results_folder import ResultsFolder
 from api.running import Execution, Sweep, check_complete
 from environment.errors import BadInput
+from experiments.designs.study import Study
 from experiments.storage.manifest import REPORT
-from experiments.study import Study
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     import pandas as pd
 
-    from analysis.estimate_table import EstimateTable
-    from analysis.study_answer import StudyAnswer
+    from analysis.answers.study_answer import StudyAnswer
+    from analysis.estimation.estimate_table import EstimateTable
 
 
 class DeferredResults(Results):

@@ -16,7 +16,7 @@ from environment.frameworks import TIER_KEYS
 from environment.plain_values import plain_arguments, whole_number
 from experiments.running.progress import showing_progress, stage
 from experiments.running.warmup import warm
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
 from solvers.design.objectives import Evaluations, parse_objectives
 from solvers.design.pipeline import Question, search_frameworks

@@ -51,7 +51,7 @@ def _unknown_keyword(
     if not (is_unknown and named and name in keywords) or name in named:
         return None
     from environment.parameters import COMBINED
-    from experiments.keys import schema, setting_of
+    from experiments.settings.keys import schema, setting_of
 
     keys = [*COMBINED, *schema()]
     is_table = isinstance(keywords[name], Mapping) and any(key.startswith(f"{name}.") for key in keys)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import MutableMapping
 
 from analysis.results import Results
-from analysis.results_folder import ukraine_alone_frame
+from analysis.storage.results_folder import ukraine_alone_frame
 from environment.framework_names import UKRAINE_ACTS
+from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.running.in_memory import group_records, simulate_groups
-from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.plain_values import plain, plain_settings
-from experiments.plain_names import stored_framework, stored_settings, stored_value
+from experiments.settings.plain_names import stored_framework, stored_settings, stored_value
 
 type FrameworkLike = str | os.PathLike[str] | Framework
 """The name of a built-in framework, the path of a TOML file, or a `Framework`."""
@@ -20,7 +20,7 @@ KEYWORDS = {"days": "scenario.days", "russia": "rules.russia", "ukraine": "rules
 
 def merged_settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:
     """Return a mapping of settings updated with keyword settings, by dotted key."""
-    from experiments.keys import refuse_two_names, with_keywords
+    from experiments.settings.keys import refuse_two_names, with_keywords
 
     refuse_two_names(with_keywords(settings, plain(keywords)))
     return stored_settings(
@@ -36,7 +36,7 @@ def name_or_path(name: str, value: object) -> str:
 
 
 def framework_source(framework: object) -> str | Framework:
-    """Return a framework argument in a form that `experiments.scenario.resolve` accepts."""
+    """Return a framework argument in a form that `experiments.settings.scenario.resolve` accepts."""
     if isinstance(framework, Framework):
         return framework
     if not isinstance(framework, str | os.PathLike):

@@ -16,7 +16,7 @@ from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import custom_parties
 from experiments.running.progress import showing_progress
 from experiments.running.warmup import warm
-from experiments.scenario import Scenario, partner_tiers, resolve
+from experiments.settings.scenario import Scenario, partner_tiers, resolve
 
 if TYPE_CHECKING:
     from solvers.learning.result import LearningResult
@@ -93,8 +93,8 @@ def learn(
     ['monitoring only', 'Ukraine alone', 'framework']
     """
     # The search needs Numba, so it is not imported with the other public names.
-    from analysis.setting_words import describe_setup
-    from analysis.without_effect import announce_unused_settings
+    from analysis.answers.setting_words import describe_setup
+    from analysis.answers.without_effect import announce_unused_settings
     from solvers.learning.pipeline import train_and_evaluate
     from solvers.learning.result import LearningResult
 

@@ -14,13 +14,13 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from environment.spellings import as_kind
-from experiments.keys import DAYS
+from experiments.settings.keys import DAYS
 
 if TYPE_CHECKING:
     import pandas as pd
 
-    from analysis.outlook_results import OutlookResults
-    from experiments.histories import Batch
+    from analysis.answers.outlook_results import OutlookResults
+    from experiments.direct_runs.histories import Batch
 
 ROUND = 2000
 """Histories that use every calibrated parameter set equally often."""
@@ -86,7 +86,7 @@ def outlook(
     """
     import pandas as pd
 
-    from analysis.outlook_results import (
+    from analysis.answers.outlook_results import (
         FEWEST_MATCHES,
         IN_FORCE,
         MATCHING,
@@ -95,12 +95,12 @@ def outlook(
         OutlookResults,
         check_matches,
     )
-    from analysis.reproduction import Reproduction
+    from analysis.answers.reproduction import Reproduction
+    from experiments.direct_runs.histories import batches
     from experiments.engines import custom_parties
-    from experiments.histories import batches
     from experiments.running.progress import showing_progress
     from experiments.running.warmup import warm
-    from experiments.scenario import resolve_with_ranges
+    from experiments.settings.scenario import resolve_with_ranges
 
     day, days = _count("--day", day, 1, LAST_DAY), _count("--days", days, 1, LAST_DAY)
     attacks = None if major_attacks is None else _count("--major-attacks", major_attacks, 0, 1000)
@@ -151,7 +151,7 @@ def _simulated(mapped: Map, tasks: list[Batch]) -> pd.DataFrame:
     """Return the futures of some batches, in the order of their replications."""
     import pandas as pd
 
-    from experiments.histories import futures
+    from experiments.direct_runs.histories import futures
     from experiments.running.progress import SOON, bar
 
     rows = []

@@ -13,10 +13,10 @@ import numpy as np
 
 from agents.talks.preferences import REFUSED, Preferences, admitted_by_europe, admitted_by_us
 from agents.talks.verdicts import verdict
-from analysis.estimates import Estimate
-from analysis.estimators import level
-from analysis.quantities import HOLDS, WAR, YEAR, Arm
-from analysis.setting_words import describe_settings
+from analysis.answers.setting_words import describe_settings
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import level
+from analysis.estimation.quantities import HOLDS, WAR, YEAR, Arm
 from analysis.talks.package import FLEXIBLE_RUSSIA, PackageResults
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path

@@ -10,15 +10,15 @@ from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import AGREED, CASE, RELIABLE, brief_study
 from analysis.documents.briefing.measurements import Selection, scenario_of
 from analysis.results import Results
-from analysis.results_folder import ukraine_alone_frame
+from analysis.storage.results_folder import ukraine_alone_frame
 from api.briefings import loopholes
 from environment import frameworks
 from environment.framework_names import UKRAINE_ACTS
-from experiments.design import FULL, Design, Group
+from experiments.designs.design import FULL, Design, Group
+from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.running.progress import say
 from experiments.storage.journal import journal, write_whole
-from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 
 

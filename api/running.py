@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError, RunFailed, nearest
 from environment.user_files import output_folder, user_path
-from experiments.keys import refuse_two_names
-from experiments.study import DEFAULT_SEED, NESTED, Study, flatten, override, stored_study
-from experiments.study_checks import check_names, horizon_key
-from experiments.study_files import with_stored_files
+from experiments.designs.study import DEFAULT_SEED, NESTED, Study, flatten, override, stored_study
+from experiments.designs.study_checks import check_names, horizon_key
+from experiments.designs.study_files import with_stored_files
+from experiments.settings.keys import refuse_two_names
 
 if TYPE_CHECKING:
     from analysis.closed_forms import ClosedForms
@@ -214,8 +214,8 @@ class Sweep:
             Whether to draw the figures.
         """
         self._warm()  # the imports below take a second, in which the workers load their libraries
-        from analysis.conclusion import Draft, write_outputs
-        from analysis.stopping_rule import PrecisionRule
+        from analysis.estimation.stopping_rule import PrecisionRule
+        from analysis.storage.conclusion import Draft, write_outputs
 
         drafts: list[Draft] = []
 

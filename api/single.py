@@ -7,7 +7,9 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from analysis.answer import Answer, axes_or_new
+from analysis.answers.answer import Answer, axes_or_new
+from analysis.answers.result import Result
+from analysis.answers.without_effect import announce_unused_settings
 from analysis.one_run.explanation import Explanation, explain_ending
 from analysis.one_run.history import CeasefireHistory, Engine, simulate_history
 from analysis.one_run.summary import (
@@ -18,8 +20,6 @@ from analysis.one_run.summary import (
     outcome_lines,
     why_sentences,
 )
-from analysis.result import Result
-from analysis.without_effect import announce_unused_settings
 from api.errors import names_arguments
 from environment.errors import BadInput, nearest
 from environment.framework_names import PLAN
@@ -29,10 +29,10 @@ from environment.outcomes import Outcome
 from environment.plain_values import plain_arguments, whole_number
 from environment.sentences import story
 from experiments.engines import custom_parties, refuse_custom
-from experiments.keys import with_keywords
-from experiments.keywords import split_keywords
-from experiments.parameter_sets import replication_scenario
-from experiments.scenario import Scenario, resolve, resolve_with_ranges, without_response
+from experiments.settings.keys import with_keywords
+from experiments.settings.keywords import split_keywords
+from experiments.settings.scenario import Scenario, resolve, resolve_with_ranges, without_response
+from experiments.uncertainty.parameter_sets import replication_scenario
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -13,9 +13,9 @@ from api.inputs import FrameworkLike, framework_source, merged_settings
 from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
-from experiments.reduced import reduced, unreduced
 from experiments.running.warmup import warm
-from experiments.scenario import Scenario
+from experiments.settings.reduced import reduced, unreduced
+from experiments.settings.scenario import Scenario
 
 if TYPE_CHECKING:
     from solvers.exact.result import SolveResult
@@ -83,8 +83,8 @@ def solve(
     True
     """
     # The solver needs Numba, so it is not imported with the other public names.
-    from analysis.setting_words import describe_setup
-    from analysis.without_effect import announce_unused_settings
+    from analysis.answers.setting_words import describe_setup
+    from analysis.answers.without_effect import announce_unused_settings
     from solvers.exact.pipeline import simulated_check, solve_framework, with_game
     from solvers.exact.result import SolveResult
 

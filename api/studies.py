@@ -13,10 +13,10 @@ from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.plain_values import plain
 from environment.user_files import check_suffix, refuse_overwriting, write_file
-from experiments import study_model
-from experiments.study import load_study, parse_study
-from experiments.study_checks import check_names, horizon_key
-from experiments.study_files import files_of, with_files
+from experiments.designs import study_model
+from experiments.designs.study import load_study, parse_study
+from experiments.designs.study_checks import check_names, horizon_key
+from experiments.designs.study_files import files_of, with_files
 
 DESIGN_KEYS = {"parameters", "points", "frameworks", "named", "together", "sample"}
 """A dictionary with one of these keys describes a whole study; any other is a grid of values."""
@@ -131,7 +131,7 @@ class Study(study_model.Study):
         >>> ceasefire.Study.load(path).runs
         100
         """
-        from experiments.toml_text import study_toml
+        from experiments.designs.toml_text import study_toml
 
         target = check_suffix(path, "path", ".toml")
         refuse_overwriting(target, "path", files_of(self))

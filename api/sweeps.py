@@ -15,15 +15,15 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.plain_values import plain_arguments, plain_settings, whole_number
-from experiments.keys import with_keywords
-from experiments.ranges import RUNS as RUNS_WITH_RANGES
-from experiments.study import Study, override
-from experiments.study_faults import blamed
-from experiments.study_files import with_files
+from experiments.designs.study import Study, override
+from experiments.designs.study_faults import blamed
+from experiments.designs.study_files import with_files
+from experiments.settings.keys import with_keywords
+from experiments.settings.ranges import RUNS as RUNS_WITH_RANGES
 
 if TYPE_CHECKING:
-    from analysis.changes import ChangeResults
-    from analysis.result import Result
+    from analysis.answers.changes import ChangeResults
+    from analysis.answers.result import Result
     from analysis.results import Results
 
 
@@ -269,7 +269,7 @@ def _compared(study: Study, execution: Execution, limited: bool) -> Results:
 
 
 def _settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:
-    from experiments.keywords import split_keywords
+    from experiments.settings.keywords import split_keywords
 
     given, classes = split_keywords(with_keywords(settings, keywords))
     for role, party in classes.items():

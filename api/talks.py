@@ -17,9 +17,9 @@ from api.running import check_outcomes, results_folder
 from environment.errors import BadInput, nearest
 from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
-from experiments.keys import TALKS_DAYS, refuse_two_names
 from experiments.running.progress import bar
 from experiments.running.warmup import warm
+from experiments.settings.keys import TALKS_DAYS, refuse_two_names
 from experiments.talks import shipped
 from experiments.talks.engine import ENGINES, course, prepare
 from experiments.talks.outcomes import OUTCOMES
@@ -29,7 +29,7 @@ from experiments.talks.worth import PackageValues, ProgressCallback
 if TYPE_CHECKING:
     import pandas as pd
 
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 __all__ = ["Negotiation", "TalksResults", "sweep_talks", "talks"]
 
@@ -144,7 +144,7 @@ def sweep_talks(
         If the study, the engine or the folder cannot be used. Nothing is written then.
     """
     from analysis.talks.conclusion import conclude_talks
-    from experiments.design import build_design
+    from experiments.designs.design import build_design
     from experiments.sweep import claimed_folder, run_sweep
 
     simulate = ENGINES[_checked_engine(engine)]

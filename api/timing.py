@@ -6,7 +6,7 @@ import pickle
 import time
 
 from environment.framework_names import PLAN
-from experiments.design import Shard
+from experiments.designs.design import Shard
 
 PROBED, PROBE_RUNS = 6, 20
 """Number of scenarios, and of runs per scenario, that are timed to forecast a sweep's duration."""
@@ -35,7 +35,7 @@ def expected_seconds(shards: list[Shard], size: int, seed: int) -> float:
 def slowness(usual: float) -> float:
     """Return the time of one run on this machine, relative to the `usual` milliseconds on the reference machine."""
     from experiments.compiled import simulate_many
-    from experiments.scenario import resolve
+    from experiments.settings.scenario import resolve
 
     scenario = resolve(PLAN)
     simulate_many(scenario, 1, range(USUAL_RUNS))  # loads the compiled code

@@ -15,10 +15,10 @@ from api.errors import names_arguments
 from api.pool import Map, Workers, worker_map
 from environment.errors import BadInput, nearest
 from environment.plain_values import plain_arguments, whole_number
-from experiments.posterior import draws as posterior_draws
-from experiments.posterior import spaced_draws
 from experiments.running.progress import bar, counted, showing_progress
 from experiments.running.warmup import warm
+from experiments.uncertainty.posterior import draws as posterior_draws
+from experiments.uncertainty.posterior import spaced_draws
 
 CHECKS = ("patterns", "directions")
 PATTERN_RUNS, PATTERN_DRAWS = 200, 40

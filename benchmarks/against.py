@@ -1,6 +1,7 @@
 """Compare the speed of this checkout with another. Each ratio is this checkout's figure divided by the other's.
 
 Both run in this Python environment. Caches are filled before anything is timed.
+Their programs import modules by the former names, which both checkouts know.
 """
 
 from __future__ import annotations

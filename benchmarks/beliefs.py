@@ -12,8 +12,8 @@ from tempfile import TemporaryDirectory
 import numpy as np
 import pandas as pd
 
-from analysis.estimates import Paired
-from analysis.residuals import adjusted_survival
+from analysis.estimation.estimates import Paired
+from analysis.estimation.residuals import adjusted_survival
 from api.outlook import outlook
 from api.running import Execution, Sweep, configured
 from api.sweeps import comparison
@@ -23,8 +23,8 @@ from environment.log import Event
 from environment.rules.draws import DAY
 from environment.state import ATTACK
 from experiments.compiled import run_to_array, simulate_many
-from experiments.parameter_sets import BLOCK, over_sets, replication_scenario
-from experiments.scenario import resolve, resolve_with_ranges
+from experiments.settings.scenario import resolve, resolve_with_ranges
+from experiments.uncertainty.parameter_sets import BLOCK, over_sets, replication_scenario
 
 RANGES = {
     "reliability": "0.15..0.6",

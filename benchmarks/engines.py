@@ -14,7 +14,7 @@ from benchmarks.common import Figures, Part, alternate, finish, middle, ratio, s
 from benchmarks.workers import WarmPool, halves, warm_pool
 from experiments import compiled as engine
 from experiments.compose import compose
-from experiments.scenario import Scenario, resolve, without_response
+from experiments.settings.scenario import Scenario, resolve, without_response
 
 RUNS, MESA_RUNS, BLOCKS, ROUNDS, PAIRS = 1000, 6, 2_000_000, 7, 9
 SEED = 1

@@ -29,9 +29,9 @@ from analysis.evidence.outlook import HORIZONS
 from analysis.evidence.simulated_events import Batch, SimulatedCeasefire, simulate
 from benchmarks.common import Figures, finish, say_machine, timed
 from environment.compiler.kernel import ROOT
-from experiments.identity import SEMANTICS
-from experiments.posterior import draws
 from experiments.running.warmup import warm
+from experiments.uncertainty.posterior import draws
+from experiments.versioning.identity import SEMANTICS
 
 DOCS = ROOT / "docs"
 CHECKS, REAL = ("events.md", "Checks"), ("validation.md", "Truces in Donbas")

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 import numpy as np
 
 from agents.russia import Russia
-from analysis.estimates import Paired
+from analysis.estimation.estimates import Paired
 from benchmarks.common import Figures, finish, say_machine
 from environment import questions
 from environment.compiled_scenario import RUSSIA
@@ -23,9 +23,9 @@ from environment.log import Event
 from environment.rules.draws import DAY
 from environment.state import ATTACK
 from experiments.compiled import run_to_array
-from experiments.parameter_sets import BLOCK, replication_scenario
-from experiments.payoffs import Floats, built_in_rates, payoffs
-from experiments.scenario import Scenario, resolve, without_partners, without_response
+from experiments.direct_runs.payoffs import Floats, built_in_rates, payoffs
+from experiments.settings.scenario import Scenario, resolve, without_partners, without_response
+from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario
 from game.seated_run import SeatedRun
 from game.seats import Question
 

@@ -12,8 +12,8 @@ import numpy as np
 import ceasefire
 from benchmarks.common import Figures, alternate, finish, middle, ratio, say_machine
 from experiments import compiled
-from experiments.parameter_sets import over_sets
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
+from experiments.uncertainty.parameter_sets import over_sets
 from game.seats import OPTIONS
 
 SEATS = ("russia", "ukraine", "coalition", "DEU", "usa")

@@ -11,7 +11,7 @@ from benchmarks.common import Figures, finish, say_machine
 from benchmarks.engines import BLOCKS, SEED, rates
 from environment.rules.draws import DAY
 from experiments import compiled as engine
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 YEARS = (1, 2, 5, 10, 20, 50)
 RUNS, LEAST, ROUNDS = 400, 40, 3

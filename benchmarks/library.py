@@ -1,6 +1,7 @@
 """Measure the cost of starting up and of runs over the calibrated parameter sets, against another checkout.
 
 Both checkouts run in this Python environment, in turn. Times are processor times, child processes included.
+Their programs import modules by the former names, which both checkouts know.
 """
 
 from __future__ import annotations

@@ -23,7 +23,7 @@ from environment.frameworks import shipped
 from environment.log import Event
 from environment.rules.draws import DAY
 from experiments import compiled as engine
-from experiments.scenario import Scenario, resolve, without_response
+from experiments.settings.scenario import Scenario, resolve, without_response
 
 RUNS, LOGS = 4000, 40
 OUTCOMES = ("violence", "violence_before", "days_survived")

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 from scipy import stats
 
-from analysis.estimates import CONFIDENCE, NOTHING, Estimate
+from analysis.estimation.estimates import CONFIDENCE, NOTHING, Estimate
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

@@ -15,7 +15,7 @@ from environment.outcomes import Outcome
 from environment.rules.draws import DAY
 from experiments import compiled as engine
 from experiments.compose import compose
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 
 RUNS, ROUNDS = 5, 5
 SEED = 1

@@ -1,7 +1,7 @@
 """Measure the processor time needed for an interval of a given width, with and without control variates.
 
 Both estimators use the same paired runs of the plan and of monitoring only. The control variates are described in
-`analysis.residuals`.
+`analysis.estimation.residuals`.
 """
 
 from __future__ import annotations
@@ -14,13 +14,13 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.panel import runs_needed
-from analysis.estimates import deciding_pairs
-from analysis.quantities import compensated, war_risk
+from analysis.estimation.estimates import deciding_pairs
+from analysis.estimation.quantities import compensated, war_risk
 from benchmarks import units
 from benchmarks.common import Figures, alternate, finish, middle, say_machine
 from experiments import compiled as engine
-from experiments.scenario import Scenario, resolve, without_response
-from experiments.study import NESTED
+from experiments.designs.study import NESTED
+from experiments.settings.scenario import Scenario, resolve, without_response
 
 PAIRS, TIMED, COUNT, ROUNDS = 4000, 500, 200_000, 5
 SEED, RELIABILITY = 1, 0.41

@@ -27,7 +27,7 @@ from benchmarks.common import Figures, alternate, finish, middle, say_machine
 from environment import loop
 from environment.compiler.kernel import ROOT
 from experiments import compiled as engine
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 RUNS, COUNT, ROUNDS = 1500, 200_000, 5
 SEED = 1

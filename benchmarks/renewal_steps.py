@@ -5,7 +5,7 @@ names of steps from standard input, and prints the seconds and the simulated yea
 designs, and a sample of them is timed.
 """
 
-from __future__ import annotations
+from __future__ import annotations  # noqa: I001 - ruff takes former module names for libraries
 
 import json
 import os

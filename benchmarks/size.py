@@ -21,7 +21,7 @@ from environment import loop, tables
 from environment.compiler.kernel import ROOT
 from environment.tables import Sector, State
 from experiments import compiled as engine
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 STATES, SECTORS = (12, 24, 37, 74, 111), (5, 10, 20, 40)
 RUNS, ROUNDS = 200, 3

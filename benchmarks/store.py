@@ -19,12 +19,12 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from analysis.conclusion import conclude
+from analysis.storage.conclusion import conclude
 from benchmarks.common import Figures, Took, finish, say_machine
 from benchmarks.workers import Piece, WarmPool, halves, warm_pool
 from environment.compiler.kernel import ROOT
-from experiments.scenario import Scenario
-from experiments.study import Study, parse_study
+from experiments.designs.study import Study, parse_study
+from experiments.settings.scenario import Scenario
 from experiments.sweep import design_of, run_sweep
 
 SMALL, LARGE, ROUNDS, WORKERS = 400, 4000, 5, 2

@@ -10,7 +10,7 @@ from multiprocessing.connection import Connection
 from multiprocessing.process import BaseProcess
 
 from experiments import compiled as engine
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 
 WARM = 3
 

@@ -24,7 +24,7 @@ def calibrate_command(
     """Calibrate and print the result. The parameters are the options of ``ceasefire calibrate``."""
     folder = check_out(out)
     check_installed("calibration needs emcee and scikit-learn", "calibration", "emcee", "sklearn")
-    from analysis.table_files import with_copies
+    from analysis.formats.table_files import with_copies
     from api.calibration import SETS_AT_ONCE, fit_parameters
     from publishing.calibration.answer import calibration_answer
     from publishing.calibration.figures import report_figures

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 
 from analysis.documents.effect_sections import Section, build_sections
 from analysis.documents.effect_summary import summary_lines
-from analysis.residuals import NO_RESIDUALS
+from analysis.estimation.residuals import NO_RESIDUALS
+from analysis.formats.table_files import exported, workbook
+from analysis.formats.tables import json_rows
 from analysis.results import FIGURES, Results
-from analysis.table_files import exported, workbook
-from analysis.tables import json_rows
 from commands.options import SECTIONS, check_out, figure_names, table_names
 from environment.formatting import for_terminal
 from environment.platforms import shell_quote

@@ -10,7 +10,7 @@ from typing import Any
 from environment.errors import BadInput
 from environment.formatting import aligned, counted, filled
 from environment.platforms import shell_join
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from game import crises
 from game.core import Game
 from game.decision import wrapped

@@ -23,10 +23,10 @@ from commands.workers import announce
 from environment.errors import BadInput, CeasefireError
 from environment.extras import how_to_install
 from environment.user_files import check_suffix, output_file, write_file, write_files
-from experiments.model_record import recorded
 from experiments.running.progress import say
 from experiments.running.warmup import warm
 from experiments.sweep import design_of
+from experiments.versioning.model_record import recorded
 from publishing.findings import (
     HEADLINE_BEGINS,
     HEADLINE_ENDS,

@@ -13,9 +13,9 @@ from environment.framework_text import describe
 from environment.frameworks import Framework, caveats, from_text, leaves, load, load_measures, schema, shipped
 from environment.sourced import table_of
 from environment.toml_files import is_toml
-from experiments.plain_names import stored_framework
-from experiments.study import name_of
-from experiments.toml_text import toml_value
+from experiments.designs.study import name_of
+from experiments.designs.toml_text import toml_value
+from experiments.settings.plain_names import stored_framework
 
 
 def _load(name: str, settings: Mapping[str, Any]) -> Framework:

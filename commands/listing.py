@@ -10,7 +10,8 @@ from typing import NamedTuple
 from environment import frameworks
 from environment.platforms import text_width
 from environment.toml_files import read_toml
-from experiments import scenario, study
+from experiments.designs import study
+from experiments.settings import scenario
 
 KINDS = {
     "studies": (study.SHIPPED, "ceasefire sweep NAME"),

@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from analysis.outlook_results import NAME
-from analysis.table_files import csv_text
+from analysis.answers.outlook_results import NAME
+from analysis.formats.table_files import csv_text
 from api.outlook import outlook
 from commands.options import check_out, figure_names
 from commands.stopping import stoppable

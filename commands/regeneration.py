@@ -9,17 +9,17 @@ from dataclasses import dataclass
 from functools import partial
 
 from analysis.documents.briefing import shipped as briefings
-from analysis.results_folder import open_results
+from analysis.storage.results_folder import open_results
 from api.sweeps import sweep
 from commands.paper import make_results, unmade
 from commands.step_folders import key_of_runs, record_key
 from commands.workers import format_duration, slowness
 from environment import frameworks
 from environment.errors import CeasefireError
-from experiments.model_record import digest_of
-from experiments.outdated import current_key
 from experiments.running.workers import processors
 from experiments.talks import shipped as package_values
+from experiments.versioning.model_record import digest_of
+from experiments.versioning.outdated import current_key
 from game.exercise import precomputed as exercise
 from page import answers
 from publishing.paper.committed import CommittedEstimates

@@ -6,9 +6,9 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from analysis.estimation.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from analysis.one_run.explanation import chance_of_holding
 from analysis.one_run.summary import describe_parameters, outcome_lines, summary_lines
-from analysis.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from api.single import run
 from commands.options import offered
 from environment.formatting import aligned, for_terminal
@@ -17,9 +17,9 @@ from environment.log import write
 from environment.outcomes import Outcome
 from environment.parameters import schema
 from environment.sentences import story
-from experiments.design import OBSERVE_ONLY
+from experiments.designs.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 
 
 def run_command(
@@ -91,9 +91,9 @@ def run_command(
 def _explained(wanted: str) -> str:
     """Return the ``--explain`` text: the description of a parameter, or the parameters that match a word."""
     from environment.parameters import devices_last
-    from experiments.explaining import clauses, explain_parameters, meanings_of
-    from experiments.scenario import explain
-    from experiments.what_ifs import PATTERNS
+    from experiments.settings.explaining import clauses, explain_parameters, meanings_of
+    from experiments.settings.scenario import explain
+    from experiments.settings.what_ifs import PATTERNS
 
     meanings = devices_last(meanings_of({**schema(), **PATTERNS}) | dict(clauses()))
     return explain_parameters(wanted, meanings, explain, "ceasefire run --explain")

@@ -11,7 +11,7 @@ from commands.stopping import stoppable
 from environment import frameworks
 from environment.framework_names import PLAN
 from environment.platforms import prints_unicode
-from experiments.plain_names import stored_framework
+from experiments.settings.plain_names import stored_framework
 from solvers.exact.result import write_comparison, write_framework
 from solvers.exact.solution_text import SolvedFramework, as_text
 

@@ -40,7 +40,7 @@ def _check_files(options: Mapping[str, Any]) -> None:
     """Check the output files and parse the TOML files among the options, to reject bad ones before slow imports."""
     from environment.toml_files import is_toml, read_toml
     from environment.user_files import check_suffix, output_file
-    from experiments.study_toml import read_study_toml
+    from experiments.designs.study_toml import read_study_toml
 
     if options.get("log_file"):
         output_file(check_suffix(options["log_file"], "--log", ".jsonl", ".json"), "--log")

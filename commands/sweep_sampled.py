@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any
 
 from analysis.documents.printed_details import detail_tables, harm_tables
 from analysis.documents.printed_sweep import effect_table
+from analysis.formats.tables import json_rows
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
-from analysis.tables import json_rows
 
 if TYPE_CHECKING:
     from analysis.sensitivity.sampled_results import SampledResults

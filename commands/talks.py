@@ -18,7 +18,7 @@ DEFERRED_MODULES = (
 with deferred(*DEFERRED_MODULES):
     import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
-    from analysis.tables import json_rows
+    from analysis.formats.tables import json_rows
     from analysis.talks.agreement import format_talks
     from analysis.talks.answer import assumption_notes
     from analysis.talks.negotiation import about
@@ -30,8 +30,8 @@ with deferred(*DEFERRED_MODULES):
     from environment.log import write
     from environment.talks.parameters import schema
     from environment.user_files import write_files
-    from experiments.explaining import explain_parameters, meanings_of
-    from experiments.study import Study
+    from experiments.designs.study import Study
+    from experiments.settings.explaining import explain_parameters, meanings_of
     from experiments.talks.setting import explained, guarantees_of
 
 
@@ -150,7 +150,7 @@ def run_talks(study: Study, options: Options) -> Path:
 
 def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> None:
     """Print a study of talks as JSON or as its short answer; `everything` adds the full table."""
-    from analysis.stored_tables import first_failure
+    from analysis.storage.stored_tables import first_failure
 
     study, folder = results.study, results.folder
     if form == "json":

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from environment.errors import CeasefireError
 from environment.formatting import for_terminal
-from experiments.identity import describe_model_version
 from experiments.storage.folder import read_provenance
+from experiments.versioning.identity import describe_model_version
 
 if TYPE_CHECKING:
     from experiments.storage.integrity import Report

@@ -13,10 +13,10 @@ import pandas as pd
 
 from analysis.effects import deterrence
 from analysis.effects.study_tables import headline_rows
-from analysis.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
-from analysis.point_columns import joined, with_parameters
+from analysis.estimation.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
+from analysis.formats.point_columns import joined, with_parameters
+from analysis.formats.table_files import csv_text, with_copies
 from analysis.sensitivity.over_draws import band_rows, pooled_rows
-from analysis.table_files import csv_text, with_copies
 from analysis.talks.agreement import talks_rows
 from compat.study_tables import StudyTables
 
@@ -24,8 +24,8 @@ if TYPE_CHECKING:
     from analysis.closed_forms import ClosedForms
     from analysis.documents.briefing.answers import Briefing
     from analysis.documents.briefing.assessment_file import Assessment
-    from experiments.scenario import Scenario
-    from experiments.study import Study
+    from experiments.designs.study import Study
+    from experiments.settings.scenario import Scenario
 
 
 def relative_fall(

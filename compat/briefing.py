@@ -10,13 +10,13 @@ import pandas as pd
 from analysis.documents.briefing import assessment_file
 from analysis.documents.briefing.answers import PosteriorMean
 from analysis.documents.briefing.measurements import Key, Selection
-from analysis.estimates import Estimate
+from analysis.estimation.estimates import Estimate
 from analysis.results import Results
 from api.briefings import known_loopholes, loopholes
 from compat.posterior import ADDED, PosteriorDraws
+from experiments.designs.study import Study
 from experiments.engines import custom_parties
-from experiments.scenario import Scenario
-from experiments.study import Study
+from experiments.settings.scenario import Scenario
 
 type Estimates = dict[Key, Estimate]
 DRAWS = 250

@@ -1,12 +1,12 @@
-"""Adapters for the released types of uncertain number, which `analysis.estimates.Estimate` replaces."""
+"""Adapters for the released types of uncertain number, which `analysis.estimation.estimates.Estimate` replaces."""
 
 from __future__ import annotations
 
 import math
 from typing import Any
 
-from analysis.estimates import Estimate
-from analysis.named_numbers import NamedEstimate
+from analysis.estimation.estimates import Estimate
+from analysis.formats.named_numbers import NamedEstimate
 
 
 class Number(NamedEstimate):

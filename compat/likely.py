@@ -10,18 +10,24 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from analysis.likely import ArmDraws, Gain
-from analysis.quantities import Arm
+from analysis.estimation.quantities import Arm
+from analysis.storage.likely import ArmDraws, Gain
 from compat import posterior
 from compat.posterior import PosteriorDraws
 from environment import frameworks
 from environment.framework_names import PLAN
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
-from experiments.parameter_sets import BLOCK, fixed_keys, ordered_draws, replication_scenario
-from experiments.scenario import Scenario, is_left_to_ukraine, resolve, without_partners, without_response
-from experiments.study import DEFAULT_SEED, FRAMEWORK_SETTINGS, load_study
-from experiments.study_model import DEFAULT_RUNS
+from experiments.designs.study import DEFAULT_SEED, FRAMEWORK_SETTINGS, load_study
+from experiments.designs.study_model import DEFAULT_RUNS
+from experiments.settings.scenario import (
+    Scenario,
+    is_left_to_ukraine,
+    resolve,
+    without_partners,
+    without_response,
+)
+from experiments.uncertainty.parameter_sets import BLOCK, fixed_keys, ordered_draws, replication_scenario
 
 DRAWS, RUNS = DEFAULT_RUNS // BLOCK, BLOCK
 EUROPE = "multi-tier-europe"
@@ -55,7 +61,7 @@ def three_arms(scenario: Scenario, own_clauses: bool = True) -> tuple[Scenario, 
     Parameters
     ----------
     own_clauses
-        As for `experiments.scenario.without_partners`.
+        As for `experiments.settings.scenario.without_partners`.
     """
     acts = without_partners(scenario, own_clauses)
     alone = without_response(acts)

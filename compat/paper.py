@@ -12,18 +12,18 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.colours import Colour
-from analysis.estimate_table import CHANGES, UKRAINE_ALONE
-from analysis.estimates import Estimate, Paired
+from analysis.estimation.estimate_table import CHANGES, UKRAINE_ALONE
+from analysis.estimation.estimates import Estimate, Paired
+from analysis.estimation.quantities import Arm, Quantity, common_replications
+from analysis.estimation.residuals import adjusted_outcome
+from analysis.figures.colours import Colour
 from analysis.figures.frame import headline, house_style, rendered
-from analysis.quantities import Arm, Quantity, common_replications
-from analysis.residuals import adjusted_outcome
 from compat.study_tables import StudyTables
 from publishing.paper import selections
 
 if TYPE_CHECKING:
-    from analysis.quantities import Runs
-    from experiments.study import Study
+    from analysis.estimation.quantities import Runs
+    from experiments.designs.study import Study
 
 
 def total(runs: Runs, *outcomes: str) -> Paired:
@@ -32,13 +32,13 @@ def total(runs: Runs, *outcomes: str) -> Paired:
 
 
 def level(quantity: Quantity, runs: Runs) -> Paired:
-    """Return the mean of a quantity of the catalogue; use `analysis.estimators.level` instead."""
+    """Return the mean of a quantity of the catalogue; use `analysis.estimation.estimators.level` instead."""
     return Paired.ratio(*quantity.sums(Arm(runs)))
 
 
 @dataclass(frozen=True)
 class PaperQuantity:
-    """The description of a quantity; use `analysis.quantities.Quantity` instead."""
+    """The description of a quantity; use `analysis.estimation.quantities.Quantity` instead."""
 
     what: str
     unit: str = "share of violence"

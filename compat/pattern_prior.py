@@ -8,7 +8,7 @@ import numpy as np
 from scipy import stats
 
 from environment.parameters import schema
-from experiments.sampling import scaled
+from experiments.designs.sampling import scaled
 
 SETTING = {
     "scenario.days", "entry.term_days", "entry.signature_day", "payoff.beside_attack", "payoff.beside_incursion",

@@ -9,8 +9,17 @@ from typing import Any
 
 import numpy as np
 
-from analysis.estimates import Estimate, Floats, Paired
-from analysis.likely import (
+from analysis.estimation.estimates import Estimate, Floats, Paired
+from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantities import PREVENTED as PREVENTED
+from analysis.formats.released_keys import (
+    CONTRIBUTION_KEY,
+    GAIN_KEY,
+    LIKELY_ROWS,
+    MONITORING_ONLY_SUFFIX,
+    UKRAINE_ALONE_SUFFIX,
+)
+from analysis.storage.likely import (
     UNBOUNDED,
     ArmDraws,
     Gain,
@@ -21,15 +30,6 @@ from analysis.likely import (
     noise_of,
     percentiles,
     sets_as_json,
-)
-from analysis.quantities import HOLDS
-from analysis.quantities import PREVENTED as PREVENTED
-from analysis.released_keys import (
-    CONTRIBUTION_KEY,
-    GAIN_KEY,
-    LIKELY_ROWS,
-    MONITORING_ONLY_SUFFIX,
-    UKRAINE_ALONE_SUFFIX,
 )
 
 ALONE, ACTS, GAINED, ADDED = MONITORING_ONLY_SUFFIX, UKRAINE_ALONE_SUFFIX, GAIN_KEY, CONTRIBUTION_KEY

@@ -1,4 +1,4 @@
-"""Released names from the rules by which each precomputed file was judged outdated; see `experiments.outdated`."""
+"""Released names from the former rules for outdated precomputed files; see `experiments.versioning.outdated`."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from dataclasses import dataclass
 import numpy as np
 from numpy.typing import NDArray
 
-from experiments.model_record import digest_of
-from experiments.outdated import current_key, describe_study
-from experiments.probe import probe_outcomes
-from experiments.study import Study
+from experiments.designs.study import Study
+from experiments.versioning.model_record import digest_of
+from experiments.versioning.outdated import current_key, describe_study
+from experiments.versioning.probe import probe_outcomes
 
 
 @dataclass(frozen=True)

@@ -10,16 +10,21 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.answers.labels import (
+    RELIABILITY,
+    describe_key,
+    format_parameter,
+    is_reliability,
+    varies_reliability,
+)
 from analysis.documents.printed_sweep import change_word, strongest_and_weakest, wrapped
 from analysis.effects import study_tables
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.reach import ATTACKS
 from analysis.effects.reach_text import reach_sentence
 from analysis.effects.study_tables import own_violator, rows_of_own_violator
-from analysis.estimates import CONFIDENCE
-from analysis.labels import RELIABILITY, describe_key, format_parameter, is_reliability, varies_reliability
-from analysis.likely import Gain
-from analysis.quantities import (
+from analysis.estimation.estimates import CONFIDENCE
+from analysis.estimation.quantities import (
     COMMITMENTS_KEPT,
     ENDS,
     HOLDS,
@@ -30,9 +35,10 @@ from analysis.quantities import (
     describe_ceasefires,
     describe_period,
 )
-from analysis.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
-from analysis.table_files import cell
-from analysis.tables import text_table
+from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
+from analysis.formats.table_files import cell
+from analysis.formats.tables import text_table
+from analysis.storage.likely import Gain
 from compat.likely import EUROPE
 from compat.posterior import ACTS, ADDED, ALONE, GAINED
 from compat.shown import (
@@ -55,14 +61,14 @@ from compat.shown import (
 )
 from environment.framework_names import PLAN
 from environment.parameters import PARTNERS, defaults
-from experiments.design import FULL, OBSERVE_ONLY
-from experiments.parameter_sets import fixed_keys, ordered_draws
-from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, partner_tiers
+from experiments.designs.design import FULL, OBSERVE_ONLY
+from experiments.settings.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, partner_tiers
+from experiments.settings.violators import LOSS, describe_violator
 from experiments.sweep import scenario_at
-from experiments.violators import LOSS, describe_violator
+from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
 
 if TYPE_CHECKING:
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 MOST_ROWS = 12
 """The most rows in the table. Larger studies show only their best and worst design points."""

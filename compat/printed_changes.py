@@ -1,4 +1,4 @@
-"""The printed changes of release 0.3.0, for programs that import them; use `analysis.changes` instead."""
+"""The printed changes of release 0.3.0, for programs that import them; use `analysis.answers.changes` instead."""
 
 from __future__ import annotations
 
@@ -6,23 +6,23 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from analysis.changes import CANDIDATES
+from analysis.answers.changes import CANDIDATES
 from analysis.documents.printed_sweep import wrapped
-from analysis.estimates import CONFIDENCE
-from analysis.likely import ArmDraws, Gain
-from analysis.named_numbers import finite
-from analysis.quantities import HOLDS
-from analysis.released_keys import LEVELS
-from analysis.table_files import cell
-from analysis.tables import text_table
+from analysis.estimation.estimates import CONFIDENCE
+from analysis.estimation.quantities import HOLDS
+from analysis.formats.named_numbers import finite
+from analysis.formats.released_keys import LEVELS
+from analysis.formats.table_files import cell
+from analysis.formats.tables import text_table
+from analysis.storage.likely import ArmDraws, Gain
 from compat.posterior import ADDED, PosteriorEstimate
 from compat.printed_answer import Summary
 from compat.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
 from environment import frameworks
 from environment.parameters import expanded, schema
-from experiments.parameter_sets import fixed_keys, ordered_draws
-from experiments.scenario import Scenario
-from experiments.violators import describe_violator
+from experiments.settings.scenario import Scenario
+from experiments.settings.violators import describe_violator
+from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
 
 MOST = 5
 

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 
 from analysis.documents.report.replay import ReplayCommands
 from analysis.documents.report.report_data import ReportContext, report_context
-from analysis.point_columns import with_cells
+from analysis.formats.point_columns import with_cells
 from compat.study_tables import StudyTables
 
 if TYPE_CHECKING:
     import pandas as pd
 
-    from analysis.results_folder import ResultsFolder
+    from analysis.storage.results_folder import ResultsFolder
 
 
 class ReportData(ReportContext, StudyTables):  # type: ignore[override]

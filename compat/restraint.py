@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from analysis.survival.restraint import Restraint, restraint_from_logs
-from experiments.restraint_runs import restraint_logs
+from experiments.direct_runs.restraint_runs import restraint_logs
 
 if TYPE_CHECKING:
-    from experiments.scenario import Scenario
+    from experiments.settings.scenario import Scenario
 
 
 def simulate_restraint(scenario: Scenario, seed: int, runs: int) -> Restraint:

@@ -1,4 +1,4 @@
-"""The number formats and sentences of release 0.3.0, for programs that import them; see `analysis.study_answer`."""
+"""The number formats and sentences of release 0.3.0; see `analysis.answers.study_answer`."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from analysis.effects.reach import ATTACKS
-from analysis.likely import Gain
-from analysis.quantities import HOLDS, QUANTITIES, format_quantity
+from analysis.estimation.quantities import HOLDS, QUANTITIES, format_quantity
+from analysis.storage.likely import Gain
 from compat.posterior import ADDED, ALONE, GAINED, PosteriorDraws, PosteriorEstimate
 from environment.formatting import between, fixed
-from experiments.scenario import Scenario, ukraine_acts_first
+from experiments.settings.scenario import Scenario, ukraine_acts_first
 
 NOT_KNOWN = "-"
 WAR, LIKELY = "war", "likely range "
@@ -97,7 +97,7 @@ class Shown:
 
 
 type Numbers = Mapping[str, Shown]
-"""The numbers of a design point, by the keys of `analysis.likely.Gain.guesses`."""
+"""The numbers of a design point, by the keys of `analysis.storage.likely.Gain.guesses`."""
 
 
 def guessed(gain: Gain) -> dict[str, Shown]:

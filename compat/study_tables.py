@@ -9,23 +9,23 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.conclusion import Draft
 from analysis.effects.study_tables import differences_view
-from analysis.estimate_table import MONITORING_ONLY, OWN, EstimateTable
-from analysis.likely import stored_difference
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, EstimateTable
 from analysis.results import Results
-from analysis.results_folder import ukraine_alone_frame
+from analysis.storage.conclusion import Draft
+from analysis.storage.likely import stored_difference
+from analysis.storage.results_folder import ukraine_alone_frame
 from environment.framework_names import UKRAINE_ACTS
-from experiments.design import OBSERVE_ONLY
+from experiments.designs.design import OBSERVE_ONLY
 from experiments.running.in_memory import group_records, simulate_groups
-from experiments.scenario import Scenario, has_same_baselines
+from experiments.settings.scenario import Scenario, has_same_baselines
 from experiments.sweep import design_of
 
 if TYPE_CHECKING:
     from analysis.closed_forms import ClosedForms
-    from analysis.likely import Gain
-    from analysis.quantities import Runs
-    from experiments.study import Study
+    from analysis.estimation.quantities import Runs
+    from analysis.storage.likely import Gain
+    from experiments.designs.study import Study
 
 RENAMED = {"effects": "all_effects", "headline": "levels", "runs": "core_runs"}
 """The attributes that `Results` has under another name."""
@@ -63,7 +63,7 @@ class StudyTables:
 
 
 class Estimates(Draft, StudyTables):
-    """The tables and figures of the stored runs of a sweep; use `analysis.conclusion.Draft` instead."""
+    """The tables and figures of the stored runs of a sweep; use `analysis.storage.conclusion.Draft` instead."""
 
     def __init__(
         self,

@@ -9,8 +9,8 @@ from functools import cached_property
 from typing import Any
 
 from analysis.documents.printed_sweep import wrapped
-from analysis.likely import Gain
-from analysis.quantities import YEAR
+from analysis.estimation.quantities import YEAR
+from analysis.storage.likely import Gain
 from api.changes import candidates
 from commands.options import Options, offered
 from commands.stopping import PART
@@ -21,10 +21,10 @@ from compat.shown import guessed
 from compat.study_tables import has_own_clauses
 from environment.errors import BadInput
 from environment.parameters import expanded
+from experiments.designs.study import Study, override
 from experiments.engines import custom_parties
 from experiments.running.progress import above_bars
-from experiments.scenario import Scenario, is_left_to_ukraine, ukraine_acts_first
-from experiments.study import Study, override
+from experiments.settings.scenario import Scenario, is_left_to_ukraine, ukraine_acts_first
 from experiments.sweep import scenario_at
 
 FEWEST, USUAL_RUNS = 20, 100

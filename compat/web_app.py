@@ -9,16 +9,24 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from analysis.estimates import Floats, Paired
-from analysis.likely import Gain
-from analysis.quantities import COMMITMENTS_KEPT, HOLDS, QUANTITIES, YEAR, Arm, estimate, estimate_change
+from analysis.estimation.estimates import Floats, Paired
+from analysis.estimation.quantities import (
+    COMMITMENTS_KEPT,
+    HOLDS,
+    QUANTITIES,
+    YEAR,
+    Arm,
+    estimate,
+    estimate_change,
+)
+from analysis.storage.likely import Gain
 from compat.likely import RUNS, Simulator, three_arms
 from compat.posterior import ACTS, ADDED, ALONE, GAINED, PosteriorEstimate
 from environment.formatting import format_points
 from experiments.compiled import simulate_many
-from experiments.parameter_sets import BLOCK
-from experiments.scenario import Scenario, partner_tiers
-from experiments.study import DEFAULT_SEED
+from experiments.designs.study import DEFAULT_SEED
+from experiments.settings.scenario import Scenario, partner_tiers
+from experiments.uncertainty.parameter_sets import BLOCK
 from page.estimates import Known, as_json, yearly_violations
 from page.first_section import DAYS, Stored, headline
 from page.grid import picture_data, position_data, simulate_versions

@@ -1,7 +1,8 @@
 """Read the settings for single states and the scheduled changes from a scenario's values.
 
 These settings are optional: a scenario's values contain only those that were given, under the keys
-``state.ISO3.FIELD`` and ``schedule.NAME.FIELD``. `experiments.what_ifs` checks them and writes them in this form.
+``state.ISO3.FIELD`` and ``schedule.NAME.FIELD``. `experiments.settings.what_ifs` checks them and writes them in this
+form.
 """
 
 from __future__ import annotations

@@ -8,7 +8,7 @@ from environment.compiled_scenario import MAX_TIERS
 from environment.compiler.kernel import rules_digest
 from environment.outcomes import Outcome, Totals, outcome_row
 from environment.rules.draws import DAY
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 
 
 def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Outcome]:

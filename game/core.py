@@ -14,7 +14,7 @@ from environment.formatting import listed
 from environment.log import Row
 from environment.outcomes import Outcome
 from environment.plain_values import plain_arguments, whole_number
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from game import orders, records, wording
 from game.debrief import Course, Debrief, debrief
 from game.decision import Decision, wrapped

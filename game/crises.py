@@ -14,7 +14,7 @@ from environment.errors import BadInput
 from environment.log import Event
 from environment.rules.draws import DAY, HOUR
 from environment.state import ATTACK
-from experiments.parameter_sets import BLOCK
+from experiments.uncertainty.parameter_sets import BLOCK
 from game.core import SEARCHED, Game
 from game.orders import is_crisis
 from game.seats import Question

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from analysis.answer import Answer
+from analysis.answers.answer import Answer
 from environment import questions
 from environment.compiled_scenario import RUSSIA
 from environment.events.endings import SURVIVED

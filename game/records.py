@@ -15,9 +15,9 @@ from environment.outcomes import Outcome
 from environment.plain_values import plain_settings
 from environment.rules.draws import HOUR
 from environment.user_files import check_suffix, user_path, write_file
-from experiments import scenario as scenarios
-from experiments.identity import SELECTABLE, SEMANTICS
-from experiments.keys import overridden
+from experiments.settings import scenario as scenarios
+from experiments.settings.keys import overridden
+from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from game import wording
 from game.news import when
 from game.orders import Order, checked_orders

@@ -28,8 +28,8 @@ from environment.parties import DECLINE, Call, Outlook, Reply, Situation
 from environment.rules.draws import HOUR, milliseconds
 from environment.state import ATTACK
 from experiments.compiled import NO_ROOM, TOTALS, packed
-from experiments.payoffs import built_in_rates, payoff_without_credit, payoffs, pays_utility_only
-from experiments.scenario import Scenario
+from experiments.direct_runs.payoffs import built_in_rates, payoff_without_credit, payoffs, pays_utility_only
+from experiments.settings.scenario import Scenario
 from game.seats import EACH, OPTIONS, SIDES, Question, members
 
 PAUSED = -1

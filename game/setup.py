@@ -11,13 +11,13 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_settings
-from experiments import scenario as scenarios
-from experiments.earlier_versions import KEY as MODEL_VERSION
-from experiments.identity import SEMANTICS
-from experiments.keys import with_keywords
-from experiments.keywords import split_keywords
-from experiments.parameter_sets import replication_scenario
-from experiments.plain_names import stored_framework
+from experiments.settings import scenario as scenarios
+from experiments.settings.keys import with_keywords
+from experiments.settings.keywords import split_keywords
+from experiments.settings.plain_names import stored_framework
+from experiments.uncertainty.parameter_sets import replication_scenario
+from experiments.versioning.earlier_versions import KEY as MODEL_VERSION
+from experiments.versioning.identity import SEMANTICS
 from game.orders import Order, checked_orders
 from game.records import LATEST, MODELS, SWITCHES, VERSION
 from game.seats import checked_seats

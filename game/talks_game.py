@@ -17,10 +17,10 @@ from environment.formatting import listed
 from environment.plain_values import whole_number
 from environment.talks.front import WEEK, Front
 from environment.talks.packages import PRINCIPALS
-from experiments.earlier_versions import checked_version
-from experiments.identity import SEMANTICS
 from experiments.running.warmup import warm_at_first_use
 from experiments.talks.one_package import drawn_preferences, draws_of
+from experiments.versioning.earlier_versions import checked_version
+from experiments.versioning.identity import SEMANTICS
 from game import crises, records
 from game.core import Game
 from game.decision import wrapped

@@ -13,21 +13,29 @@ from typing import NamedTuple
 import numpy as np
 
 from agents.talks.preferences import Floats
-from analysis.estimates import Estimate
-from analysis.quantities import ATTACKS, LASTS, QUANTITIES, Arm, columns_needed, estimate, estimate_change
-from analysis.residuals import RESIDUAL_COLUMNS
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import (
+    ATTACKS,
+    LASTS,
+    QUANTITIES,
+    Arm,
+    columns_needed,
+    estimate,
+    estimate_change,
+)
+from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
 from environment.formatting import listed
 from environment.talks.packages import Space, code_of
-from experiments import earlier_versions
-from experiments.identity import SEMANTICS
-from experiments.parameter_sets import COLUMN
-from experiments.scenario import Scenario
-from experiments.study import DEFAULT_SEED
+from experiments.designs.study import DEFAULT_SEED
+from experiments.settings.scenario import Scenario
 from experiments.talks import terms
 from experiments.talks.engine import worth_of
 from experiments.talks.one_package import FLEXIBLE, calibrated_runs
 from experiments.talks.setting import Setting, resolve_talks
+from experiments.uncertainty.parameter_sets import COLUMN
+from experiments.versioning import earlier_versions
+from experiments.versioning.identity import SEMANTICS
 
 
 class Term(NamedTuple):

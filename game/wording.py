@@ -13,7 +13,7 @@ from environment.frameworks import load_measures
 from environment.log import STANCES
 from environment.parties import AT_START, CALLED, CAME, COMING, WILL_NOT
 from environment.state import ATTACK
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from game.news import LEVELS
 from game.orders import MODEL
 from game.seats import EACH, OPTIONS, Question, members

@@ -12,10 +12,10 @@ import numpy as np
 
 from analysis.documents.briefing.briefing_files import page
 from analysis.documents.briefing.shipped import load as stored_briefing
-from analysis.estimate_table import MONITORING_ONLY, OWN
-from analysis.estimates import Estimate
-from analysis.estimators import difference
-from analysis.quantities import (
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import difference
+from analysis.estimation.quantities import (
     HEADLINE,
     YEAR,
     Quantity,
@@ -31,10 +31,10 @@ from environment.parameters import COMBINED, VIOLATORS, Spec, devices_last, sche
 from environment.sentences import story
 from environment.toml_files import read_text
 from experiments.compiled import run
-from experiments.design import OBSERVE_ONLY
-from experiments.parameter_sets import ordered_draws
-from experiments.scenario import shipped, title_and_summary
-from experiments.violators import LOSS, violator_at
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.scenario import shipped, title_and_summary
+from experiments.settings.violators import LOSS, violator_at
+from experiments.uncertainty.parameter_sets import ordered_draws
 from page.estimates import RUNS, compared
 from page.request import MOST_DAYS, CeasefireRequest, baseline_request, own_framework
 

@@ -20,27 +20,27 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from analysis.atomic_folder import place_whole
-from analysis.estimate_table import MONITORING_ONLY, EstimateTable
+from analysis.answers.setting_words import describe_setup
+from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
+from analysis.estimation.quantities import LASTS, YEAR, describe_period
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
-from analysis.quantities import LASTS, YEAR, describe_period
-from analysis.setting_words import describe_setup
+from analysis.storage.atomic_folder import place_whole
 from environment.framework_names import PLAN
 from environment.framework_text import differences
 from environment.frameworks import caveats, load, shipped
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
-from experiments.model_record import digest_of
-from experiments.outdated import Key, current_key, describe
-from experiments.parameter_sets import (
+from experiments.designs.study import DEFAULT_SEED
+from experiments.storage.journal import journal
+from experiments.uncertainty.parameter_sets import (
     BLOCK,
     ordered_draws,
     over_sets,
     replication_scenario,
 )
-from experiments.storage.journal import journal
-from experiments.study import DEFAULT_SEED
+from experiments.versioning.model_record import digest_of
+from experiments.versioning.outdated import Key, current_key, describe
 from page.deterrence import SETS, deterrence_data
 from page.document import DATA
 from page.estimates import RUNS as RUNS
@@ -243,7 +243,7 @@ def _key(runs: int) -> Key:
 
 
 def fingerprint() -> str:
-    """Return a digest of the key that precomputed answers would have now (`experiments.outdated`)."""
+    """Return a digest of the key that precomputed answers would have now (`experiments.versioning.outdated`)."""
     return digest_of(_key(RUNS))
 
 

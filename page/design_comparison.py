@@ -8,10 +8,10 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from analysis.estimate_table import WAR, EstimateTable
-from analysis.estimates import Estimate
-from analysis.estimators import difference
-from analysis.quantities import HOLDS
+from analysis.estimation.estimate_table import WAR, EstimateTable
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import difference
+from analysis.estimation.quantities import HOLDS
 from environment.formatting import format_points, percent_digits
 from page.estimates import RUNS, arms_of, compared, row_as_json
 from page.explainer import SHORT_TITLES, survival_text

@@ -15,11 +15,11 @@ from typing import Any
 import numpy as np
 
 from agents.russia import Russia
-from analysis.estimates import Floats, Paired
+from analysis.estimation.estimates import Floats, Paired
 from environment.model import CeasefireModel
 from environment.parties import Situation
 from experiments.compose import Composition
-from experiments.parameter_sets import BLOCK
+from experiments.uncertainty.parameter_sets import BLOCK
 from page.estimates import as_json
 from page.first_section import ARM_LABELS
 from page.grid import arm_requests

@@ -15,7 +15,7 @@ import jinja2
 
 from environment import frameworks, tables
 from environment.framework_names import PLAN
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from packaging_support.names import VERSION
 from page import explainer
 from page.design_form import design_form

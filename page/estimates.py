@@ -8,18 +8,25 @@ from typing import Any
 
 import numpy as np
 
-from analysis.estimate_table import ATTACKS, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
-from analysis.estimates import Estimate
-from analysis.estimators import difference
-from analysis.quantities import COMMITMENTS_KEPT, HOLDS, Arm
+from analysis.estimation.estimate_table import (
+    ATTACKS,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    WAR,
+    EstimateTable,
+)
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import difference
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, Arm
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
 from environment.formatting import format_points
 from environment.framework_names import PLAN
 from environment.frameworks import caveats, shipped
-from experiments.parameter_sets import COLUMN
-from experiments.study import DEFAULT_SEED, override
+from experiments.designs.study import DEFAULT_SEED, override
 from experiments.sweep import COMPARE_RUNS
+from experiments.uncertainty.parameter_sets import COLUMN
 from page.request import CeasefireRequest
 
 RUNS = COMPARE_RUNS

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from experiments.earlier_versions import checked_version
-from experiments.identity import SEMANTICS
+from experiments.versioning.earlier_versions import checked_version
+from experiments.versioning.identity import SEMANTICS
 from game.exercise import precomputed
 from game.exercise.parts import Exercise
 from game.exercise.screens import Part

@@ -12,8 +12,8 @@ from typing import Any
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
-from analysis.atomic_folder import place_whole, refuse_others
 from analysis.figures.frame import house_style, rendered
+from analysis.storage.atomic_folder import place_whole, refuse_others
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from experiments.running.warmup import warm

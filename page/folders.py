@@ -7,22 +7,22 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from analysis.answer import assuming
+from analysis.answers.answer import assuming
+from analysis.answers.setting_words import describe_study
 from analysis.effects.study_tables import rows_of_own_violator
-from analysis.estimate_table import FIXED
-from analysis.quantities import (
+from analysis.estimation.estimate_table import FIXED
+from analysis.estimation.quantities import (
     HEADLINE,
     describe_period,
     format_quantity,
 )
 from analysis.results import Results
-from analysis.setting_words import describe_study
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
-from experiments.design import run_again
-from experiments.identity import SHORT
-from experiments.parameter_sets import calibrated_digest
+from experiments.designs.design import run_again
 from experiments.storage.folder import is_ours
+from experiments.uncertainty.parameter_sets import calibrated_digest
+from experiments.versioning.identity import SHORT
 from page.request import CeasefireRequest
 
 MOST_POINTS, MOST_FOLDERS = 500, 200

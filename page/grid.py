@@ -18,9 +18,9 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy import optimize, stats
 
-from analysis.estimate_table import WAR
-from analysis.estimates import CONFIDENCE, Floats, Paired
-from analysis.quantities import (
+from analysis.estimation.estimate_table import WAR
+from analysis.estimation.estimates import CONFIDENCE, Floats, Paired
+from analysis.estimation.quantities import (
     COMMITMENTS_KEPT,
     HOLDS,
     LASTS,
@@ -33,11 +33,11 @@ from analysis.quantities import (
 from environment.framework_names import UKRAINE_ACTS
 from environment.log import ENDINGS
 from experiments.compiled import simulate_many
-from experiments.design import OBSERVE_ONLY
-from experiments.parameter_sets import BLOCK, COLUMN, conditional_draws
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.study import DEFAULT_SEED
 from experiments.running.workers import processors
-from experiments.scenario import Scenario
-from experiments.study import DEFAULT_SEED
+from experiments.settings.scenario import Scenario
+from experiments.uncertainty.parameter_sets import BLOCK, COLUMN, conditional_draws
 from page.estimates import ARMS, Known, arms_of, as_json, compared, intervals
 from page.first_section import CONTROLS, DAYS, SQUARES, USUAL
 from page.request import CeasefireRequest, baseline_request

@@ -20,7 +20,7 @@ from environment.framework_names import PLAN
 from environment.log import STANCES
 from environment.model import CeasefireModel
 from environment.parameters import VIOLATORS
-from experiments.plain_names import CALIBRATED
+from experiments.settings.plain_names import CALIBRATED
 from page import mesa_pictures as pictures
 from page.mesa_model import DashboardModel
 from page.mesa_pictures import PICKED

@@ -16,7 +16,7 @@ from mesa.visualization.utils import update_counter
 
 from environment.errors import BadInput
 from environment.model import CeasefireModel
-from experiments.own_party import named_in_file
+from experiments.settings.own_party import named_in_file
 
 type Draw = Callable[[CeasefireModel], Any]
 _panels: list[tuple[str, Draw]] = []

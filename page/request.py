@@ -23,13 +23,18 @@ from environment.frameworks import Framework
 from environment.log import record
 from environment.parameters import Value, schema
 from experiments.compiled import run, simulate_many
-from experiments.design import OBSERVE_ONLY
-from experiments.keys import refuse_two_names
-from experiments.parameter_sets import conditional_draws, ordered_draws, over_sets, replication_scenario
-from experiments.plain_names import stored_framework
-from experiments.scenario import Scenario, resolve, shipped
-from experiments.study import Study, override
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.study import Study, override
+from experiments.settings.keys import refuse_two_names
+from experiments.settings.plain_names import stored_framework
+from experiments.settings.scenario import Scenario, resolve, shipped
 from experiments.sweep import design_of
+from experiments.uncertainty.parameter_sets import (
+    conditional_draws,
+    ordered_draws,
+    over_sets,
+    replication_scenario,
+)
 from page.playback import Playback, idle
 
 BASELINE = "baseline"

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from experiments.compiled import simulate_many
-from experiments.parameter_sets import over_sets
+from experiments.uncertainty.parameter_sets import over_sets
 from page.request import CeasefireRequest, explanation, playback
 
 CANDIDATES = 10

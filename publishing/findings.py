@@ -12,14 +12,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.study_answer import StudyAnswer
 from analysis.figures.estimates import NAME, draw_estimates
+from analysis.formats.tables import text_table
 from analysis.results import Results
-from analysis.study_answer import StudyAnswer
-from analysis.tables import text_table
 from environment.framework_names import PLAN
-from experiments.identity import SEMANTICS
-from experiments.study import DEFAULT_SEED
-from experiments.study_model import DEFAULT_RUNS
+from experiments.designs.study import DEFAULT_SEED
+from experiments.designs.study_model import DEFAULT_RUNS
+from experiments.versioning.identity import SEMANTICS
 from publishing.findings_map import response_map
 from publishing.paper.claims import ABSENT, NUMBERS, as_markdown, studies_of
 from publishing.paper.plan import STUDIES as STUDIES

@@ -8,10 +8,10 @@ from typing import Any
 import pandas as pd
 
 from analysis.effects.deterrence import PARTS
-from analysis.quantities import ENDS
+from analysis.estimation.quantities import ENDS
+from analysis.formats.table_files import csv_text
+from analysis.formats.tables import text_table
 from analysis.results import Results
-from analysis.table_files import csv_text
-from analysis.tables import text_table
 from experiments.sweep import design_of
 from publishing.findings import TEXTS, cited_numbers, study_figures
 from publishing.paper.committed import CommittedEstimates, with_provenance

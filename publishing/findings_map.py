@@ -8,7 +8,7 @@ import numpy as np
 from matplotlib.colors import LinearSegmentedColormap
 from matplotlib.figure import Figure
 
-from analysis.colours import Colour
+from analysis.figures.colours import Colour
 from analysis.figures.frame import captioned, house_style, panels
 from analysis.results import Results
 from environment.formatting import between, format_percent, format_points

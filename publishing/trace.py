@@ -13,7 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from analysis.changes import stored_changes
+from analysis.answers.changes import stored_changes
 from analysis.documents.report.main_table import ESTIMATES_FILE, recalculate
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.replay import K, replay_commands
@@ -29,16 +29,24 @@ from analysis.documents.report.report_tables import (
 )
 from analysis.documents.report.what_if import CHANGE_FILE, change_table
 from analysis.effects.deterrence import PARTS
-from analysis.named_numbers import ENDINGS, JSON, NamedEstimate, Selector, macros, read_numbers, registry
-from analysis.results_folder import ResultsFolder, group_of, open_unchecked
-from analysis.tables import Table
+from analysis.formats.named_numbers import (
+    ENDINGS,
+    JSON,
+    NamedEstimate,
+    Selector,
+    macros,
+    read_numbers,
+    registry,
+)
+from analysis.formats.tables import Table
+from analysis.storage.results_folder import ResultsFolder, group_of, open_unchecked
 from environment.errors import BadInput, CeasefireError, nearest
 from environment.formatting import BRACKETS, exact
-from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import CHANGED, LEDGER, RUNS, is_shard
 from experiments.storage.manifest import REPORT
+from experiments.versioning.identity import SEMANTICS, describe_model_version, is_reproducible
 from publishing.paper.archive import files_of_paper
 from publishing.paper.earlier_results import EARLIER, count_verdicts
 from publishing.paper.paper_numbers import closed_forms, likely_numbers, study_numbers

@@ -149,7 +149,7 @@ def _no_waiting_for_the_disk() -> Iterator[None]:
 @pytest.fixture(scope="session", autouse=True)
 def _git_asked_once() -> Iterator[None]:
     """Ask Git about this checkout only once. In a fresh clone, that takes longer than a small sweep."""
-    from experiments import plan
+    from experiments.running import plan
 
     checkout, ask = plan.ROOT, plan._git
     answer = cache(ask)

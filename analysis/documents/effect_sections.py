@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.answers.labels import improvement_sign
 from analysis.documents.printed_sweep import (
     headline_note,
 )
@@ -22,14 +23,13 @@ from analysis.effects.contrasts import CONTROL, MOST_POINTS, PAIRS
 from analysis.effects.deterrence import as_improvements, has_parts
 from analysis.effects.heterogeneity import MOST_PERMUTED
 from analysis.effects.reach_text import describe_target, reach_sentence
-from analysis.estimate_table import ATTACKS, CALIBRATED
-from analysis.estimates import CONFIDENCE, FEW
-from analysis.labels import improvement_sign
-from analysis.point_columns import Row
-from analysis.quantities import ENDS, HEADLINE, HOLDS, QUANTITIES, describe_period, format_measure
+from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
+from analysis.estimation.estimates import CONFIDENCE, FEW
+from analysis.estimation.quantities import ENDS, HEADLINE, HOLDS, QUANTITIES, describe_period, format_measure
+from analysis.formats.point_columns import Row
+from analysis.formats.table_files import cell
+from analysis.formats.tables import Columns, Table, json_rows, narrow_head
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
-from analysis.table_files import cell
-from analysis.tables import Columns, Table, json_rows, narrow_head
 from environment.formatting import MISSING, fixed, format_points, typeset
 
 if TYPE_CHECKING:

@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answer import Answer
+from analysis.answers.answer import Answer
+from analysis.answers.labels import RELIABILITY, describe_key, improvement_sign
+from analysis.answers.phrases import capital
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
-from analysis.estimate_table import WAR
-from analysis.estimates import CONFIDENCE, Estimate
-from analysis.labels import RELIABILITY, describe_key, improvement_sign
-from analysis.phrases import capital
-from analysis.quantities import VIOLENCE
-from analysis.residuals import NO_RESIDUALS
+from analysis.estimation.estimate_table import WAR
+from analysis.estimation.estimates import CONFIDENCE, Estimate
+from analysis.estimation.quantities import VIOLENCE
+from analysis.estimation.residuals import NO_RESIDUALS
 from environment.formatting import between, format_percent, format_points
 
 if TYPE_CHECKING:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from analysis.estimate_table import UKRAINE_ALONE
-from analysis.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
+from analysis.answers.study_answer import Line, StudyAnswer
+from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
+from analysis.formats.tables import text_table
 from analysis.sensitivity.harm import ENDINGS
 from analysis.sensitivity.uncertainty import Uncertainty
-from analysis.study_answer import Line, StudyAnswer
-from analysis.tables import text_table
 from environment.formatting import between, filled, fixed, format_percent, format_points
 
 MOST_MARKERS = 8

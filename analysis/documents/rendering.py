@@ -14,8 +14,8 @@ from typing import Any, Literal
 
 import jinja2
 
+from analysis.answers.labels import describe_key
 from analysis.figures.frame import words_in
-from analysis.labels import describe_key
 from environment.errors import CeasefireError, RunFailed
 from environment.extras import how_to_install
 

@@ -22,7 +22,7 @@ import pandas as pd
 from scipy import special
 
 from analysis.effects.panel import SCALES, Panel, paired_estimates
-from analysis.estimates import (
+from analysis.estimation.estimates import (
     CONFIDENCE,
     Floats,
     Paired,

@@ -1,7 +1,7 @@
 """Estimate deterrence effects, their parts and the added risk of direct war from stored runs.
 
-Outcomes are adjusted for variance reduction (`analysis.residuals`). All estimates are paired: a replication counts only
-if it is complete in every arm of its design point.
+Outcomes are adjusted for variance reduction (`analysis.estimation.residuals`). All estimates are paired: a replication
+counts only if it is complete in every arm of its design point.
 
 The arms are nested. A0 has monitoring only. In A1, Russia weighs the response when an opportunity arises, and in A2
 also when it reviews a violation. A3 is the full framework. The falls from each arm to the next are general deterrence,
@@ -20,7 +20,8 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.estimates import (
+from analysis.answers.labels import improvement_sign
+from analysis.estimation.estimates import (
     CONFIDENCE,
     FEW,
     NO_CLUSTERED_INTERVAL,
@@ -34,21 +35,20 @@ from analysis.estimates import (
     clustered_estimate,
     rare_event_interval,
 )
-from analysis.labels import improvement_sign
-from analysis.point_columns import joined, place_cells
-from analysis.quantities import blocks_of, common_replications, select_runs
-from analysis.residuals import MOST_PER_EXCHANGE, RESIDUALS, WarRisk, adjusted_outcome, war_risk
-from analysis.table_files import csv_text
+from analysis.estimation.quantities import blocks_of, common_replications, select_runs
+from analysis.estimation.residuals import MOST_PER_EXCHANGE, RESIDUALS, WarRisk, adjusted_outcome, war_risk
+from analysis.formats.point_columns import joined, place_cells
+from analysis.formats.table_files import csv_text
 from environment.errors import BadInput, nearest
-from experiments.design import FULL, OBSERVE_ONLY
+from experiments.designs.design import FULL, OBSERVE_ONLY
+from experiments.designs.study import NESTED
 from experiments.running.progress import if_long
-from experiments.study import NESTED
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from analysis.quantities import Runs
-    from experiments.study import Study
+    from analysis.estimation.quantities import Runs
+    from experiments.designs.study import Study
 
 COLUMNS = (
     "framework",
@@ -90,7 +90,7 @@ def relative_fall(
     few
         The minimum effective number of pairs for an interval.
     blocks
-        The block of each replication (`analysis.quantities.blocks_of`), here and in the functions below.
+        The block of each replication (`analysis.estimation.quantities.blocks_of`), here and in the functions below.
 
     Returns
     -------
@@ -211,7 +211,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     runs
         Runs as `experiments.storage.store.load` gives them.
     parameters
-        The parameters varied; each has a column (`analysis.point_columns.place_cells`).
+        The parameters varied; each has a column (`analysis.formats.point_columns.place_cells`).
     outcomes
         The primary one first. An effect above 0 is a fall.
 

@@ -19,7 +19,7 @@ from scipy import special
 
 from analysis.effects.contrasts import SEED, p_values
 from analysis.effects.panel import Panel, paired_estimates
-from analysis.estimates import (
+from analysis.estimation.estimates import (
     FEW,
     Floats,
     Paired,

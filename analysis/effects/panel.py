@@ -1,7 +1,7 @@
 """Arrange a sweep's runs as a panel of replications by design points.
 
-With the influences of all points side by side (`analysis.estimates.Paired`), any difference, sum or test of several
-effects accounts for the covariance from common random numbers.
+With the influences of all points side by side (`analysis.estimation.estimates.Paired`), any difference, sum or test of
+several effects accounts for the covariance from common random numbers.
 """
 
 from __future__ import annotations
@@ -15,22 +15,22 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import DIRECT_WAR, arms_by_point
-from analysis.estimates import (
+from analysis.estimation.estimates import (
     Blocks,
     Floats,
     Paired,
 )
-from analysis.quantities import BLOCK_COLUMN, blocks_of, common_replications
-from analysis.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
-from analysis.table_files import cell
+from analysis.estimation.quantities import BLOCK_COLUMN, blocks_of, common_replications
+from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
+from analysis.formats.table_files import cell
 from environment.errors import BadInput, nearest
-from experiments.design import FULL, OBSERVE_ONLY
-from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.designs.design import FULL, OBSERVE_ONLY
+from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from analysis.quantities import Runs
+    from analysis.estimation.quantities import Runs
 
 DAYS = "days_survived"
 SCALES = ("difference", "log_ratio", "effect")
@@ -56,7 +56,7 @@ class Panel:
         The n replication numbers.
     treated, control
         For each outcome, its (n, p) values under the framework and with monitoring only, adjusted for variance
-        reduction (`analysis.residuals`). The key ``direct_war`` has the risk of direct war.
+        reduction (`analysis.estimation.residuals`). The key ``direct_war`` has the risk of direct war.
     compensated
         Whether the runs had residuals for that adjustment.
     blocks

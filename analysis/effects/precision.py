@@ -14,7 +14,7 @@ import pandas as pd
 from scipy import special
 
 from analysis.effects.panel import Panel, paired_estimates
-from analysis.estimates import (
+from analysis.estimation.estimates import (
     CONFIDENCE,
     FEWEST_BLOCKS,
     NOTHING,
@@ -35,7 +35,7 @@ def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
     Parameters
     ----------
     influence
-        The influence of each pair of a pilot sample (`analysis.estimates.Paired`).
+        The influence of each pair of a pilot sample (`analysis.estimation.estimates.Paired`).
     width
         Width of the interval, above 0.
     block

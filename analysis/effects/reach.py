@@ -1,8 +1,8 @@
 """Find the value of a swept parameter at which an outcome improves by a target share.
 
-The effect at each tested value is a paired ratio of means, adjusted for variance reduction (`analysis.residuals`), and
-is interpolated linearly between values. The interval is a percentile bootstrap over whole replications, or over blocks
-for calibrated runs. A threshold outside the tested range is reported as such.
+The effect at each tested value is a paired ratio of means, adjusted for variance reduction
+(`analysis.estimation.residuals`), and is interpolated linearly between values. The interval is a percentile bootstrap
+over whole replications, or over blocks for calibrated runs. A threshold outside the tested range is reported as such.
 """
 
 from __future__ import annotations
@@ -16,21 +16,28 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
+from analysis.answers.labels import improvement_sign
 from analysis.effects.deterrence import arms_by_point
 from analysis.effects.study_tables import typed_arms
-from analysis.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
-from analysis.labels import improvement_sign
-from analysis.quantities import COMMITMENTS_KEPT, ENDS, QUANTITIES, Arm, blocks_of, common_replications
-from analysis.residuals import adjusted_outcome
-from analysis.table_files import cell
+from analysis.estimation.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
+from analysis.estimation.quantities import (
+    COMMITMENTS_KEPT,
+    ENDS,
+    QUANTITIES,
+    Arm,
+    blocks_of,
+    common_replications,
+)
+from analysis.estimation.residuals import adjusted_outcome
+from analysis.formats.table_files import cell
 from environment.parameters import VIOLATORS
-from experiments.design import FULL, OBSERVE_ONLY
-from experiments.violators import LOSS
+from experiments.designs.design import FULL, OBSERVE_ONLY
+from experiments.settings.violators import LOSS
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from analysis.quantities import Runs
+    from analysis.estimation.quantities import Runs
 
 ATTACKS = "attacks"
 """Key of major attacks per year in force, which can be analysed like an outcome."""

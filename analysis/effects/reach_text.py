@@ -8,9 +8,15 @@ from typing import Any
 
 import pandas as pd
 
+from analysis.answers.labels import (
+    RELIABILITY,
+    describe_incentive,
+    describe_key,
+    format_parameter,
+    improvement_sign,
+)
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NOWHERE, TOO_FEW
-from analysis.labels import RELIABILITY, describe_incentive, describe_key, format_parameter, improvement_sign
-from analysis.quantities import COMMITMENTS_KEPT, ENDS
+from analysis.estimation.quantities import COMMITMENTS_KEPT, ENDS
 from environment.formatting import estimated, format_points
 from environment.parameters import schema
 

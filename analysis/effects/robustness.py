@@ -18,7 +18,7 @@ from analysis.effects.panel import Panel, paired_estimates
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 
 STANDS, REVERSED, OPEN, NOTHING = "stands", "reversed", "cannot be told", ""

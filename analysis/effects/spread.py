@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import DIRECT_WAR
-from analysis.estimates import Floats
+from analysis.estimation.estimates import Floats
 
 PRIMARY, DAYS = "violence", "days_survived"
 

@@ -1,4 +1,4 @@
-"""Build the tables that a results folder publishes, as views of its estimates (`analysis.estimate_table`).
+"""Build the tables that a results folder publishes, as views of its estimates (`analysis.estimation.estimate_table`).
 
 Older results folders give only the quantities that their columns allow.
 """
@@ -15,8 +15,9 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.answers.labels import improvement_sign
 from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on
-from analysis.estimate_table import (
+from analysis.estimation.estimate_table import (
     CALIBRATED,
     MONITORING_ONLY,
     OWN,
@@ -24,11 +25,9 @@ from analysis.estimate_table import (
     EstimateTable,
     ukraine_alone_by_point,
 )
-from analysis.estimates import NOTHING, Estimate
-from analysis.estimators import difference, has_quantity
-from analysis.labels import improvement_sign
-from analysis.point_columns import place_cells
-from analysis.quantities import (
+from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.estimators import difference, has_quantity
+from analysis.estimation.quantities import (
     COMMITMENTS_KEPT,
     HEADLINE,
     HOLDS,
@@ -37,20 +36,21 @@ from analysis.quantities import (
     common_replications,
     describe_ceasefires,
 )
-from analysis.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
-from analysis.released_keys import LIKELY_ROWS as LIKELY_ROWS
-from analysis.table_files import cell
+from analysis.formats.point_columns import place_cells
+from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
+from analysis.formats.released_keys import LIKELY_ROWS as LIKELY_ROWS
+from analysis.formats.table_files import cell
 from environment.parameters import VIOLATORS
-from experiments.design import FULL, OBSERVE_ONLY, typed_arm
-from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
+from experiments.settings.violators import LOSS, violator_at
 from experiments.storage.layout import UKRAINE_ACTS_RUNS
-from experiments.violators import LOSS, violator_at
+from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:
-    from analysis.quantities import Runs
-    from experiments.study import Study
+    from analysis.estimation.quantities import Runs
+    from experiments.designs.study import Study
 
 
 def headline_rows(

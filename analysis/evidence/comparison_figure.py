@@ -9,7 +9,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.ticker import MaxNLocator
 
-from analysis.colours import BLACK, GREY, Colour
+from analysis.figures.colours import BLACK, GREY, Colour
 from analysis.figures.frame import caption_below, house_style, in_percent, plain, rendered
 
 CAPTION_WIDTH, TITLE_WIDTH = 118, 80

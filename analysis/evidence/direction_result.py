@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer
-from analysis.colours import GREY, Colour
+from analysis.answers.answer import Answer
+from analysis.answers.result import Result
 from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import ABSENT, DIVIDED, NOTHING, RETEST_MULTIPLE, RIGHT, UNCLEAR, WRONG
-from analysis.result import Result
-from analysis.table_files import csv_text, with_copies
-from analysis.tables import json_rows
+from analysis.figures.colours import GREY, Colour
+from analysis.formats.table_files import csv_text, with_copies
+from analysis.formats.tables import json_rows
 from environment.formatting import PARENTHESES, counted, estimated, listed
 from environment.user_files import write_files
 

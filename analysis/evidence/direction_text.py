@@ -21,7 +21,7 @@ from analysis.evidence.signs import (
     UNCLEAR,
     WRONG,
 )
-from analysis.tables import text_table
+from analysis.formats.tables import text_table
 from environment.formatting import estimated
 
 

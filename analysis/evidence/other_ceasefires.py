@@ -14,10 +14,10 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from analysis.estimates import proportion
+from analysis.estimation.estimates import proportion
 from analysis.evidence.pattern_runs import LOOSE, Floats, Runs, Task
 from environment.toml_files import read_toml
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 FILE = Path(__file__).with_name("other_ceasefires.toml")
 WINDOW = 30

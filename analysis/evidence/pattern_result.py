@@ -11,18 +11,18 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer
-from analysis.colours import GREY, Colour
+from analysis.answers.answer import Answer
+from analysis.answers.result import Result
 from analysis.evidence.other_ceasefires import wars_fit
 from analysis.evidence.pattern_runs import SURVIVAL_RUNS
-from analysis.result import Result
-from analysis.table_files import csv_text, with_copies
-from analysis.tables import Table, json_rows
+from analysis.figures.colours import GREY, Colour
+from analysis.formats.table_files import csv_text, with_copies
+from analysis.formats.tables import Table, json_rows
 from environment.formatting import PARENTHESES, estimated, listed
 from environment.user_files import write_files
-from experiments.identity import SEMANTICS
-from experiments.posterior import POSTERIOR
 from experiments.running.versions import CODE
+from experiments.uncertainty.posterior import POSTERIOR
+from experiments.versioning.identity import SEMANTICS
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

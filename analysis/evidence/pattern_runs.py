@@ -11,8 +11,8 @@ from numpy.typing import NDArray
 
 from environment.compiled_scenario import COUNTED_KM
 from environment.framework_names import PLAN
-from experiments.parameter_sets import blocks, replication_scenario
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
+from experiments.uncertainty.parameter_sets import blocks, replication_scenario
 
 type Floats = NDArray[np.float64]
 type Task = tuple[Scenario, int, int]

@@ -29,8 +29,8 @@ from environment.log import Event
 from environment.rules.draws import DAY
 from environment.sources import rules_digest
 from experiments.compiled import run
-from experiments.identity import SEMANTICS
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
+from experiments.versioning.identity import SEMANTICS
 
 FILE = Path(__file__).with_name("prediction.json")
 REGISTERED = {7: FILE, 9: FILE.with_name("prediction-9.json"), 10: FILE.with_name("prediction-10.json")}

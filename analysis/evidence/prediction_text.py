@@ -21,7 +21,7 @@ from analysis.evidence.prediction import (
     Prediction,
     case_of,
 )
-from analysis.tables import text_table
+from analysis.formats.tables import text_table
 from environment.formatting import listed
 
 GOOD_FAITH, BAD_FAITH = INTENTS

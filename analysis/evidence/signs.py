@@ -25,17 +25,17 @@ import pandas as pd
 from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
-from analysis.estimates import FEW, Estimate, Floats, Paired
-from analysis.estimates import NOTHING as NONE
-from analysis.quantities import YEAR
+from analysis.estimation.estimates import FEW, Estimate, Floats, Paired
+from analysis.estimation.estimates import NOTHING as NONE
+from analysis.estimation.quantities import YEAR
 from environment.errors import BadInput, nearest
 from environment.parameters import COMBINED, schema
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments.engines import ENGINES, load_engine
-from experiments.keys import refuse_two_names
-from experiments.scenario import Scenario, resolve
-from experiments.violators import LOSS
+from experiments.settings.keys import refuse_two_names
+from experiments.settings.scenario import Scenario, resolve
+from experiments.settings.violators import LOSS
 
 FILE = Path(__file__).with_name("signs.toml")
 TESTED_INCENTIVES = ("marginally", "strongly")

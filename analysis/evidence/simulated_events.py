@@ -16,7 +16,7 @@ from environment.parameters import expanded, level_names
 from environment.rules.draws import DAY
 from environment.tables import sectors
 from experiments.compiled import live_run, run, simulate_many
-from experiments.scenario import Scenario, read_patch, resolve, without_response
+from experiments.settings.scenario import Scenario, read_patch, resolve, without_response
 
 YEAR = 365
 KIND_OF_LEVEL = (0, 0, 1, 2, 3, 3)

@@ -10,8 +10,8 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
-from analysis.colours import Colour
 from analysis.effects.robustness import OPEN, REVERSED
+from analysis.figures.colours import Colour
 from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
 from analysis.figures.maps import COLOURS, DARK, LIGHT
 

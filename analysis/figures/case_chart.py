@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from matplotlib.transforms import ScaledTranslation, blended_transform_factory
 
-from analysis.answer import axes_or_new
-from analysis.cases import COLOURS, Case, End
-from analysis.colours import GREY
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.answers.answer import axes_or_new
+from analysis.answers.cases import COLOURS, Case, End
+from analysis.answers.phrases import capital
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.figures.colours import GREY
 from analysis.figures.frame import in_percent, plain
-from analysis.phrases import capital
 from environment.formatting import format_percent
 
 if TYPE_CHECKING:

@@ -10,10 +10,10 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
-from analysis.estimates import mean_estimate
+from analysis.answers.labels import describe_key
+from analysis.estimation.estimates import mean_estimate
+from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from analysis.figures.frame import captioned, house_style, panels, plain
-from analysis.labels import describe_key
 from analysis.sensitivity.drivers import Sensitivity, main_quantity, sensitivity_table
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, WAR
 

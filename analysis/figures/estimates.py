@@ -8,9 +8,13 @@ from typing import TYPE_CHECKING
 import numpy as np
 from matplotlib.figure import Figure
 
-from analysis.answer import RESIZABLE, assuming_briefly, axes_or_new
-from analysis.cases import COLOURS
-from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
+from analysis.answers.answer import RESIZABLE, assuming_briefly, axes_or_new
+from analysis.answers.cases import COLOURS
+from analysis.answers.labels import is_reliability
+from analysis.answers.phrases import capital
+from analysis.answers.ranking import Ranking
+from analysis.answers.study_answer import StudyAnswer
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
 from analysis.figures.case_chart import (
     WAR_HEAD,
     WIDTH,
@@ -21,10 +25,6 @@ from analysis.figures.case_chart import (
     plot_cases,
 )
 from analysis.figures.frame import house_style, in_percent, label_ends, plain, rendered
-from analysis.labels import is_reliability
-from analysis.phrases import capital
-from analysis.ranking import Ranking
-from analysis.study_answer import StudyAnswer
 from environment.formatting import format_percent
 
 if TYPE_CHECKING:

@@ -3,7 +3,8 @@
 Figures begin from matplotlib's own defaults and need no backend, so a user's `matplotlibrc` (text set by LaTeX, other
 fonts and sizes) and `MPLBACKEND` neither change nor break them.
 
-Colours come from `analysis.colours`. Markers and line styles carry each difference as well, for colour-blind readers.
+Colours come from `analysis.figures.colours`. Markers and line styles carry each difference as well, for colour-blind
+readers.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from matplotlib.axis import Axis
 from matplotlib.figure import Figure, SubFigure
 from matplotlib.ticker import PercentFormatter
 
-from analysis.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
+from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from environment.formatting import exact_digits
 from experiments.running.progress import MANY, if_long
 

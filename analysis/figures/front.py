@@ -10,12 +10,12 @@ import matplotlib as mpl
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.colours import GREY, PURPLE, Colour
+from analysis.figures.colours import GREY, PURPLE, Colour
 from analysis.figures.frame import captioned, house_style, in_percent, plain
 from analysis.figures.sweep import framework_titles
 
 if TYPE_CHECKING:
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 
 WIDTH, HEIGHT, CAPTION_WIDTH = 7.4, 4.8, 118

@@ -15,8 +15,10 @@ from matplotlib.colors import Normalize
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
-from analysis.colours import PURPLE
+from analysis.answers.labels import RELIABILITY, describe_key, format_parameter
 from analysis.effects.study_tables import rows_of_own_violator
+from analysis.estimation.quantities import HOLDS, describe_period
+from analysis.figures.colours import PURPLE
 from analysis.figures.frame import ExactPercent, caption_below, headline, house_style, panels, plain, rendered
 from analysis.figures.sweep import (
     StudyFrames,
@@ -28,19 +30,17 @@ from analysis.figures.sweep import (
     numeric_names,
     with_titles,
 )
-from analysis.labels import RELIABILITY, describe_key, format_parameter
-from analysis.point_columns import varied
-from analysis.quantities import HOLDS, describe_period
-from analysis.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
+from analysis.formats.point_columns import varied
+from analysis.formats.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
 from environment.formatting import format_percent, format_points
-from experiments.design import FULL
+from experiments.designs.design import FULL
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
     from analysis.closed_forms import ClosedForms
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
     type Floats = NDArray[np.float64]
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import textwrap
 from typing import TYPE_CHECKING
 
-from analysis.colours import GREY, Colour
+from analysis.answers.labels import VIOLATION_NAMES
+from analysis.figures.colours import GREY, Colour
 from analysis.figures.frame import plain
-from analysis.labels import VIOLATION_NAMES
 from analysis.one_run.history import CeasefireHistory
 from environment.frameworks import caveats
 

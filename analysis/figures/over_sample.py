@@ -9,11 +9,11 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.colours import GREY, PURPLE, Colour
+from analysis.answers.labels import describe_key
+from analysis.figures.colours import GREY, PURPLE, Colour
 from analysis.figures.frame import captioned, house_style, in_percent, plain
 from analysis.figures.sweep import Line, at_words, numeric_names
-from analysis.labels import describe_key
-from analysis.point_columns import place_text, varied
+from analysis.formats.point_columns import place_text, varied
 from analysis.sensitivity.outputs import EFFECT, WAR, Outputs
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 from environment.formatting import estimated

@@ -9,9 +9,9 @@ import numpy as np
 from matplotlib.figure import Figure
 from matplotlib.ticker import LogLocator, StrMethodFormatter
 
-from analysis.colours import Colour
 from analysis.effects.spread import NotableRun, empirical_distribution
-from analysis.estimates import Floats
+from analysis.estimation.estimates import Floats
+from analysis.figures.colours import Colour
 from analysis.figures.frame import POINT, arm_lines, caption_below, house_style, in_percent, plain, rendered
 from environment.formatting import fixed, listed
 

@@ -12,7 +12,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import FuncFormatter, LogLocator, NullFormatter
 
-from analysis.colours import BLACK, GREY, PURPLE, Colour
+from analysis.figures.colours import BLACK, GREY, PURPLE, Colour
 from analysis.figures.frame import arm_lines, captioned, house_style, in_percent, label_ends, panels, plain
 from analysis.figures.sweep import ACROSS, MOST_PANELS
 from analysis.survival.curves import CAUSES, TITLES

@@ -12,11 +12,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.colours import BLACK, GREEN, GREY, PURPLE, Colour
-from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
-from analysis.labels import (
+from analysis.answers.labels import (
     RELIABILITY,
     describe_key,
     format_parameter,
@@ -24,17 +20,21 @@ from analysis.labels import (
     improvement_sign,
     is_reliability,
 )
-from analysis.point_columns import AT, own_name, place_text, places, varied, with_cells
+from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
+from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
+from analysis.formats.point_columns import AT, own_name, place_text, places, varied, with_cells
 from environment.formatting import estimated, fixed
-from experiments.design import OBSERVE_ONLY
-from experiments.scenario import UKRAINE_ACTS
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.scenario import UKRAINE_ACTS
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
     from analysis.closed_forms import ClosedForms
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 SPLIT = (("general", BLACK, "o"), ("immediate", PURPLE, "s"), ("denial", GREEN, "D"))
 MOST_PANELS = 12

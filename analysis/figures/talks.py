@@ -11,11 +11,11 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from agents.talks.bargaining import Floats
-from analysis.colours import BLACK, GREEN, GREY, PURPLE, Colour
+from analysis.answers.labels import is_reliability
+from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
 from analysis.figures.frame import captioned, house_style, in_percent, label_ends, plain
 from analysis.figures.sweep import Line, at_words
-from analysis.labels import is_reliability
-from analysis.point_columns import varied
+from analysis.formats.point_columns import varied
 from analysis.talks.agreement import PAIRED_GAIN_COLUMN, WITH_TROOPS
 from environment.formatting import estimated
 

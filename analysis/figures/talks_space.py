@@ -12,7 +12,7 @@ from matplotlib.figure import Figure
 
 from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
-from analysis.colours import GREEN, GREY, Colour
+from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.figures.frame import captioned, house_style
 from analysis.figures.talks import set_title
 from analysis.talks.negotiation import POINTS, solutions

@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from analysis.estimation.quantities import HOLDS, QUANTITIES, format_quantity
 from analysis.one_run.history import (
     CeasefireHistory,
     Engine,
@@ -20,12 +21,11 @@ from analysis.one_run.history import (
     simulate_history,
 )
 from analysis.one_run.shortfall import shortfall
-from analysis.quantities import HOLDS, QUANTITIES, format_quantity
 from environment.compiler.kernel import PLAIN
 from environment.framework_names import PLAN
 from experiments.compiled import run, simulate_many
 from experiments.engines import custom_parties
-from experiments.scenario import Scenario, partner_tiers, resolve
+from experiments.settings.scenario import Scenario, partner_tiers, resolve
 
 RELIABLE = 0.9
 """The reliability of coalition states in the counterfactual with reliable partners."""
@@ -184,8 +184,8 @@ def negligible_change(scenario: Scenario) -> Mapping[str, Any]:
 def with_settings(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
     """Return a scenario with some settings changed.
 
-    A scenario from `experiments.parameter_sets.replication_scenario` keeps its parameter set, and one that was not
-    drawn can still be drawn.
+    A scenario from `experiments.uncertainty.parameter_sets.replication_scenario` keeps its parameter set, and one that
+    was not drawn can still be drawn.
     """
     version = {"model_version": scenario.model_version} if scenario.model_version else {}
     changed = resolve(
@@ -243,7 +243,9 @@ def chance_of_holding(ceasefire: CeasefireHistory, explanation: Explanation) -> 
     runs = min(MANY, round(MANY * YEAR / days))
     if PLAIN or custom_parties(scenario.values) or runs < FEWEST:
         return ""
-    from analysis.estimates import proportion  # loads SciPy, which is not needed if the cease-fire lasts
+    from analysis.estimation.estimates import (
+        proportion,  # loads SciPy, which is not needed if the cease-fire lasts
+    )
 
     def held(each: Scenario) -> str:
         endings = simulate_many(each, ceasefire.seed, range(runs))["ending"]

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from environment.log import Row, record
 from environment.outcomes import Outcome
 from experiments.compiled import run
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 
 type Event = Mapping[str, Any]
 """An event as `environment.log.record` gives it."""
@@ -377,8 +377,8 @@ def simulate_history(
 ) -> CeasefireHistory:
     """Run one cease-fire with the parameters of `scenario` as given, and read its log.
 
-    To replay a calibrated run, pass the result of `experiments.parameter_sets.replication_scenario`. Comparisons and
-    reruns that are derived from the history then keep its parameter set.
+    To replay a calibrated run, pass the result of `experiments.uncertainty.parameter_sets.replication_scenario`.
+    Comparisons and reruns that are derived from the history then keep its parameter set.
 
     Parameters
     ----------

@@ -17,7 +17,7 @@ from analysis.one_run.history import (
 from environment import tables
 from environment.formatting import format_points, told_apart
 from environment.frameworks import Tier
-from experiments.scenario import partner_tiers
+from experiments.settings.scenario import partner_tiers
 
 US = "United States"
 PROOF = ("proof", "speed")

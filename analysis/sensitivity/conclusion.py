@@ -10,14 +10,14 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
+from analysis.answers.labels import MORE_IS_BETTER, effect_label
 from analysis.effects.deterrence import effect_file
 from analysis.figures.drivers import draw_drivers, draw_screening
 from analysis.figures.over_sample import draw_over_sample
 from analysis.figures.sweep import marks_of
-from analysis.labels import MORE_IS_BETTER, effect_label
-from analysis.point_columns import with_cells
+from analysis.formats.point_columns import with_cells
+from analysis.formats.table_files import csv_text
 from analysis.results import Results
-from analysis.results_folder import open_unchecked, run_columns
 from analysis.sensitivity.drivers import (
     interactions_table,
     main_quantity,
@@ -29,16 +29,16 @@ from analysis.sensitivity.outputs import WAR, outputs
 from analysis.sensitivity.over_draws import band_rows, pooled_rows
 from analysis.sensitivity.regions import chance_sentence, region_sentence, regions, regions_table
 from analysis.sensitivity.reversals import LEVEL, reversal_lines, reversals, reversals_table
-from analysis.stored_tables import store_table, stored_runs
-from analysis.table_files import csv_text
-from experiments.sampling import ASSUMPTIONS
+from analysis.storage.results_folder import open_unchecked, run_columns
+from analysis.storage.stored_tables import store_table, stored_runs
+from experiments.designs.sampling import ASSUMPTIONS
+from experiments.designs.study import Study, stored_study
 from experiments.storage.folder import store_file, store_files
 from experiments.storage.points import read_points
-from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
     from analysis.sensitivity.outputs import Outputs
-    from experiments.sampling import Sample
+    from experiments.designs.sampling import Sample
 
 
 @dataclass(frozen=True)

@@ -9,18 +9,18 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.estimates import CONFIDENCE
-from analysis.labels import describe_key
+from analysis.answers.labels import describe_key
+from analysis.estimation.estimates import CONFIDENCE
+from analysis.formats.tables import Table
 from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, Outputs, grid_text
-from analysis.tables import Table
 from environment.formatting import estimated
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from experiments.sampling import Sample
+    from experiments.designs.sampling import Sample
 
 MOST_NAMED = 5
 """Number of top parameters that a figure's description names."""

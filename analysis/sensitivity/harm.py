@@ -9,10 +9,10 @@ from statistics import NormalDist
 import numpy as np
 import pandas as pd
 
-from analysis.estimates import CONFIDENCE, Floats, Paired
-from analysis.estimators import set_draws
-from analysis.quantities import HOLDS, YEAR, Arm, select_runs
-from experiments.parameter_sets import COLUMN
+from analysis.estimation.estimates import CONFIDENCE, Floats, Paired
+from analysis.estimation.estimators import set_draws
+from analysis.estimation.quantities import HOLDS, YEAR, Arm, select_runs
+from experiments.uncertainty.parameter_sets import COLUMN
 
 MARGIN = 0.05
 """Change in one-year survival beyond which the partners do harm or help. A few dozen runs cannot resolve less."""

@@ -28,7 +28,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.estimates import CONFIDENCE, Estimate
+from analysis.estimation.estimates import CONFIDENCE, Estimate
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

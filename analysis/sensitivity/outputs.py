@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
+from analysis.answers.labels import describe_key
 from analysis.effects.deterrence import DIRECT_WAR
-from analysis.labels import describe_key
-from analysis.residuals import adjusted_outcome
+from analysis.estimation.residuals import adjusted_outcome
 from environment.errors import RunFailed
-from experiments.design import OBSERVE_ONLY
-from experiments.sampling import DRAW, START
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.sampling import DRAW, START
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

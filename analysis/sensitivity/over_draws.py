@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import effect_rows
-from analysis.estimates import (
+from analysis.estimation.estimates import (
     CONFIDENCE,
     NOTHING,
     Estimate,
@@ -24,11 +24,11 @@ from analysis.estimates import (
     shrunk_quantiles,
     t_estimate,
 )
-from analysis.point_columns import place_columns
-from analysis.quantities import common_replications
-from analysis.residuals import RESIDUALS, adjusted_outcome, war_risk
+from analysis.estimation.quantities import common_replications
+from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, war_risk
+from analysis.formats.point_columns import place_columns
 from analysis.sensitivity.outputs import DRAWS, EFFECT, Outputs
-from experiments.design import OBSERVE_ONLY
+from experiments.designs.design import OBSERVE_ONLY
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

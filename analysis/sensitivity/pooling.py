@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pandas as pd
 
-from analysis.quantities import BLOCK_COLUMN
-from analysis.results_folder import ResultsFolder, run_columns
-from experiments.design import OBSERVE_ONLY
-from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from analysis.estimation.quantities import BLOCK_COLUMN
+from analysis.storage.results_folder import ResultsFolder, run_columns
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.study import Study
 from experiments.storage.store import load
-from experiments.study import Study
+from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 
 def pool_sample(stored: ResultsFolder, *more: str) -> tuple[Study, pd.DataFrame, pd.DataFrame | None]:

@@ -9,20 +9,20 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answer import Answer, axes_or_new
-from analysis.colours import GREY, Colour
+from analysis.answers.answer import Answer, axes_or_new
+from analysis.answers.labels import describe_key
+from analysis.answers.result import Result
+from analysis.answers.setting_words import describe_study
+from analysis.figures.colours import GREY, Colour
 from analysis.figures.frame import plain
-from analysis.labels import describe_key
-from analysis.point_columns import places
-from analysis.result import Result
+from analysis.formats.point_columns import places
 from analysis.results import Results
-from analysis.results_folder import open_unchecked
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.outputs import QUANTITIES
-from analysis.setting_words import describe_study
+from analysis.storage.results_folder import open_unchecked
 from environment.formatting import fixed
-from experiments.sampling import OVER_SETS
+from experiments.designs.sampling import OVER_SETS
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

@@ -12,15 +12,17 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.answer import Answer, axes_or_new
-from analysis.colours import GREY, Colour
-from analysis.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
-from analysis.estimates import rate
-from analysis.estimators import FEWEST_SETS, difference, level, set_draws
+from analysis.answers.answer import Answer, axes_or_new
+from analysis.answers.phrases import capital
+from analysis.answers.result import Result
+from analysis.answers.study_answer import StudyAnswer
+from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
+from analysis.estimation.estimates import rate
+from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
+from analysis.estimation.quantities import HOLDS, Arm, common_replications
+from analysis.figures.colours import GREY, Colour
 from analysis.figures.frame import house_style, plain, rendered
-from analysis.phrases import capital
-from analysis.quantities import HOLDS, Arm, common_replications
-from analysis.result import Result
+from analysis.formats.table_files import csv_text
 from analysis.sensitivity.harm import (
     ENDINGS,
     MARGIN,
@@ -29,10 +31,8 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
-from analysis.study_answer import StudyAnswer
-from analysis.table_files import csv_text
 from environment.formatting import format_percent, format_points, told_apart
-from experiments.parameter_sets import COLUMN
+from experiments.uncertainty.parameter_sets import COLUMN
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

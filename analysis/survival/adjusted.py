@@ -1,4 +1,4 @@
-"""Survival and cumulative incidence of one arm, adjusted to agree with its estimates in `analysis.quantities`.
+"""Survival and cumulative incidence of one arm, adjusted to agree with the table of estimates.
 
 The estimates subtract residuals from the drawn endings, which a curve of drawn endings would contradict. The curves
 here keep the drawn timing of each ending and scale its incidence, separately within and after the first year:
@@ -20,9 +20,9 @@ from dataclasses import dataclass
 import numpy as np
 
 from analysis.effects.deterrence import DIRECT_WAR
-from analysis.estimates import Floats, block_sums, t_quantile, too_few_blocks, wilson_interval
-from analysis.quantities import HOLDS, LASTS, QUANTITIES, YEAR, Arm, estimate
-from analysis.residuals import YEAR_RESIDUAL
+from analysis.estimation.estimates import Floats, block_sums, t_quantile, too_few_blocks, wilson_interval
+from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, YEAR, Arm, estimate
+from analysis.estimation.residuals import YEAR_RESIDUAL
 
 CAUSES = ("collapse", "abrogation", DIRECT_WAR)
 """The endings of a cease-fire, in the order in which they are shown."""

@@ -22,7 +22,7 @@ import pandas as pd
 from scipy import special
 
 from analysis.effects.deterrence import DIRECT_WAR, mean_difference
-from analysis.estimates import (
+from analysis.estimation.estimates import (
     CONFIDENCE,
     Blocks,
     Estimate,
@@ -32,18 +32,18 @@ from analysis.estimates import (
     too_few_blocks,
     wilson_interval,
 )
-from analysis.quantities import BLOCK_COLUMN, YEAR, Arm, blocks_of
-from analysis.residuals import RESIDUAL_COLUMNS, YEAR_RESIDUAL, adjusted_outcome
+from analysis.estimation.quantities import BLOCK_COLUMN, YEAR, Arm, blocks_of
+from analysis.estimation.residuals import RESIDUAL_COLUMNS, YEAR_RESIDUAL, adjusted_outcome
 from analysis.survival.adjusted import ALIVE, adjusted_curves
 from analysis.survival.adjusted import CAUSES as CAUSES
 from analysis.survival.weibull import weibull_shape
-from experiments.design import OBSERVE_ONLY
+from experiments.designs.design import OBSERVE_ONLY
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
     from statsmodels.duration.survfunc import SurvfuncRight
 
-    from analysis.quantities import Runs
+    from analysis.estimation.quantities import Runs
 
 TITLES = {"collapse": "collapse", "abrogation": "abrogation", DIRECT_WAR: "direct war"}
 MOST_STEPS = 400

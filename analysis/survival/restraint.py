@@ -15,7 +15,7 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from analysis.estimates import CONFIDENCE, NOTHING, Blocks, Estimate, Floats, too_few_blocks
+from analysis.estimation.estimates import CONFIDENCE, NOTHING, Blocks, Estimate, Floats, too_few_blocks
 from environment.log import Event, Row
 
 RESAMPLES = 300
@@ -110,7 +110,7 @@ def restraint_from_logs(
 ) -> Restraint:
     """Estimate restraint from event logs, and from those of the same replications without restraint.
 
-    `experiments.restraint_runs.restraint_logs` returns the three arguments.
+    `experiments.direct_runs.restraint_runs.restraint_logs` returns the three arguments.
     """
     return estimate_restraint([*map(daily_counts, logs)], [*map(daily_counts, without)], blocks)
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from scipy import special
 
-from analysis.estimates import (
+from analysis.estimation.estimates import (
     CONFIDENCE,
     NOTHING,
     Blocks,

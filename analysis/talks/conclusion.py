@@ -6,15 +6,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from analysis.effects.deterrence import effect_file, effect_rows, replications
-from analysis.point_columns import with_cells
-from analysis.stored_tables import first_failure, store_table, stored_runs
+from analysis.formats.point_columns import with_cells
+from analysis.storage.stored_tables import first_failure, store_table, stored_runs
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
 from environment.frameworks import caveats
 from environment.talks.parameters import schema
-from experiments.design import OBSERVE_ONLY
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.study import Study, stored_study
 from experiments.storage.folder import store_file
-from experiments.study import Study, stored_study
 from experiments.talks.setting import guarantees_of
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from agents.talks.bargaining import solve, zone
 from agents.talks.preferences import REFUSED, Preferences
-from analysis.named_numbers import finite
+from analysis.formats.named_numbers import finite
 from analysis.talks.answer import (
     REASONS,
     acceptance,

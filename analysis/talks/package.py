@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from agents.talks.verdicts import Verdict
-from analysis.answer import Answer
-from analysis.cases import Case
-from analysis.colours import BLACK, Colour
-from analysis.estimates import Estimate
-from analysis.result import EstimateRow, Result
+from analysis.answers.answer import Answer
+from analysis.answers.cases import Case
+from analysis.answers.result import EstimateRow, Result
+from analysis.estimation.estimates import Estimate
+from analysis.figures.colours import BLACK, Colour
 from environment.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import issue_of
 from environment.talks.sentences import package_sentence

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answer import Answer, axes_or_new
-from analysis.result import Result
-from analysis.setting_words import describe_setup, describe_study
+from analysis.answers.answer import Answer, axes_or_new
+from analysis.answers.result import Result
+from analysis.answers.setting_words import describe_setup, describe_study
 from analysis.talks.agreement import PAIRED_GAIN_COLUMN, talks_rows
 from analysis.talks.answer import (
     acceptance,
@@ -32,7 +32,7 @@ from environment.frameworks import caveats
 from environment.log import record
 from environment.outcomes import Outcome
 from environment.user_files import user_path
-from experiments.study import Study
+from experiments.designs.study import Study
 from experiments.talks.course import Course, Meeting
 from experiments.talks.outcomes import course_outcomes
 from experiments.talks.setting import Setting, guarantees_of
@@ -252,8 +252,8 @@ class TalksResults(Result):
         self.study, self.table, self.failed = concluded or self._read()
 
     def _read(self) -> tuple[Study, pd.DataFrame, int]:
-        from analysis.point_columns import with_cells
-        from analysis.results_folder import open_results
+        from analysis.formats.point_columns import with_cells
+        from analysis.storage.results_folder import open_results
         from analysis.talks.conclusion import stored_talks
 
         study = open_results(self.folder).study
@@ -266,8 +266,8 @@ class TalksResults(Result):
 
     @property
     def _origin_note(self) -> str:
-        from experiments.identity import describe_other_version
         from experiments.storage.folder import read_provenance
+        from experiments.versioning.identity import describe_other_version
 
         provenance = read_provenance(self.folder)
         return describe_other_version(provenance) if provenance else ""
@@ -293,7 +293,7 @@ class TalksResults(Result):
         >>> results.summary().query("quantity == 'agreed'")["talks.protocol"].tolist()
         ['mediated', 'alternating']
         """
-        from analysis.point_columns import varied
+        from analysis.formats.point_columns import varied
 
         table = self.table
         parts = [
@@ -316,7 +316,7 @@ class TalksResults(Result):
 
     def answer(self) -> Answer:
         """Return how often talks agree and how many packages each side accepts, by design point."""
-        from analysis.point_columns import place_text, varied
+        from analysis.formats.point_columns import place_text, varied
 
         sentences = [f"Across the design points, {self._finding}."]
         if self.table["accepts_ukraine_with_response"].notna().any():

@@ -10,15 +10,15 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 import click
 
 import ceasefire
-from analysis.quantities import QUANTITIES, RELATIVE_QUANTITIES
+from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES
 from docs._site.subpages import Subpage
 from environment import frameworks, parameters
 from environment.framework_text import describe
 from environment.measures import load_measures
 from environment.parameters import Spec
 from environment.talks import parameters as talks
-from experiments import scenario
-from experiments.study import load_study, shipped_studies
+from experiments.designs.study import load_study, shipped_studies
+from experiments.settings import scenario
 
 TOPICS = {
     "Partners": "reliability response cohesion doctrine conduct us standing entry",

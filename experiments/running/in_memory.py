@@ -13,13 +13,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import RunFailed
-from experiments.design import Design, Group, Shard
+from experiments.designs.design import Design, Group, Shard
+from experiments.designs.study import DEFAULT_SEED
 from experiments.engines import DEFAULT_ENGINE, engine_path
-from experiments.plan import SweepPlan
+from experiments.running.plan import SweepPlan
 from experiments.running.shards import read_shard, run_shard
 from experiments.running.warmup import warm_at_first_use
 from experiments.running.workers import processors
-from experiments.study import DEFAULT_SEED
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -28,7 +28,7 @@ def _arrow_without_pandas() -> None:
 def _load() -> None:
     from experiments import compiled
     from experiments.running.warmup import is_compiled, wait_until_compiled
-    from experiments.scenario import resolve
+    from experiments.settings.scenario import resolve
 
     _arrow_without_pandas()
     if not is_compiled():  # the main process is compiling, which takes longer than these imports

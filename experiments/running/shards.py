@@ -19,8 +19,8 @@ import numpy as np
 
 from environment.errors import CeasefireError
 from experiments.engines import Columns, Engine, Outcomes, RunResult, declared_outcomes, failure, load_engine
-from experiments.identity import SHARD_FORMAT, shard_metadata, version_of
-from experiments.parameter_sets import COLUMN, over_sets, set_index
+from experiments.uncertainty.parameter_sets import COLUMN, over_sets, set_index
+from experiments.versioning.identity import SHARD_FORMAT, shard_metadata, version_of
 
 if TYPE_CHECKING:
     import pyarrow as pa
@@ -100,9 +100,9 @@ class Task:
     earlier
         Shards of a smaller sweep whose runs are not simulated again.
     shard_format
-        See `experiments.identity.SHARD_FORMAT`.
+        See `experiments.versioning.identity.SHARD_FORMAT`.
     calibrated
-        Whether each replication draws its parameter set (`experiments.parameter_sets`).
+        Whether each replication draws its parameter set (`experiments.uncertainty.parameter_sets`).
     """
 
     folder: str
@@ -240,7 +240,7 @@ class Rows:
     first, count
         The first replication and the number of replications.
     shard_format
-        See `experiments.identity.SHARD_FORMAT`.
+        See `experiments.versioning.identity.SHARD_FORMAT`.
     """
 
     def __init__(self, first: int, count: int, shard_format: int = SHARD_FORMAT) -> None:

@@ -8,7 +8,7 @@ from importlib import metadata
 
 from environment.compiler.kernel import ROOT, files_digest
 from experiments.engines import ENGINES, engine_rules_digest
-from experiments.identity import LIBRARIES, SEMANTICS, SHORT
+from experiments.versioning.identity import LIBRARIES, SEMANTICS, SHORT
 
 FOLDERS = ("packaging_support", "environment", "agents", "experiments")
 KINDS = (".py", ".toml", ".csv")

@@ -206,7 +206,7 @@ def _run_the_loop() -> None:
     from agents.reliability import tier_probabilities
     from environment.layout import pack
     from environment.live import LiveRun
-    from experiments.scenario import resolve
+    from experiments.settings.scenario import resolve
 
     world = resolve(days=2).world
     promised = tier_probabilities(world, 0), tier_probabilities(world, 1)

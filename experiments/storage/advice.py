@@ -14,10 +14,10 @@ from typing import Any
 
 from environment.platforms import shell_join
 from experiments.engines import DEFAULT_ENGINE, ENGINES
-from experiments.identity import SEMANTICS, is_reproducible
-from experiments.plan import PROVENANCE, STUDY_FILE, library_versions
+from experiments.running.plan import PROVENANCE, STUDY_FILE, library_versions
 from experiments.storage.folder import part_folders, read_provenance
 from experiments.storage.layout import RUNS, is_derived
+from experiments.versioning.identity import SEMANTICS, is_reproducible
 
 RESTORE = "restore {} from a backup or another copy of the folder"
 

@@ -17,16 +17,16 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 from environment.errors import BadInput
-from experiments.design import Design, Shard
-from experiments.identity import SHARD_FORMAT
-from experiments.plan import PROVENANCE, SweepPlan
+from experiments.designs.design import Design, Shard
+from experiments.designs.study import Study, stored_study
+from experiments.running.plan import PROVENANCE, SweepPlan
 from experiments.running.progress import say
 from experiments.running.shards import Receipt
 from experiments.storage.checksums import LedgerEntry, describe_damage, scan_ledger
 from experiments.storage.folder import make_subfolders, read_provenance, store_file
 from experiments.storage.layout import LEDGER, is_shard, run_file
 from experiments.storage.resume import check_same_sweep
-from experiments.study import Study, stored_study
+from experiments.versioning.identity import SHARD_FORMAT
 
 RUNS_COMPARED, FEWEST_SHARDS, MOST_SHARDS = 4000, 6, 100
 """Size of the spot check after a change of source code, chosen to take a few seconds."""

@@ -16,7 +16,7 @@ from typing import Any
 from environment.errors import BadInput, FolderInUse
 from environment.platforms import flush_folder, move
 from environment.user_files import numbered, output_folder
-from experiments.identity import is_reproducible
+from experiments.designs.study import Study
 from experiments.storage.checksums import (
     append_entry,
     scan_ledger,
@@ -36,7 +36,7 @@ from experiments.storage.lock import (
     is_locked,
     lease_is_ours,
 )
-from experiments.study import Study
+from experiments.versioning.identity import is_reproducible
 
 BEGINNING = {LEASE, LEDGER, TEMPORARY, *SHARD_FOLDERS, "study.toml", "provenance.json", "points.csv"}
 

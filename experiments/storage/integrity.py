@@ -9,8 +9,9 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, CeasefireError
-from experiments.design import pieces, round_bounds, shard_name
-from experiments.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
+from experiments.designs.design import pieces, round_bounds, shard_name
+from experiments.designs.study import Study, stored_study
+from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
 from experiments.storage.advice import Advice, advice_for
@@ -31,7 +32,6 @@ from experiments.storage.layout import (
 from experiments.storage.lock import LEASE, is_locked
 from experiments.storage.manifest import REPORT, manifest_flaws, results_digest
 from experiments.storage.store import failure_file
-from experiments.study import Study, stored_study
 
 EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
 FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *(f"{name}.csv" for name in TABLES)}

@@ -13,8 +13,8 @@ from itertools import islice
 from pathlib import Path
 
 from environment.platforms import move
-from experiments.design import Design, Shard
-from experiments.plan import SweepPlan
+from experiments.designs.design import Design, Shard
+from experiments.running.plan import SweepPlan
 from experiments.running.progress import if_long, say
 from experiments.running.shards import Receipt
 from experiments.storage.changed_source import record_sources, sources_of

@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import CeasefireError
-from experiments.sampling import draw
-from experiments.study import Study
+from experiments.designs.sampling import draw
+from experiments.designs.study import Study
 
 HEAD = ("point", "row", "moved")
 

@@ -16,7 +16,8 @@ from typing import Any, NamedTuple
 
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import flush_folder, move
-from experiments.plan import PROVENANCE, STUDY_FILE, SweepPlan
+from experiments.designs.study import Study, stored_study
+from experiments.running.plan import PROVENANCE, STUDY_FILE, SweepPlan
 from experiments.running.progress import if_long
 from experiments.running.shards import Task, read_shard
 from experiments.storage.checksums import LedgerEntry, Scan, describe_damage, ledger_text, scan_ledger
@@ -33,7 +34,6 @@ from experiments.storage.layout import (
     run_file,
 )
 from experiments.storage.store import failure_file
-from experiments.study import Study, stored_study
 
 
 class Difference(NamedTuple):

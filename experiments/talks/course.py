@@ -23,7 +23,7 @@ from environment.talks.front import WEEK, Front
 from environment.talks.model import AGREED, YEAR, TalksModel
 from environment.talks.packages import RUSSIA, UKRAINE, options_of
 from environment.talks.parties import Table
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from experiments.talks.memory import Memory
 from experiments.talks.setting import Setting
 from experiments.talks.terms import ceasefire

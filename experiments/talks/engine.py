@@ -7,7 +7,7 @@ from environment.log import Row
 from environment.outcomes import Outcome
 from environment.plain_values import whole_number
 from experiments.running.workers import processors
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from experiments.talks import shipped
 from experiments.talks.course import Course, unfold
 from experiments.talks.outcomes import (

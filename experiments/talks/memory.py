@@ -10,7 +10,7 @@ from environment.rules.draws import DAY
 from environment.rules.slow import decayed
 from environment.rules.talks import believed_delivery
 from experiments.compiled import delivery_probabilities
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 
 AGAINST_RUSSIA, AGAINST_UKRAINE = "carried.", "carried.against_ukraine."
 

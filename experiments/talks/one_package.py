@@ -10,10 +10,10 @@ import numpy as np
 from agents.talks.preferences import Draw, Floats, Preferences, drawn
 from environment.rules.draws import uniforms
 from experiments.compiled import simulate_many
-from experiments.parameter_sets import COLUMN, over_sets, set_index
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from experiments.talks.engine import worth_of
 from experiments.talks.setting import Setting
+from experiments.uncertainty.parameter_sets import COLUMN, over_sets, set_index
 
 FLEXIBLE = {"talks.red_lines": "cost", "weight.russia.aims": 0}
 """The settings under which Russia crosses its red lines at a price."""

@@ -19,9 +19,9 @@ from environment.compiler.kernel import files_digest, loop_digest, rules_digest
 from environment.parameters import DATA, defaults
 from environment.platforms import move
 from environment.rules.draws import DAY
-from experiments.earlier_versions import version_defaults
-from experiments.identity import SEMANTICS
-from experiments.scenario import CHANCES, Scenario
+from experiments.settings.scenario import CHANCES, Scenario
+from experiments.versioning.earlier_versions import version_defaults
+from experiments.versioning.identity import SEMANTICS
 
 COLUMNS = ("years", "ending", "violence", "ground", "effort", "risk")
 """The values that are kept from each run.

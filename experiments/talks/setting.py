@@ -29,15 +29,15 @@ from environment.talks.packages import (
     space,
 )
 from environment.talks.parameters import schema, values
-from experiments import earlier_versions
-from experiments.earlier_versions import earlier_version, version_defaults
 from experiments.engines import custom_parties
-from experiments.plain_names import stored_settings
-from experiments.scenario import read_patch, resolve
-from experiments.what_ifs import refuse_what_ifs
+from experiments.settings.plain_names import stored_settings
+from experiments.settings.scenario import read_patch, resolve
+from experiments.settings.what_ifs import refuse_what_ifs
+from experiments.versioning import earlier_versions
+from experiments.versioning.earlier_versions import earlier_version, version_defaults
 
 if TYPE_CHECKING:
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 RESPONDING = tuple(
     option.name for option in issue_of("guarantee").options if frameworks.load(option.framework).tiers

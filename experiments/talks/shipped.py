@@ -1,7 +1,8 @@
 """Precomputed package values for the default settings, so that a first negotiation starts immediately.
 
 ``python -m experiments.talks.shipped`` regenerates the file. Its summaries are indexed by `PackageValues.key`, so other
-settings reuse those that apply to them. The file is used only if its key is current (`experiments.outdated`).
+settings reuse those that apply to them. The file is used only if its key is current
+(`experiments.versioning.outdated`).
 """
 
 from __future__ import annotations
@@ -21,13 +22,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from environment.platforms import move
-from experiments.outdated import REASONS, Key, current_key
 from experiments.running.progress import bar
 from experiments.running.workers import processors
 from experiments.talks.additive_outcomes import Rates, Summary, Times
 from experiments.talks.run_cache import simulated
 from experiments.talks.setting import resolve_talks
 from experiments.talks.worth import PackageValues
+from experiments.versioning.outdated import REASONS, Key, current_key
 
 type Floats = NDArray[np.float64]
 

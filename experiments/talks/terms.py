@@ -10,7 +10,7 @@ from environment import frameworks
 from environment.frameworks import Framework
 from environment.parameters import SCALE, Value, scaled
 from environment.talks.packages import Option, options_of
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 from experiments.talks.setting import Setting
 
 WARNING = ("formal_warning", "record_of_noncompliance")

@@ -11,7 +11,7 @@ import numpy as np
 from agents.talks.preferences import Floats
 from environment.errors import BadInput
 from environment.talks.packages import PRINCIPALS
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from game import crises
 from game.core import Game
 from game.talks_game import rounds_of

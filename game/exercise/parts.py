@@ -19,7 +19,7 @@ from typing import Any
 
 from environment.errors import BadInput
 from environment.plain_values import whole_number
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from game.crises import MOST_CRISES
 from game.exercise import screens
 from game.exercise.cards import cards

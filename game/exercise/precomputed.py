@@ -15,10 +15,10 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from experiments.identity import SEMANTICS
-from experiments.outdated import Key, current_key, describe
 from experiments.running.progress import bar
 from experiments.storage.journal import journal, write_whole
+from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.outdated import Key, current_key, describe
 from game.crises import MOST_CRISES, TRIED
 from game.exercise.facts import Facts
 from game.exercise.parts import CEASEFIRES, RUSSIAS, Exercise

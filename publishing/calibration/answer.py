@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from analysis.answer import Answer
+from analysis.answers.answer import Answer
 from environment.formatting import listed, short
 from publishing.calibration.fit import Fit
 from publishing.calibration.report import parameters

@@ -9,10 +9,10 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from scipy import stats
 
-from analysis.colours import GREY, PURPLE, Colour
+from analysis.figures.colours import GREY, PURPLE, Colour
 from analysis.figures.frame import house_style, rendered
 from environment.formatting import exact
-from experiments.priors import ParameterPrior, priors
+from experiments.uncertainty.priors import ParameterPrior, priors
 from publishing.calibration.fit import Fit
 
 ACROSS = 4

@@ -8,7 +8,7 @@ from typing import Any, Protocol
 
 import numpy as np
 
-from experiments.priors import priors, values
+from experiments.uncertainty.priors import priors, values
 from publishing.calibration.ranks import Ranks, by_engine, by_surrogate, prior_cloud
 from publishing.calibration.sampler import Sampled, sample_posterior
 from publishing.calibration.space import fitted_targets, hypercube, settings

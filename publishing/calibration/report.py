@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 from tabulate import tabulate
 
-from experiments.priors import keys, priors
+from experiments.uncertainty.priors import keys, priors
 from publishing.calibration.fit import Fit
 from publishing.calibration.space import fitted_targets, settings, unscaled
 

@@ -19,8 +19,8 @@ from environment.frameworks import Framework
 from environment.parameters import Value, defaults, patched
 from environment.toml_files import read_toml
 from experiments.compiled import simulate_many
-from experiments.priors import priors
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
+from experiments.uncertainty.priors import priors
 
 
 @cache

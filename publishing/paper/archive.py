@@ -10,14 +10,14 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from analysis.atomic_folder import place_whole, refuse_others
+from analysis.storage.atomic_folder import place_whole, refuse_others
 from environment.errors import BadInput
 from environment.platforms import move
-from experiments.identity import describe_model_version
 from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import FAILURES, LEDGER, SHARD_FOLDERS
+from experiments.versioning.identity import describe_model_version
 from publishing.paper.plan import ALL_ASSUMPTIONS, DRIVERS, PLAN_FILE, PaperResults
 
 MANIFEST, MARK = "manifest.json", "ceasefire paper"

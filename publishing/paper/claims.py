@@ -28,7 +28,7 @@ from typing import Annotated, Any
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from analysis.named_numbers import NamedEstimate, printed
+from analysis.formats.named_numbers import NamedEstimate, printed
 from environment.errors import BadInput, CeasefireError
 from environment.framework_names import PLAN
 from publishing.paper.model_inputs import frameworks, parameters

@@ -17,10 +17,10 @@ from typing import Any
 import pandas as pd
 
 from analysis.evidence import other_ceasefires, patterns, signs
-from analysis.table_files import csv_text
+from analysis.formats.table_files import csv_text
 from environment.sources import ROOT
 from environment.toml_files import read_toml
-from experiments.outdated import PROSE
+from experiments.versioning.outdated import PROSE
 from publishing.paper.committed_study import CommittedStudy
 from publishing.paper.plan import ALL_ASSUMPTIONS, PaperResults
 from publishing.paper.step_keys import cited_digest, step_key

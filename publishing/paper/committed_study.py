@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.closed_forms import ClosedForms
-from analysis.estimate_table import (
+from analysis.estimation.estimate_table import (
     ATTACKS,
     CALIBRATED,
     FIRST_CASE,
@@ -26,15 +26,22 @@ from analysis.estimate_table import (
     EstimateTable,
     PointArms,
 )
-from analysis.estimates import Estimate
-from analysis.point_columns import place_cells
-from analysis.quantities import HEADLINE, QUANTITIES, RELATIVE_QUANTITIES, YEAR, Arm, describe_period
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import (
+    HEADLINE,
+    QUANTITIES,
+    RELATIVE_QUANTITIES,
+    YEAR,
+    Arm,
+    describe_period,
+)
+from analysis.formats.point_columns import place_cells
+from analysis.formats.table_files import csv_text
 from analysis.results import Results
-from analysis.table_files import csv_text
 from environment.errors import BadInput, CeasefireError
 from environment.plain_values import plain
-from experiments.parameter_sets import BLOCK, COLUMN
-from experiments.study import Study, parse_study
+from experiments.designs.study import Study, parse_study
+from experiments.uncertainty.parameter_sets import BLOCK, COLUMN
 from publishing.paper.selections import EFFECT_COLUMNS, INCENTIVES, runs_of
 
 PLACES: Mapping[str, Any] = {
@@ -101,7 +108,8 @@ class CommittedTable(EstimateTable):
             if self._source is None:
                 raise NotCommitted(
                     f"the committed estimates of {self._study} lack {self.label(place)!r} at design point "
-                    f"{place.point}; increment ESTIMATOR in experiments/identity.py and run `ceasefire findings --all`"
+                    f"{place.point}; increment ESTIMATOR in experiments/versioning/identity.py "
+                    "and run `ceasefire findings --all`"
                 )
             self.known[place] = estimate(self._source)
         return self.known[place]

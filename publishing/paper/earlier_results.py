@@ -7,7 +7,7 @@ import tomllib
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from analysis.named_numbers import NamedEstimate, number
+from analysis.formats.named_numbers import NamedEstimate, number
 from environment.compiler.kernel import ROOT
 from environment.formatting import between, typeset
 

@@ -10,20 +10,20 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.named_numbers import NamedEstimate, name_of, printed
-from analysis.point_columns import Row
-from analysis.quantities import YEAR
+from analysis.answers.setting_words import setting_name
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import YEAR
+from analysis.formats.named_numbers import NamedEstimate, name_of, printed
+from analysis.formats.point_columns import Row
+from analysis.formats.table_files import JOIN, cell
+from analysis.formats.tables import Table, text_table
 from analysis.results import Results
-from analysis.setting_words import setting_name
-from analysis.table_files import JOIN, cell
-from analysis.tables import Table, text_table
 from environment.formatting import short, typeset
 from environment.framework_names import PLAN
 from environment.frameworks import caveats, shipped
 from environment.parameters import VIOLATORS
-from experiments.design import OBSERVE_ONLY
-from experiments.scenario import UKRAINE_ACTS
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.scenario import UKRAINE_ACTS
 from publishing.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
 from publishing.paper.earlier_results import compare_findings
 from publishing.paper.learning import learning_table

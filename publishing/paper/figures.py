@@ -11,19 +11,19 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from analysis.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimates import Estimate
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import LASTS
+from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from analysis.figures.frame import VIOLATOR_LINES, house_style, in_percent, rendered
-from analysis.point_columns import joined, varied
-from analysis.quantities import LASTS
+from analysis.formats.point_columns import joined, varied
+from analysis.formats.table_files import cell
 from analysis.results import Results
-from analysis.table_files import cell
 from environment.formatting import typeset
 from environment.framework_names import PLAN
 from environment.parameters import VIOLATORS
-from experiments.design import OBSERVE_ONLY
-from experiments.scenario import UKRAINE_ACTS
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.scenario import UKRAINE_ACTS
 from publishing.paper.plan import (
     TALKS,
     PaperResults,

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.named_numbers import NamedEstimate, name_of, number, printed
-from analysis.quantities import HOLDS
-from analysis.tables import Table, text_table
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import HOLDS
+from analysis.formats.named_numbers import NamedEstimate, name_of, number, printed
+from analysis.formats.tables import Table, text_table
 from publishing.paper.plan import LEARNING
 from solvers.learning.pipeline import (
     BEST,

@@ -8,6 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import cast
 
+from analysis.answers.ranking import COST, WORTHWHILE, Ranking
 from analysis.closed_forms import ClosedForms
 from analysis.documents.report.measured_numbers import (
     BEFORE,
@@ -17,16 +18,15 @@ from analysis.documents.report.measured_numbers import (
     headlines,
 )
 from analysis.effects.study_tables import LIKELY_ROWS
-from analysis.estimate_table import CHANGES, OWN, SPLIT, UKRAINE_ALONE, EstimateTable
-from analysis.estimates import Estimate
-from analysis.named_numbers import NamedEstimate, name_of, number, registry
-from analysis.quantities import HOLDS, QUIET, QUIET_BELOW
-from analysis.ranking import COST, WORTHWHILE, Ranking
+from analysis.estimation.estimate_table import CHANGES, OWN, SPLIT, UKRAINE_ALONE, EstimateTable
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import HOLDS, QUIET, QUIET_BELOW
+from analysis.formats.named_numbers import NamedEstimate, name_of, number, registry
+from analysis.formats.table_files import cell
 from analysis.results import Results
-from analysis.table_files import cell
 from environment.framework_names import PLAN
-from experiments.scenario import UKRAINE_ACTS
-from experiments.study import Violator
+from experiments.designs.study import Violator
+from experiments.settings.scenario import UKRAINE_ACTS
 from publishing.paper.earlier_results import count_verdicts
 from publishing.paper.plan import (
     LIKELY,
@@ -56,7 +56,7 @@ WITH_POSTERIOR = {"frameworks": "", "doubts": "", UNITED_STATES: "us-"}
 """The studies for which all posterior means are computed, each with the prefix of its cases in release 0.3.0."""
 
 type Recorder = Callable[..., NamedEstimate]
-"""`analysis.named_numbers.number` with study, seed, runs and command filled in."""
+"""`analysis.formats.named_numbers.number` with study, seed, runs and command filled in."""
 
 
 def paper_numbers(

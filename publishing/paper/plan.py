@@ -11,16 +11,16 @@ from typing import Annotated, Any
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from analysis.effects.deterrence import PARTS
-from analysis.estimate_table import CHANGES
+from analysis.estimation.estimate_table import CHANGES
 from analysis.results import Results
 from environment.errors import BadInput
 from environment.platforms import shell_join, shell_quote
 from environment.sources import ROOT
 from environment.toml_files import read_toml
+from experiments.designs.study import DEFAULT_SEED, NESTED, SHIPPED, Study, Violator, load_study, override
 from experiments.storage.checksums import read_ledger
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import is_shard
-from experiments.study import DEFAULT_SEED, NESTED, SHIPPED, Study, Violator, load_study, override
 from publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, look_up, open_study
 
 SOURCES = ROOT / "paper"

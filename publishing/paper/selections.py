@@ -7,15 +7,31 @@ from functools import singledispatch
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from analysis.answers.labels import describe_incentive
 from analysis.effects.deterrence import PARTS
-from analysis.estimate_table import ATTACKS, CHANGES, MONITORING_ONLY, OWN, UKRAINE_ALONE, EstimateTable
-from analysis.estimates import Estimate
-from analysis.labels import describe_incentive
-from analysis.quantities import BY_PREFERENCE, CHOICES, COURSES, HOLDS, LASTS, NO_ATTACK, QUIET, Quantity
-from analysis.quantities import QUANTITIES as CATALOGUE
+from analysis.estimation.estimate_table import (
+    ATTACKS,
+    CHANGES,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    EstimateTable,
+)
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import (
+    BY_PREFERENCE,
+    CHOICES,
+    COURSES,
+    HOLDS,
+    LASTS,
+    NO_ATTACK,
+    QUIET,
+    Quantity,
+)
+from analysis.estimation.quantities import QUANTITIES as CATALOGUE
+from analysis.formats.table_files import cell
 from analysis.results import Results
-from analysis.results_folder import open_results, run_columns
-from analysis.table_files import cell
+from analysis.storage.results_folder import open_results, run_columns
 from environment.errors import BadInput, nearest
 from environment.parameters import VIOLATORS
 from experiments.storage.store import load

@@ -1,4 +1,4 @@
-"""Compute the key of each step behind the paper and the findings (`experiments.outdated`)."""
+"""Compute the key of each step behind the paper and the findings (`experiments.versioning.outdated`)."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from typing import Any
 from analysis.evidence import other_ceasefires, pattern_runs, patterns, signs
 from environment.platforms import shell_split
 from environment.toml_files import read_toml
-from experiments.model_record import digest_of
-from experiments.outdated import PROSE, Key, current_key, describe, describe_study
-from experiments.scenario import resolve, without_partners, without_response
-from experiments.study import DEFAULT_SEED, load_study
+from experiments.designs.study import DEFAULT_SEED, load_study
+from experiments.settings.scenario import resolve, without_partners, without_response
+from experiments.versioning.model_record import digest_of
+from experiments.versioning.outdated import PROSE, Key, current_key, describe, describe_study
 from publishing.paper.plan import LEARNING, SIGNS, VALIDATION, PaperResults, study_file
 
 

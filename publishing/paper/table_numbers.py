@@ -16,7 +16,7 @@ from analysis.documents.report.measured_numbers import (
     Naming,
     talks_columns,
 )
-from analysis.named_numbers import NamedEstimate, name_of, number
+from analysis.formats.named_numbers import NamedEstimate, name_of, number
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.harm import MARGIN, RENOUNCED
 from environment.framework_names import PLAN

@@ -10,20 +10,20 @@ from typing import Any
 
 from analysis.closed_forms import ClosedForms, closed_forms
 from analysis.documents.rendering import typeset
-from analysis.estimate_table import CALIBRATED
-from analysis.estimates import CONFIDENCE
-from analysis.named_numbers import NamedEstimate, numbers_json, numbers_tex
+from analysis.estimation.estimate_table import CALIBRATED
+from analysis.estimation.estimates import CONFIDENCE
+from analysis.formats.named_numbers import NamedEstimate, numbers_json, numbers_tex
+from analysis.formats.tables import Table, text_table
 from analysis.results import Results
-from analysis.tables import Table, text_table
 from environment.errors import BadInput, nearest
 from environment.parameters import VIOLATORS
 from environment.sources import ROOT
-from experiments.design import Design
-from experiments.identity import SEMANTICS
+from experiments.designs.design import Design
 from experiments.storage.folder import (
     read_provenance,
 )
 from experiments.sweep import design_of
+from experiments.versioning.identity import SEMANTICS
 from publishing.paper.archive import MANIFEST, Files, json_bytes, manifest
 from publishing.paper.claims import (
     CLAIMS,

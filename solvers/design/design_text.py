@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Mapping, Sequence
 
-from analysis.tables import text_table
+from analysis.formats.tables import text_table
 from environment.formatting import counted, estimated, filled, listed
 from environment.framework_text import describe
 from solvers.design.improve import SingleChange

@@ -68,7 +68,7 @@ class ExactEvaluation:
     def __call__(self, framework: Framework, settings: Mapping[str, Any] = NONE) -> Objectives:
         """Return a framework's objective values against the optimal violator, with the given parameter settings."""
         from experiments.compose import compose
-        from experiments.reduced import free, reduced
+        from experiments.settings.reduced import free, reduced
         from solvers.exact.iteration import one_thread
         from solvers.exact.solution import policy_outcomes, solve
 
@@ -148,7 +148,7 @@ class SimulatedEvaluation:
     def __call__(self, framework: Framework, settings: Mapping[str, Any] = NONE) -> Objectives:
         """Return a framework's objective values as means over simulated runs, with the given parameter settings."""
         from experiments.compiled import simulate_many
-        from experiments.scenario import resolve
+        from experiments.settings.scenario import resolve
 
         scenario = resolve(framework, self.scenario, {**settings, **self.fixed})
         runs = simulate_many(scenario, self.seed, range(self.runs))
@@ -170,7 +170,7 @@ class SimulatedEvaluation:
             If the compiled engine does not support a setting.
         """
         from experiments.compiled import simulate_many
-        from experiments.scenario import resolve
+        from experiments.settings.scenario import resolve
 
         simulate_many(resolve(PLAN, self.scenario, self.fixed), self.seed, range(1))
 

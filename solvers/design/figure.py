@@ -10,7 +10,7 @@ import matplotlib as mpl
 import numpy as np
 from matplotlib.figure import Figure
 
-from analysis.colours import BLACK, GREEN, GREY, PURPLE, Colour
+from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
 from analysis.figures.frame import house_style, in_percent, plain, rendered
 from environment.frameworks import caveats
 from solvers.design.labels import place_labels

@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer, axes_or_new
-from analysis.colours import GREEN, GREY, Colour
-from analysis.result import Result
-from analysis.setting_words import describe_setup
-from analysis.table_files import with_copies
+from analysis.answers.answer import Answer, axes_or_new
+from analysis.answers.result import Result
+from analysis.answers.setting_words import describe_setup
+from analysis.figures.colours import GREEN, GREY, Colour
+from analysis.formats.table_files import with_copies
 from environment.formatting import counted, listed
 from environment.frameworks import Framework
 from environment.platforms import shell_join

@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from analysis.estimates import proportion
+from analysis.estimation.estimates import proportion
 from environment.frameworks import Framework
 from environment.parameters import expanded
-from experiments.posterior import spaced_draws
-from experiments.sampling import prior_draws
+from experiments.designs.sampling import prior_draws
+from experiments.uncertainty.posterior import spaced_draws
 from solvers.design.objectives import NAMES, Evaluations, matrix
 
 if TYPE_CHECKING:

@@ -13,7 +13,7 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Patch
 from numpy.typing import NDArray
 
-from analysis.colours import GREEN, GREY, PURPLE, Colour
+from analysis.figures.colours import GREEN, GREY, PURPLE, Colour
 from analysis.figures.frame import house_style, rendered
 from environment import tables
 from environment.frameworks import caveats

@@ -16,8 +16,8 @@ from environment.errors import BadInput
 from environment.platforms import processors
 from experiments.compiled import delivery_probabilities
 from experiments.compose import compose
-from experiments.reduced import reduced
-from experiments.scenario import Scenario, without_response
+from experiments.settings.reduced import reduced
+from experiments.settings.scenario import Scenario, without_response
 from solvers.exact import solution as exact
 from solvers.exact.simulation import simulate_policy
 from solvers.exact.solution_text import SimulationCheck, SolvedFramework

@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from agents.policy import save
-from analysis.answer import Answer
-from analysis.colours import GREY, Colour
-from analysis.result import Result
-from analysis.table_files import with_copies
+from analysis.answers.answer import Answer
+from analysis.answers.result import Result
+from analysis.figures.colours import GREY, Colour
+from analysis.formats.table_files import with_copies
 from environment.formatting import PARENTHESES, counted, estimated, fixed, format_points, listed
 from environment.frameworks import caveats
 from environment.user_files import output_folder, write_files

@@ -13,11 +13,11 @@ from numpy.typing import NDArray
 from agents.decision_rules import decision_rules
 from agents.policy import load
 from analysis.effects.deterrence import DIRECT_WAR
-from analysis.estimates import Estimate
+from analysis.estimation.estimates import Estimate
 from environment.parameters import defaults
 from experiments.compiled import results, simulate_many
-from experiments.reduced import ALL_FIGHT
-from experiments.scenario import Scenario, resolve
+from experiments.settings.reduced import ALL_FIGHT
+from experiments.settings.scenario import Scenario, resolve
 from solvers.exact.solution import Solution
 from solvers.exact.solution_text import SimulationCheck
 from solvers.games.ceasefire_parameters import shipped_stakes

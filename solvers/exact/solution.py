@@ -55,7 +55,7 @@ def solve(
     Parameters
     ----------
     world
-        A reduced scenario, compiled (`experiments.reduced`).
+        A reduced scenario, compiled (`experiments.settings.reduced`).
     responders
         The responding states.
     tolerance

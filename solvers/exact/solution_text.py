@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from analysis.estimates import Estimate
+from analysis.estimation.estimates import Estimate
 from environment import tables
 from environment.formatting import counted
 from environment.frameworks import caveats
-from experiments.reduced import SELF_DEFENCE
+from experiments.settings.reduced import SELF_DEFENCE
 from solvers.exact.policy_text import policy_sentences
 from solvers.exact.responses import shared_reliability
 from solvers.exact.solution import Solution

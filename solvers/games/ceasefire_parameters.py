@@ -24,8 +24,8 @@ from environment.rules.incidents import opportunity_value
 from environment.sourced import Leaf, Ranged, Table, bad_input
 from environment.toml_files import read_toml
 from experiments.compiled import delivery_probabilities
-from experiments.scenario import Scenario
-from experiments.what_ifs import refuse_what_ifs
+from experiments.settings.scenario import Scenario
+from experiments.settings.what_ifs import refuse_what_ifs
 
 EXPANDED_LEVEL = 5
 SURE = 0.999

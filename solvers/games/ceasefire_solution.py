@@ -19,7 +19,7 @@ import numpy as np
 
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from solvers.games.backward import subgame_perfect
 from solvers.games.bimatrix import equilibria
 from solvers.games.ceasefire_game import COALITION, HONOUR, VIOLATOR, ceasefire_game

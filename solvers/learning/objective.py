@@ -1,4 +1,4 @@
-"""What a learning Russia maximises: its payoff (`experiments.payoffs`), under two readings of the war that follows.
+"""What a learning Russia maximises: its payoff, under two readings of the war that follows.
 
 Under the first, the time after an ending pays as much as the built-in Russia gains against the same response, so war
 pays less where enforcement is better. Under the second, it pays what that Russia gains with monitoring only.
@@ -14,9 +14,15 @@ from numpy.typing import NDArray
 
 from environment.compiled_scenario import RUSSIA
 from environment.rules.draws import DAY
-from experiments.parameter_sets import BLOCK, replication_scenario, set_index
-from experiments.payoffs import Floats, built_in_rates, discounted_years, payoff_without_credit, years_left
-from experiments.scenario import Scenario
+from experiments.direct_runs.payoffs import (
+    Floats,
+    built_in_rates,
+    discounted_years,
+    payoff_without_credit,
+    years_left,
+)
+from experiments.settings.scenario import Scenario
+from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario, set_index
 
 RATE_RUNS = 12
 """Runs from which a parameter set's rate is estimated. Few suffice, because the errors cancel over the sets."""

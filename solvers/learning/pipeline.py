@@ -10,15 +10,15 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimates import Estimate, Paired
-from analysis.estimators import level, linear_combination
-from analysis.quantities import HOLDS, QUIET, Arm
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.estimates import Estimate, Paired
+from analysis.estimation.estimators import level, linear_combination
+from analysis.estimation.quantities import HOLDS, QUIET, Arm
 from experiments.compiled import columns_of, packed, results_of
-from experiments.parameter_sets import COLUMN, blocks, replication_scenario, set_index
-from experiments.payoffs import pays_utility_only
+from experiments.direct_runs.payoffs import pays_utility_only
 from experiments.running.progress import stage
-from experiments.scenario import Scenario, partner_tiers, without_partners, without_response
+from experiments.settings.scenario import Scenario, partner_tiers, without_partners, without_response
+from experiments.uncertainty.parameter_sets import COLUMN, blocks, replication_scenario, set_index
 from solvers.learning.objective import Objective, rates_by_set, utility_per_year
 from solvers.learning.policy import Policy, with_policy
 from solvers.learning.search import (
@@ -57,7 +57,7 @@ much to where the search happened to stop.
 BEST, SHORTFALL = "best-weight", "shortfall"
 """The variant with the highest mean payoff in each arm, and the share of that payoff which another variant loses."""
 OUTCOMES = (HOLDS, QUIET, "attacks", "incursions", "strikes", "called-off", "intensity", "war")
-"""Keys of `analysis.quantities.QUANTITIES` that are estimated beside Russia's utilities and payoffs."""
+"""Keys of `analysis.estimation.quantities.QUANTITIES` that are estimated beside Russia's utilities and payoffs."""
 BOTH = f"{UKRAINE_ALONE} and {BUILT_IN}"
 """Baseline label of the difference in the partners' contribution between a learned and the built-in Russia."""
 

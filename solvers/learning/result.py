@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answer import Answer
-from analysis.colours import Colour
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimates import Estimate
-from analysis.quantities import HOLDS, QUIET, describe_period
-from analysis.result import Result
-from analysis.table_files import csv_text
-from analysis.tables import json_rows
+from analysis.answers.answer import Answer
+from analysis.answers.result import Result
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import HOLDS, QUIET, describe_period
+from analysis.figures.colours import Colour
+from analysis.formats.table_files import csv_text
+from analysis.formats.tables import json_rows
 from environment.errors import BadInput
 from environment.formatting import estimated, listed
 from environment.framework_names import PLAN
@@ -332,7 +332,7 @@ class LearningResult(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.cases import COLOURS
+        from analysis.answers.cases import COLOURS
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         cases = [(russia, arm) for russia in RUSSIAS for arm in ARMS]

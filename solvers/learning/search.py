@@ -8,8 +8,8 @@ import numpy as np
 
 from environment.compiled_scenario import Packed
 from experiments.compiled import packed, results_of
-from experiments.parameter_sets import BLOCK, replication_scenario, set_index
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
+from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario, set_index
 from solvers.learning.objective import Objective
 from solvers.learning.policy import Policy, policy_at, with_policy
 

@@ -15,7 +15,7 @@ from environment.frameworks import load_measures
 from environment.log import Event
 from environment.model import CeasefireModel
 from experiments.compose import compose
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 from tests.support.scripted_runs import own_parties
 from tests.theory.theory_worlds import IN_PLACE, NEVER, ONE_CHOICE, STILL, situation, tier
 

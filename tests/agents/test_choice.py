@@ -32,7 +32,7 @@ from environment.frameworks import load_measures
 from environment.parameters import schema
 from environment.parties import PERSIST, STOP
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.theory.theory_worlds import ONE_CHOICE, situation, sizes
 
 TINY = 1e-4

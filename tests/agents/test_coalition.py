@@ -35,7 +35,7 @@ from environment.rules.tiers import (
     tier_time,
     trigger_holds,
 )
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.theory import theory_cohesion
 from tests.theory.theory_measures import logs
 

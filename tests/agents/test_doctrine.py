@@ -11,7 +11,7 @@ from environment.log import Event, record
 from environment.parties import CALLED, CAME, COMING, Situation
 from experiments import compiled
 from experiments.compose import compose
-from experiments.scenario import resolve, settings_without_partners, without_partners
+from experiments.settings.scenario import resolve, settings_without_partners, without_partners
 from game.core import Game
 from tests.support.scripted_runs import begins, ceases, play, sees
 

@@ -19,7 +19,7 @@ from environment.parameters import level_names
 from environment.parties import CAME, COMING, WILL_NOT, Situation
 from experiments.compiled import delivery_probabilities, simulate_many
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 RUNS, LEVEL = 4000, 1e-5
 """The sample size and significance level, which detect a difference of four percentage points."""

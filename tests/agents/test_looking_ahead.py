@@ -11,7 +11,7 @@ from agents.choice import patience, window
 from agents.reliability import STANCES, tier_probabilities
 from experiments.compiled import simulate_many
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.theory.theory_worlds import situation
 
 RENOUNCES = {

@@ -7,7 +7,7 @@ import pytest
 from environment.log import STANCES, Event
 from experiments import compiled as engine
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.agents.test_beliefs import HOUR, observations, russia, scripted
 from tests.environment.test_golden import SETTINGS
 

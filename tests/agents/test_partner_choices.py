@@ -10,7 +10,7 @@ from environment.log import Event, record
 from environment.parties import Call
 from environment.sentences import story
 from experiments import compiled
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.support.scripted_runs import DENIAL, begins, build_model, ceases, intervene, play, sees
 
 NO_TROOPS = {state.name for state in tables.states() if state.rules_out_troops}

@@ -9,7 +9,7 @@ from agents.choice import delay_after, promptness
 from agents.reliability import tier_probabilities
 from environment.log import Event
 from experiments import compiled
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.support.scripted_runs import begins, ceases, play
 
 LAX = {"framework.tier_2.deadline_hours": 168.0, "framework.tier_3.deadline_hours": 216.0}

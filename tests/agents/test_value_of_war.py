@@ -8,7 +8,7 @@ from environment.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.rules.draws import DAY, WAR_VALUE, evenly_spread
 from experiments.compiled import live_run, run, simulate_many
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 DRAWN = {"abrogation.war_value": -1.0, "endings.review_phase": 1}
 

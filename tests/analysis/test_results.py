@@ -15,15 +15,15 @@ import pytest
 from click.testing import Result
 
 from analysis.effects.deterrence import estimate_effects, relative_fall
-from analysis.point_columns import with_parameters
+from analysis.formats.point_columns import with_parameters
+from analysis.formats.table_files import csv_text
 from analysis.results import FIGURES, Results
-from analysis.table_files import csv_text
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
-from experiments.scenario import resolve, without_response
+from experiments.designs.study import parse_study
+from experiments.settings.scenario import resolve, without_response
 from experiments.storage.folder import store_file
 from experiments.storage.store import load
-from experiments.study import parse_study
 from experiments.sweep import run_sweep
 from tests.support.command_line import ceasefire
 from tests.support.stored_sweeps import GRID, digests

@@ -12,8 +12,8 @@ from matplotlib.figure import Figure
 
 from analysis.documents.printed_sweep import percent
 from analysis.effects.reach_text import reach_sentence
+from analysis.estimation.quantities import HEADLINE, QUANTITIES, format_quantity
 from analysis.figures import sweep as drawing
-from analysis.quantities import HEADLINE, QUANTITIES, format_quantity
 from analysis.results import Results
 from environment.formatting import format_percent
 from page.folders import stored

@@ -16,8 +16,8 @@ from analysis.closed_forms import (
 )
 from environment.compiled_scenario import RUSSIA
 from experiments.compose import compose
-from experiments.reduced import ALL_FIGHT
-from experiments.scenario import resolve
+from experiments.settings.reduced import ALL_FIGHT
+from experiments.settings.scenario import resolve
 
 PLAIN = {
     **ALL_FIGHT,

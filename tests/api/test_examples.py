@@ -10,11 +10,11 @@ from matplotlib import pyplot
 import ceasefire
 
 RETURNED = {
-    "ChangeResults": "analysis.changes",
+    "ChangeResults": "analysis.answers.changes",
     "Comparison": "analysis.evidence.comparison",
     "Negotiation": "analysis.talks.results",
-    "OutlookResults": "analysis.outlook_results",
-    "RangeResults": "analysis.range_results",
+    "OutlookResults": "analysis.answers.outlook_results",
+    "RangeResults": "analysis.answers.range_results",
     "PatternValidation": "analysis.evidence.pattern_result",
     "SampledResults": "analysis.sensitivity.sampled_results",
     "Uncertainty": "analysis.sensitivity.uncertainty",

@@ -39,7 +39,7 @@ def test_importing_loads_no_heavy_library():
 
 @pytest.mark.slow
 def test_results_open_what_run_sweep_wrote(tmp_path):
-    from experiments.study import load_study, override
+    from experiments.designs.study import load_study, override
     from experiments.sweep import run_sweep
 
     study = override(load_study("reliability"), "test", settings={"scenario.days": 3})

@@ -12,15 +12,15 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.estimate_table import UKRAINE_ALONE
+from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
 from api.in_memory import results_in_memory
 from api.studies import as_study
 from api.sweeps import comparison
 from environment.errors import BadInput
 from environment.platforms import shell_split
-from experiments.design import replay
-from experiments.study import load_study
+from experiments.designs.design import replay
+from experiments.designs.study import load_study
 from experiments.sweep import design_of
 from tests.experiments.storage.test_copied_folders import released
 from tests.support.command_line import printed

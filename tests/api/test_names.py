@@ -25,8 +25,8 @@ from ceasefire import (
     talks,
 )
 from environment import tables
-from experiments.scenario import resolve
-from experiments.study import load_study, override, shipped_studies, stored_study
+from experiments.designs.study import load_study, override, shipped_studies, stored_study
+from experiments.settings.scenario import resolve
 from experiments.sweep import scenario_at
 from page.request import CeasefireRequest
 from tests.support.command_line import ceasefire

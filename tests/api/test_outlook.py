@@ -9,13 +9,13 @@ import pytest
 from docx import Document
 
 import ceasefire
-from analysis.estimators import conditional_level
-from analysis.outlook_results import News, check_matches
-from analysis.quantities import LASTS, Arm
+from analysis.answers.outlook_results import News, check_matches
+from analysis.estimation.estimators import conditional_level
+from analysis.estimation.quantities import LASTS, Arm
 from benchmarks.beliefs import logged_futures
 from experiments.compiled import simulate_many
-from experiments.parameter_sets import over_sets
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
+from experiments.uncertainty.parameter_sets import over_sets
 from tests.support import command_line
 
 RUNS = 240

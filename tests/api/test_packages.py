@@ -9,7 +9,7 @@ import pytest
 from api.in_memory import results_in_memory
 from ceasefire import BadInput, evaluate_package
 from environment.talks.packages import code_of
-from experiments.study import parse_study
+from experiments.designs.study import parse_study
 from experiments.talks import terms
 from experiments.talks.setting import resolve_talks
 from tests.support.command_line import ceasefire, printed

@@ -12,9 +12,9 @@ from agents.russia import Russia
 from analysis.one_run.explanation import chance_of_holding, with_settings
 from experiments import compiled
 from experiments.compose import compose
-from experiments.parameter_sets import ordered_draws, replication_scenario, set_index
-from experiments.scenario import resolve
-from experiments.violators import LOSS
+from experiments.settings.scenario import resolve
+from experiments.settings.violators import LOSS
+from experiments.uncertainty.parameter_sets import ordered_draws, replication_scenario, set_index
 from tests.support.command_line import printed
 
 WHICH = {"seed": 3, "replication": 9, "days": 30}

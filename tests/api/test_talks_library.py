@@ -9,8 +9,8 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from environment.log import TALKS_ENDINGS
-from experiments.identity import SEMANTICS
 from experiments.talks.course import Course
+from experiments.versioning.identity import SEMANTICS
 from tests.commands.test_talks_command import SMALL, talks, tiny
 from tests.support.command_line import printed
 
@@ -85,5 +85,5 @@ def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_com
         ceasefire.TalksResults(tmp_path / "missing")
     note = f"Made by model version {SEMANTICS}"
     assert note not in repr(opened)
-    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
+    monkeypatch.setattr("experiments.versioning.identity.SEMANTICS", SEMANTICS + 1)
     assert note in repr(opened) and note in opened._repr_html_()

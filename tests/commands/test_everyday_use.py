@@ -17,12 +17,11 @@ from environment.compiler.code_cache import VARIABLE, CodeStore
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import python_command
 from environment.sources import ROOT
-from experiments import plan
-from experiments.running import progress
+from experiments.designs.study_files import _resolve_rule_path
+from experiments.running import plan, progress
 from experiments.running.workers import processors
 from experiments.storage.folder import make_subfolders, write_atomically
 from experiments.storage.lock import FolderLock
-from experiments.study_files import _resolve_rule_path
 from tests.released.inventory import GRID
 from tests.support.command_line import ceasefire, python
 

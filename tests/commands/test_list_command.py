@@ -6,7 +6,8 @@ import re
 import pytest
 
 from environment import frameworks
-from experiments import scenario, study
+from experiments.designs import study
+from experiments.settings import scenario
 from tests.support.command_line import ceasefire, printed
 
 NAMES = {

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from environment.platforms import shell_split
-from experiments.study import stored_study
+from experiments.designs.study import stored_study
 from tests.support.command_line import ceasefire
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unrendered")]

@@ -15,9 +15,9 @@ from environment.log import TALKS_ENDINGS
 from environment.platforms import shell_split
 from environment.talks.model import AGREED
 from environment.talks.packages import package_words
-from experiments.design import build_design, replay
+from experiments.designs.design import build_design, replay
+from experiments.designs.study import load_study
 from experiments.storage.store import load
-from experiments.study import load_study
 from experiments.talks.course import Meeting
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import resolve_talks

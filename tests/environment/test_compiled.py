@@ -13,7 +13,7 @@ from environment.compiler.kernel import ROOT
 from environment.log import Event, lines
 from experiments import compiled as engine
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.support.command_line import ceasefire, python
 from tests.support.scripted_runs import FRAMEWORKS
 
@@ -142,7 +142,7 @@ def test_editing_a_source_of_the_loop_changes_the_cache_folder(tmp_path):
 @pytest.mark.long
 def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path):
     script = (
-        "from experiments.scenario import resolve\n"
+        "from experiments.settings.scenario import resolve\n"
         "from experiments.compose import compose\n"
         "from experiments import compiled as engine\n"
         "s = resolve('multi-tier', days=120)\n"

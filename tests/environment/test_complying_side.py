@@ -6,7 +6,7 @@ from environment.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.questions import COMPLIES
 from experiments.compiled import live_run
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 
 def test_a_complying_side_stops_a_scripted_attack_at_its_first_review():

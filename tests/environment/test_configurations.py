@@ -7,7 +7,7 @@ import shlex
 import pytest
 
 from environment import frameworks
-from experiments.scenario import resolve, shipped
+from experiments.settings.scenario import resolve, shipped
 from tests.support.configurations import (
     MEMBERS,
     PROFILES,

@@ -21,7 +21,7 @@ from environment.rules.incidents import credence, exposure
 from environment.rules.slow import consolidated, readiness_after_day, wearing
 from environment.rules.tiers import war_probability
 from experiments.compiled import simulate_many
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 
 STATES = tables.states()
 UK = next(i for i, s in enumerate(STATES) if s.iso3 == "GBR")

@@ -9,7 +9,7 @@ from environment.rules.incidents import BY_RUSSIA, BY_UKRAINE, SENSOR, exposure,
 from environment.rules.slow import crisis_after_day, fatigue_of_time, quiet_ends
 from experiments.compiled import simulate_many
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 
 def test_r25_fatigue_of_time_starts_at_its_rate_and_tends_to_its_ceiling():

@@ -7,7 +7,7 @@ from environment.compiled_scenario import UKRAINE
 from environment.log import FIRST_STATE, Event
 from environment.rules.draws import HOUR
 from experiments import compiled
-from experiments.scenario import resolve, without_response
+from experiments.settings.scenario import resolve, without_response
 from tests.support.scripted_runs import (
     DENIAL,
     begins,

@@ -22,7 +22,7 @@ from environment.rules.draws import DAY, HOUR
 from environment.state import CONFIRMED, RETALIATION, UNAUTHORISED
 from environment.talks.sentences import TALKS_DESCRIPTIONS
 from experiments.compose import compose
-from experiments.scenario import resolve, without_response
+from experiments.settings.scenario import resolve, without_response
 from tests.support.scripted_runs import (
     FRAMEWORKS,
     LEVELS,

@@ -24,8 +24,8 @@ from environment.compiler.kernel import ROOT
 from environment.log import Event
 from environment.parties import Parties, Situation
 from experiments.compose import Composition
-from experiments.parameter_sets import replication_scenario, set_index
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
+from experiments.uncertainty.parameter_sets import replication_scenario, set_index
 from packaging_support.names import FOLDERS
 from tests.support.command_line import python
 

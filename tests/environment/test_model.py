@@ -13,7 +13,7 @@ from environment.log import Event
 from environment.model import CeasefireModel
 from environment.rules.draws import HOUR
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.support.scripted_runs import run_to_end
 
 DAYS = 60
@@ -72,7 +72,7 @@ def test_the_agenda_reports_the_next_events():
 PARTY = """
 from agents.russia import Russia
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 not_a_class = 3
 

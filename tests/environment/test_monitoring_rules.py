@@ -49,7 +49,7 @@ from environment.rules.slow import (
 )
 from environment.rules.tiers import halting_wait, war_probability
 from experiments.compose import compose
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.support.scripted_runs import own_parties
 from tests.theory.theory_worlds import sizes
 

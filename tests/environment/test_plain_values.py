@@ -16,8 +16,8 @@ import ceasefire
 from environment import frameworks, plain_values
 from environment.errors import BadInput
 from environment.plain_values import plain, plain_settings, whole_number
-from experiments.scenario import SHIPPED, resolve
-from experiments.study import override, parse_study
+from experiments.designs.study import override, parse_study
+from experiments.settings.scenario import SHIPPED, resolve
 from experiments.talks.setting import resolve_talks
 from tests.support.talks_tables import table_of
 
@@ -176,7 +176,8 @@ def test_methods_of_results_take_numpy_values(monkeypatch):
     monkeypatch.setattr("analysis.results.is_reproducible", lambda provenance: True)
     results.core_runs = pd.DataFrame()
     monkeypatch.setattr(
-        "experiments.restraint_runs.restraint_logs", lambda scenario, seed, runs, **_: (scenario, runs)
+        "experiments.direct_runs.restraint_runs.restraint_logs",
+        lambda scenario, seed, runs, **_: (scenario, runs),
     )
     monkeypatch.setattr("analysis.results.restraint_from_logs", lambda *logs: logs)
     scenario, runs = results.restraint(np.float64(1), np.float64(4))

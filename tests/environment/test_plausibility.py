@@ -6,7 +6,7 @@ import pytest
 
 from environment.log import Event, Row, record
 from experiments import compiled
-from experiments.scenario import resolve, without_response
+from experiments.settings.scenario import resolve, without_response
 from tests.support.plausibility import CHECKS, attacks, find
 
 CASES = {

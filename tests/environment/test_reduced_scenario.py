@@ -34,8 +34,8 @@ from environment.rules.slow import discounted, discounted_hours
 from environment.state import CONFIRMED, FREE, VERIFYING, WAITING
 from experiments import compiled as engine
 from experiments.compose import compose
-from experiments.reduced import HOURS_IN_TICK, reduced
-from experiments.scenario import Scenario, resolve
+from experiments.settings.reduced import HOURS_IN_TICK, reduced
+from experiments.settings.scenario import Scenario, resolve
 from solvers.exact import iteration, joint
 from solvers.exact.solution import as_arrays
 

@@ -14,8 +14,8 @@ from environment.layout import blank_state, pack, records
 from environment.parameters import schema
 from environment.reuse import reused
 from experiments.compiled import delivery_probabilities, packed, simulate_many
-from experiments.parameter_sets import BLOCK, replication_scenario
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
+from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario
 
 
 def contents(found: Packed) -> list[tuple[Any, bytes]]:

@@ -13,7 +13,7 @@ from environment.parties import Situation
 from environment.rules.slow import lapsed
 from experiments import compiled as engine
 from experiments.compose import compose
-from experiments.scenario import resolve, without_response
+from experiments.settings.scenario import resolve, without_response
 from tests.environment.test_golden import SETTINGS
 from tests.support.scripted_runs import begins, ceases, hours, play, sees
 

@@ -17,13 +17,13 @@ from hypothesis import strategies as st
 from environment import frameworks
 from environment.errors import BadInput
 from environment.toml_files import decimal_commas, parse_toml, read_toml
-from experiments.keys import meant, unquote_number
-from experiments.scenario import SHIPPED, read_patch, resolve
-from experiments.study import SHIPPED as STUDIES
-from experiments.study import load_study, parse_study, stored_study
-from experiments.study_files import with_stored_files
+from experiments.designs.study import SHIPPED as STUDIES
+from experiments.designs.study import load_study, parse_study, stored_study
+from experiments.designs.study_files import with_stored_files
+from experiments.designs.toml_text import study_toml, toml_value
+from experiments.settings.keys import meant, unquote_number
+from experiments.settings.scenario import SHIPPED, read_patch, resolve
 from experiments.sweep import design_of
-from experiments.toml_text import study_toml, toml_value
 from tests.support.command_line import ceasefire, python
 
 TEXT = 'name = "été"\nx = [0.5, 1]\n\n[table]\n"a.b" = true\n'

@@ -10,9 +10,9 @@ from functools import partial
 
 import pytest
 
-from analysis.conclusion import Draft, write_outputs
+from analysis.storage.conclusion import Draft, write_outputs
 from api.running import USUAL_OUTCOMES
-from experiments.design import build_design
+from experiments.designs.design import build_design
 from experiments.running.shards import run_shard
 from experiments.running.warmup import warm
 from experiments.single import outcome_names
@@ -84,7 +84,7 @@ def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(pool, tm
 def test_points_prepared_as_needed_give_the_same_runs(pool, tmp_path, monkeypatch):
     pool.released.set()
     kept = read_ledger(sweep(tmp_path / "kept"))
-    monkeypatch.setattr("experiments.design.MOST_KEPT", 0)
+    monkeypatch.setattr("experiments.designs.design.MOST_KEPT", 0)
     point = build_design(TYPED, resolve).points[0]
     assert point.scenario is not point.scenario
     lean = read_ledger(sweep(tmp_path / "lean"))

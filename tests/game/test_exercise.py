@@ -9,7 +9,7 @@ from collections import Counter
 import pytest
 
 from ceasefire import BadInput, TalksGame
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from game import crises
 from game.exercise import precomputed
 from game.exercise.debrief import debrief, dominant

@@ -19,8 +19,8 @@ from ceasefire import BadInput, Game
 from environment import live, tables
 from environment.layout import ROW
 from environment.log import Event, Row, lines, record
-from experiments import scenario as scenarios
-from experiments.identity import SEMANTICS
+from experiments.settings import scenario as scenarios
+from experiments.versioning.identity import SEMANTICS
 from game import orders, records
 from game.news import known_events
 from game.seated_run import SeatedRun

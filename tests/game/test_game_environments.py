@@ -14,7 +14,7 @@ from pettingzoo.test import api_test, render_test, seed_test
 import ceasefire
 from ceasefire import BadInput, CeasefireError
 from experiments.compiled import results
-from experiments.payoffs import built_in_rates, payoffs
+from experiments.direct_runs.payoffs import built_in_rates, payoffs
 from game import seat_env
 from game.seated_run import RATE_RUNS
 from game.seats import OPTIONS

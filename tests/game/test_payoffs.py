@@ -8,8 +8,8 @@ import pytest
 from benchmarks.forced_choice import experiment
 from ceasefire import Game
 from experiments import compiled
-from experiments.payoffs import RATE_SEED, built_in_rates, payoff_without_credit, payoffs
-from experiments.scenario import resolve, without_response
+from experiments.direct_runs.payoffs import RATE_SEED, built_in_rates, payoff_without_credit, payoffs
+from experiments.settings.scenario import resolve, without_response
 from game.seated_run import RATE_RUNS
 from game.seats import SIDES
 

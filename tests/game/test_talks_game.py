@@ -9,9 +9,9 @@ import numpy as np
 import pytest
 
 from ceasefire import BadInput, Game, TalksGame
-from experiments.identity import SEMANTICS
 from experiments.talks.engine import course
 from experiments.talks.one_package import calibrated_runs
+from experiments.versioning.identity import SEMANTICS
 from game import records
 from game.exercise.facts import Facts
 from game.talks_game import ROUNDS, reply_to, rounds_of

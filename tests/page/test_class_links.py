@@ -9,7 +9,7 @@ from urllib.parse import quote
 
 import pytest
 
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from game.exercise import precomputed
 from game.exercise.parts import Exercise
 from page.document import exercise_page

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from game.exercise import precomputed
 from game.exercise.parts import Exercise
 from page.document import exercise_page

@@ -8,7 +8,7 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from analysis.estimates import Estimate
+from analysis.estimation.estimates import Estimate
 from environment.errors import BadInput
 from page import explainer, labels
 from page.design_comparison import compare_design, verdict

@@ -12,11 +12,11 @@ from xml.etree import ElementTree
 
 import pytest
 
-from analysis.colours import Colour
+from analysis.figures.colours import Colour
 from analysis.results import Results
 from environment.framework_text import differences
 from environment.frameworks import Framework
-from experiments.identity import SEMANTICS
+from experiments.versioning.identity import SEMANTICS
 from page.request import own_framework
 from tests.support.browsers import PATIENCE, hosted, open_page
 from tests.support.page_server import ROOT, Served

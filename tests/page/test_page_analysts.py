@@ -12,8 +12,8 @@ from api.running import configured
 from api.single import run
 from api.sweeps import compare, comparison, sweep
 from environment.errors import BadInput
-from experiments.parameter_sets import ordered_draws, set_index
-from experiments.scenario import resolve, without_response
+from experiments.settings.scenario import resolve, without_response
+from experiments.uncertainty.parameter_sets import ordered_draws, set_index
 from page import analysts, folders
 from page.request import CeasefireRequest, alone, explanation, next_replication, playback
 

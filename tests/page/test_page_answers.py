@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from analysis.estimate_table import UKRAINE_ALONE
+from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
 from api.in_memory import results_in_memory
 from api.running import configured

@@ -5,10 +5,10 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from analysis.likely import PosteriorEstimate
+from analysis.storage.likely import PosteriorEstimate
 from compat.likely import Simulator
 from experiments.compiled import simulate_many
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from page import answers, first_section, grid
 from page.document import stored
 from page.first_section import USUAL

@@ -9,13 +9,13 @@ from html import unescape
 import numpy as np
 import pytest
 
-from analysis.estimates import Paired
-from analysis.quantities import Arm
+from analysis.estimation.estimates import Paired
+from analysis.estimation.quantities import Arm
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison
 from environment.log import ENDINGS
-from experiments.parameter_sets import set_index
+from experiments.uncertainty.parameter_sets import set_index
 from page import grid
 from page.document import findings_page, served_page, single_file, stored
 from page.first_section import DAYS, USUAL, YEAR, headline, verdict

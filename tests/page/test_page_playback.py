@@ -9,7 +9,7 @@ import pytest
 from environment import frameworks
 from environment.log import record
 from experiments.compiled import run, simulate_many
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from page.playback import GRAVE, MOST, Playback
 from tests.support.event_logs import event
 

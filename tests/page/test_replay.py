@@ -8,8 +8,8 @@ from urllib.parse import quote
 
 import pytest
 
-from experiments.identity import SEMANTICS
-from experiments.parameter_sets import set_index
+from experiments.uncertainty.parameter_sets import set_index
+from experiments.versioning.identity import SEMANTICS
 from tests.support.browsers import PATIENCE, open_page
 from tests.support.page_server import Served
 

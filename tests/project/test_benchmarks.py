@@ -26,7 +26,7 @@ from benchmarks import (
     size,
 )
 from environment import tables
-from experiments.study import load_study
+from experiments.designs.study import load_study
 
 DAYS = 20.0
 ENGINES = {

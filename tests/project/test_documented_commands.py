@@ -15,14 +15,14 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.changes import CANDIDATES
+from analysis.answers.changes import CANDIDATES
 from analysis.evidence.signs import signs
 from ceasefire import main
 from environment.log import Event
 from experiments.compose import compose
-from experiments.design import build_design
-from experiments.scenario import resolve
-from experiments.study import Study, load_study, shipped_studies
+from experiments.designs.design import build_design
+from experiments.designs.study import Study, load_study, shipped_studies
+from experiments.settings.scenario import resolve
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
 from tests.support.command_line import ROOT, ceasefire, printed

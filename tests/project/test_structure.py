@@ -111,7 +111,8 @@ def test_nothing_in_or_below_the_analysis_names_the_solvers_or_publishing_in_a_s
 
 ENGINES = {
     "environment.loop", "environment.model", "experiments.compiled", "experiments.compose", "experiments.single",
-    "experiments.running.runner", "experiments.running.in_memory", "experiments.restraint_runs", "environment.live",
+    "experiments.running.runner", "experiments.running.in_memory", "experiments.direct_runs.restraint_runs",
+    "environment.live",
 }  # fmt: skip
 SIMULATING = ("analysis.evidence", "analysis.closed_forms", "analysis.one_run", "publishing.calibration")
 """The parts of the analysis and of publishing that may run simulations, because they choose their own parameters."""
@@ -126,15 +127,15 @@ def test_estimators_figures_and_documents_import_no_engine() -> None:
         and not module.startswith(SIMULATING)
     ]
     assert found == [
-        ("analysis.results", "experiments.restraint_runs")
+        ("analysis.results", "experiments.direct_runs.restraint_runs")
     ]  # `Results.restraint` needs event logs
 
 
 def test_commands_import_no_engine_and_no_estimator() -> None:
     barred = ENGINES | {
-        "analysis.estimates",
-        "analysis.estimators",
-        "analysis.likely",
+        "analysis.estimation.estimates",
+        "analysis.estimation.estimators",
+        "analysis.storage.likely",
         "numpy",
         "scipy",
         "statsmodels",
@@ -145,9 +146,11 @@ def test_commands_import_no_engine_and_no_estimator() -> None:
 
 def test_only_readers_and_writers_of_released_files_import_the_means_per_parameter_set() -> None:
     importers = {
-        name for name in import_graph().predecessors("analysis.likely") if not name.startswith("compat")
+        name
+        for name in import_graph().predecessors("analysis.storage.likely")
+        if not name.startswith("compat")
     }
-    assert importers == {"analysis.conclusion", "analysis.results", "api.briefings"}
+    assert importers == {"analysis.storage.conclusion", "analysis.results", "api.briefings"}
 
 
 def test_nothing_below_the_documents_imports_them() -> None:

@@ -12,7 +12,7 @@ from typing import Any
 
 import numpy as np
 
-from analysis.named_numbers import NamedEstimate
+from analysis.formats.named_numbers import NamedEstimate
 from analysis.results import Results
 from publishing.findings import Finding, table_rows
 from publishing.paper.claims import CALL, FORMS

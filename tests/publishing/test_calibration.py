@@ -10,7 +10,7 @@ from scipy import special, stats
 
 from analysis.evidence.patterns import targets
 from environment.parameters import schema
-from experiments.posterior import draws
+from experiments.uncertainty.posterior import draws
 from publishing.calibration.answer import calibration_answer
 from publishing.calibration.figures import report_figures
 from publishing.calibration.fit import Fit, Sizes, calibrate, posterior_median

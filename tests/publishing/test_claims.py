@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from analysis.named_numbers import number
+from analysis.formats.named_numbers import number
 from environment.errors import BadInput
 from publishing.paper.claims import HOLDS, Claim, is_true, judge, refuse_unsupported, sentence
 from publishing.paper.earlier_results import (

@@ -13,8 +13,8 @@ import pytest
 from PIL import Image
 
 from analysis.documents.briefing import shipped
-from analysis.estimate_table import UKRAINE_ALONE
-from analysis.named_numbers import number
+from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.formats.named_numbers import number
 from api.sweeps import compare, comparison
 from commands import paper, regeneration
 from commands.findings import Step, basis, remaining_steps, run_steps
@@ -23,9 +23,9 @@ from commands.workers import format_duration
 from compat.findings import points_section, sections, signs_section, talks_section
 from environment.errors import BadInput, RunFailed
 from environment.sources import ROOT
-from experiments import identity, outdated
-from experiments.study import load_study
+from experiments.designs.study import load_study
 from experiments.talks import shipped as worth
+from experiments.versioning import identity, outdated
 from page import answers, document
 from publishing import findings as findings_document
 from publishing.findings import (

@@ -22,18 +22,18 @@ import ceasefire
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
+from analysis.estimation.quantities import LASTS, QUANTITIES, estimate_change
 from analysis.figures.estimates import draw_estimates
-from analysis.named_numbers import read_numbers, registry
-from analysis.quantities import LASTS, QUANTITIES, estimate_change
-from analysis.results_folder import open_results
+from analysis.formats.named_numbers import read_numbers, registry
+from analysis.storage.results_folder import open_results
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
 from commands import findings, regeneration
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from experiments import sweep
+from experiments.designs.study import NESTED, load_study, override
 from experiments.storage.folder import store_file
-from experiments.study import NESTED, load_study, override
 from publishing.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure, main_claims
 from publishing.findings import TEXTS as PAGE
 from publishing.paper import plan as paper_plan

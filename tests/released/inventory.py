@@ -99,7 +99,7 @@ def _candidates(spec: Any) -> Iterator[Any]:
 def scenario_keys() -> dict[str, list[Any]]:
     """Return valid example values for every key of ``--set`` and of scenario files."""
     from environment.parameters import schema
-    from experiments.scenario import resolve
+    from experiments.settings.scenario import resolve
 
     keys = {"reliability": [0.0, 0.5, 1.0]} | {key: list(_candidates(spec)) for key, spec in schema().items()}
     return {
@@ -144,7 +144,7 @@ def framework_keys() -> dict[str, list[list[Any]]]:
 
 def study_keys() -> dict[str, list[str]]:
     """Return the allowed choices of every dotted key of a study file."""
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
     schema = Study.model_json_schema()
     found: dict[str, list[str]] = {"frameworks": []}

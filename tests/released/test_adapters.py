@@ -16,8 +16,8 @@ from environment.errors import BadInput
 from environment.parties import CALLED, CAME, COMING, WILL_NOT
 from environment.state import DELIVERED, OPENED, WAITING
 from experiments import compiled
-from experiments.scenario import resolve
-from experiments.study import parse_study
+from experiments.designs.study import parse_study
+from experiments.settings.scenario import resolve
 from experiments.sweep import design_of
 from tests.support.command_line import ROOT
 

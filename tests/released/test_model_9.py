@@ -11,17 +11,17 @@ import pyarrow.parquet as pq
 import pytest
 
 from analysis.documents.report.replay import replay_commands
-from analysis.results_folder import open_unchecked
+from analysis.storage.results_folder import open_unchecked
 from ceasefire import BadInput, Game, Results, TalksGame
-from experiments import identity, model_record, probe
-from experiments.earlier_versions import earlier_version
-from experiments.parameter_sets import calibrated_digest, replication_scenario
-from experiments.sampling import draw
-from experiments.scenario import resolve
-from experiments.study import load_study, override, parse_study
+from experiments.designs.sampling import draw
+from experiments.designs.study import load_study, override, parse_study
+from experiments.settings.scenario import resolve
 from experiments.sweep import design_of
 from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
+from experiments.uncertainty.parameter_sets import calibrated_digest, replication_scenario
+from experiments.versioning import identity, model_record, probe
+from experiments.versioning.earlier_versions import earlier_version
 from game.exercise.parts import Exercise
 from game.treaties import package_values, setting_of
 from page.exercise import Parts

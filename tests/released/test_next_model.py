@@ -10,9 +10,9 @@ import pytest
 
 from ceasefire import TalksGame
 from environment.parameters import DATA
-from experiments import earlier_versions, identity
-from experiments.parameter_sets import ordered_draws, set_index
-from experiments.posterior import POSTERIOR, draws
+from experiments.uncertainty.parameter_sets import ordered_draws, set_index
+from experiments.uncertainty.posterior import POSTERIOR, draws
+from experiments.versioning import earlier_versions, identity
 from game import records
 from packaging_support.names import FOLDERS
 from tests.support.command_line import ROOT, python

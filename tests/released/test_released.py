@@ -24,17 +24,17 @@ from typing import Any
 
 import pytest
 
-from analysis.changes import ChangeResults
+from analysis.answers.changes import ChangeResults
 from analysis.closed_forms import ClosedForms
-from analysis.likely import ADDED
 from analysis.results import Results
+from analysis.storage.likely import ADDED
 from ceasefire import main
 from environment import frameworks
 from environment.errors import CeasefireError, FolderInUse
 from environment.talks import parameters as talks
-from experiments.identity import SEMANTICS
-from experiments.scenario import resolve
-from experiments.study import parse_study
+from experiments.designs.study import parse_study
+from experiments.settings.scenario import resolve
+from experiments.versioning.identity import SEMANTICS
 from packaging_support.names import VERSION, former_places
 from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
@@ -661,7 +661,7 @@ def test_a_closed_form_in_a_report_of_an_earlier_version_is_traced_without_an_er
     monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
     with monkeypatch.context() as then:
         version = int(stored.name.rpartition("-")[2])
-        then.setattr("experiments.identity.SEMANTICS", version)
+        then.setattr("experiments.versioning.identity.SEMANTICS", version)
         # Its settings had closed forms then, and cannot be resolved now.
         then.setattr("analysis.documents.report.report_data.ReportContext.theory", ClosedForms(0.44, {}))
         printed("report", str(stored))

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from ceasefire import BadInput, Game, TalksGame
-from experiments.identity import SELECTABLE, SEMANTICS
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
+from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from game import records
 from game.exercise.parts import Exercise
 from game.treaties import values_file

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from analysis.changes import ChangeResults
+from analysis.answers.changes import ChangeResults
 from ceasefire import Game, Results, TalksGame, main
 from game import crises
 from page.exercise import Parts

@@ -111,7 +111,7 @@ def test_the_command_imports_no_engine_and_no_estimator(command):
         "experiments.compiled",
         "experiments.compose",
         "experiments.single",
-        "analysis.estimates",
+        "analysis.estimation.estimates",
         "numpy",
         "scipy",
     )

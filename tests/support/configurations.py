@@ -18,9 +18,9 @@ from environment import frameworks
 from environment.log import STANCES
 from environment.parameters import Spec, schema
 from environment.what_ifs import GROUPS as RELIABILITIES
-from experiments import scenario as scenarios
-from experiments.scenario import Scenario, resolve
-from experiments.toml_text import _key, toml_value
+from experiments.designs.toml_text import _key, toml_value
+from experiments.settings import scenario as scenarios
+from experiments.settings.scenario import Scenario, resolve
 from tests.support.dice import Dice
 from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, text
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from environment import frameworks, tables
 from environment.frameworks import PARTIES, TIER_KEYS, Leaf, load_measures
-from experiments.toml_text import toml_value
+from experiments.designs.toml_text import toml_value
 from tests.support.dice import TINY, Dice
 
 type Clauses = dict[str, Any]

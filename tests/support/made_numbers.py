@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from analysis.named_numbers import NamedEstimate, number
+from analysis.formats.named_numbers import NamedEstimate, number
 from publishing.findings import TEXTS, table_rows
 from publishing.paper.claims import NUMBERS, judge, load_claims
 from publishing.paper.plan import SOURCES

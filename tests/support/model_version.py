@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from experiments import identity, model_record, probe
+from experiments.versioning import identity, model_record, probe
 
 
 def changed_behaviour() -> str:
@@ -22,7 +22,7 @@ def changed_behaviour() -> str:
         return ""
     return (
         f"Model version {identity.SEMANTICS} has changed: {'; '.join(changes)}. If that is intended, increment "
-        "SEMANTICS in experiments/identity.py, then run `python -m tests.support.regolden`."
+        "SEMANTICS in experiments/versioning/identity.py, then run `python -m tests.support.regolden`."
     )
 
 

@@ -47,7 +47,7 @@ def source() -> str:
     from environment.events.changes import STEP
     from environment.layout import ENTRY, ROW, blank_state
     from experiments.compiled import packed
-    from experiments.scenario import resolve
+    from experiments.settings.scenario import resolve
 
     scenario = resolve()
     records = packed(scenario)

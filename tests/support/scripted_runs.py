@@ -21,7 +21,7 @@ from environment.outcomes import Outcome, integrate_violence
 from environment.rules.draws import HOUR
 from environment.state import ORDERED
 from experiments.compose import compose
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 
 FRAMEWORKS = tuple(sorted(path.stem for path in (frameworks.DATA / "frameworks").glob("*.toml")))
 LEVELS = ("harassing_fire", "sustained_shelling", "deep_strike", "local_incursion", "expanded_attack")

@@ -16,10 +16,10 @@ if __name__ == "__main__":
     sys.path[:0] = [str(ROOT)]
 
 from environment.errors import CeasefireError  # noqa: E402
+from experiments.designs.study import NESTED, parse_study  # noqa: E402
 from experiments.running.shards import run_shard  # noqa: E402
 from experiments.storage.folder import write_atomically  # noqa: E402
 from experiments.storage.layout import run_file  # noqa: E402
-from experiments.study import NESTED, parse_study  # noqa: E402
 from experiments.sweep import run_sweep  # noqa: E402
 from tests.support.toy_engines import resolve, simulate  # noqa: E402
 
@@ -60,7 +60,7 @@ def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
 
 def _conclude(folder: Path) -> None:
     """Write the tables, and a file in place of the figure, which would take longer to draw than all runs."""
-    from analysis.conclusion import write_outputs
+    from analysis.storage.conclusion import write_outputs
 
     with (
         patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}),

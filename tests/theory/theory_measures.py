@@ -14,7 +14,7 @@ from scipy import optimize
 from environment.compiled_scenario import RUSSIA
 from environment.log import Event, Row
 from experiments import compiled as engine
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from tests.theory.theory_worlds import BUSY, ERROR, SEED, Columns, Found, Oracle, World
 
 

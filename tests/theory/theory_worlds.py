@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 from environment import tables
 from environment.parameters import level_names
 from environment.parties import Situation
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 
 type Settings = Mapping[str, Any]
 type Columns = Mapping[str, Any]

@@ -22,14 +22,14 @@ from analysis.documents.briefing.answers import (
 from analysis.documents.briefing.cases import AGREED, CASE, VARIATIONS, Cases, measures_of, study_of
 from analysis.documents.briefing.measurements import CHANGE, SHARE, Selection
 from analysis.documents.briefing.shapley_values import coalitions
-from analysis.quantities import HOLDS
+from analysis.estimation.quantities import HOLDS
 from environment import frameworks
 from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.measures import load_measures
 from environment.parameters import schema
-from experiments.scenario import partner_tiers
-from experiments.study import Study
+from experiments.designs.study import Study
+from experiments.settings.scenario import partner_tiers
 
 YEARS = (1, 5, 15, 50)
 REFERENCE_TROOPS = 22_500

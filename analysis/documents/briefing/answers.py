@@ -25,11 +25,19 @@ from analysis.documents.briefing.measurements import (
     Selection,
     scenario_of,
 )
-from analysis.estimate_table import ATTACKS, WAR
-from analysis.estimates import Estimate
-from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
-from analysis.quantities import COMMITMENTS_KEPT, HOLDS, PREVENTED, QUANTITIES, SPARED, UNMEANT, YEARLY
-from analysis.released_keys import (
+from analysis.estimation.estimate_table import ATTACKS, WAR
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
+from analysis.estimation.quantities import (
+    COMMITMENTS_KEPT,
+    HOLDS,
+    PREVENTED,
+    QUANTITIES,
+    SPARED,
+    UNMEANT,
+    YEARLY,
+)
+from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
     GAIN_KEY,
     MONITORING_ONLY_SUFFIX,
@@ -43,10 +51,10 @@ from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
 from environment.measures import load_measures
 from environment.parameters import level_names, schema
-from experiments.design import OBSERVE_ONLY
-from experiments.parameter_sets import BLOCK, fixed_keys, ordered_draws
-from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers
-from experiments.violators import LOSS
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.scenario import UKRAINE_ACTS, Scenario, partner_tiers
+from experiments.settings.violators import LOSS
+from experiments.uncertainty.parameter_sets import BLOCK, fixed_keys, ordered_draws
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"

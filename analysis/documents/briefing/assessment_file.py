@@ -17,8 +17,8 @@ class Assessment:
     Parameters
     ----------
     by_set : mapping, optional
-        The result of `analysis.likely.estimates_by_set`, for scripts that read the file. The briefing does not use it.
-        It comes from the stored runs; model version 7 and earlier simulated it separately.
+        The result of `analysis.storage.likely.estimates_by_set`, for scripts that read the file. The briefing does not
+        use it. It comes from the stored runs; model version 7 and earlier simulated it separately.
     loopholes : sequence of str, optional
         How an optimal violator evades the framework; None if the framework cannot be solved exactly.
     """

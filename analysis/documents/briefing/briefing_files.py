@@ -15,7 +15,6 @@ from markupsafe import Markup
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from analysis.colours import GREY
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import TOO_FEW_RUNS, WORDS, Briefing, NumberTable
 from analysis.documents.briefing.assessment_file import Assessment
@@ -32,14 +31,15 @@ from analysis.documents.briefing.measurements import (
 )
 from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.documents.report.report_files import place_report
+from analysis.estimation.quantities import SPARED
+from analysis.figures.colours import GREY
 from analysis.figures.frame import VIOLATOR_LINES, house_style, label_ends, rendered
-from analysis.named_numbers import NamedEstimate, number_files
-from analysis.quantities import SPARED
-from analysis.results_folder import ResultsFolder, open_unchecked
+from analysis.formats.named_numbers import NamedEstimate, number_files
+from analysis.storage.results_folder import ResultsFolder, open_unchecked
 from environment.formatting import PARENTHESES, between, fixed, format_percent
-from experiments.identity import SEMANTICS
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.manifest import REPORT
+from experiments.versioning.identity import SEMANTICS
 
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent

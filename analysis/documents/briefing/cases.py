@@ -11,9 +11,9 @@ from typing import Any
 from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
-from experiments.scenario import partner_tiers
-from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
-from experiments.study_files import with_files
+from experiments.designs.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
+from experiments.designs.study_files import with_files
+from experiments.settings.scenario import partner_tiers
 
 CASE = "case"
 """The name of the swept parameter whose values are the briefing's cases."""

@@ -21,11 +21,17 @@ from analysis.documents.briefing.shapley_values import COALITION, coalitions, sh
 from analysis.documents.report.replay import K, replay_commands
 from analysis.effects.reach import ATTACKS, REACHED, find_target_value, response_curve
 from analysis.effects.study_tables import own_violator
-from analysis.estimate_table import COMPARED, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
-from analysis.estimates import Estimate
-from analysis.estimators import level
-from analysis.named_numbers import NamedEstimate, Selector, name_of, number, registry
-from analysis.quantities import (
+from analysis.estimation.estimate_table import (
+    COMPARED,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    WAR,
+    EstimateTable,
+)
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import level
+from analysis.estimation.quantities import (
     COMMITMENTS_KEPT,
     HOLDS,
     PREVENTED,
@@ -37,24 +43,25 @@ from analysis.quantities import (
     Arm,
     estimate_change,
 )
-from analysis.released_keys import (
+from analysis.estimation.residuals import adjusted_outcome, war_risk
+from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, registry
+from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
     GAIN_KEY,
 )
-from analysis.residuals import adjusted_outcome, war_risk
+from analysis.formats.table_files import csv_text
 from analysis.results import Results
-from analysis.table_files import csv_text
 from environment.frameworks import Framework
 from environment.parameters import VIOLATORS
-from experiments.design import OBSERVE_ONLY
-from experiments.parameter_sets import fixed_keys
-from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers, resolve
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.study import DEFAULT_SEED, Study
+from experiments.settings.scenario import UKRAINE_ACTS, Scenario, partner_tiers, resolve
+from experiments.settings.violators import LOSS
 from experiments.storage.store import load
-from experiments.study import DEFAULT_SEED, Study
-from experiments.violators import LOSS
+from experiments.uncertainty.parameter_sets import fixed_keys
 
 if TYPE_CHECKING:
-    from analysis.results_folder import ResultsFolder
+    from analysis.storage.results_folder import ResultsFolder
 
 
 FILE = "tables/brief.csv"
@@ -88,7 +95,7 @@ MEANINGS = {
     f"{SHARE}-violence": "Shapley value of {case} in the fall in violence, share of that without any measure",
     f"{SHARE}-war": "Shapley value of {case} in the risk of direct war",
 }
-"""Descriptions of the quantities that `analysis.quantities` does not list."""
+"""Descriptions of the quantities that `analysis.estimation.quantities` does not list."""
 INCENTIVES = {"hardly": "low", "marginally": "medium", "strongly": "high"}
 SMALL = 0.015
 """Gains in survival below this size are printed with a decimal."""

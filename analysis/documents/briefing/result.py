@@ -8,7 +8,10 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answer import Answer, axes_or_new
+from analysis.answers.answer import Answer, axes_or_new
+from analysis.answers.phrases import capital
+from analysis.answers.result import Result
+from analysis.answers.setting_words import describe_setup
 from analysis.documents.briefing.answers import WORDS, NumberTable
 from analysis.documents.briefing.briefing_files import (
     HTML,
@@ -19,17 +22,14 @@ from analysis.documents.briefing.briefing_files import (
 )
 from analysis.documents.briefing.cases import AGREED, CASE
 from analysis.documents.briefing.measurements import brief_csv
-from analysis.estimate_table import ATTACKS, WAR
-from analysis.named_numbers import JSON, finite, numbers_json
-from analysis.one_run.summary import wrapped
-from analysis.phrases import capital
-from analysis.quantities import HOLDS
-from analysis.released_keys import (
+from analysis.estimation.estimate_table import ATTACKS, WAR
+from analysis.estimation.quantities import HOLDS
+from analysis.formats.named_numbers import JSON, finite, numbers_json
+from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
 )
-from analysis.result import Result
-from analysis.setting_words import describe_setup
-from analysis.tables import text_table
+from analysis.formats.tables import text_table
+from analysis.one_run.summary import wrapped
 from environment.user_files import write_files
 
 if TYPE_CHECKING:

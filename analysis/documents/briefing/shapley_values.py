@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 import numpy as np
 
 from analysis.documents.briefing.cases import AGREED, Cases
-from analysis.estimates import NOTHING, Blocks, Estimate, Floats, Paired, t_estimate
+from analysis.estimation.estimates import NOTHING, Blocks, Estimate, Floats, Paired, t_estimate
 
 PAIRS = 6
 """The number of random orders of the measures that are sampled. Each is also used in reverse."""

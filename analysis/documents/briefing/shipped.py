@@ -15,13 +15,13 @@ from analysis.documents.briefing.answers import Briefing
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import Selection
-from analysis.estimates import Estimate
-from analysis.named_numbers import round_significant
+from analysis.estimation.estimates import Estimate
+from analysis.formats.named_numbers import round_significant
 from environment import frameworks
-from experiments.identity import SEMANTICS
-from experiments.outdated import Key, current_key, describe_study
-from experiments.study import DEFAULT_SEED, Study
-from experiments.study_model import DEFAULT_RUNS
+from experiments.designs.study import DEFAULT_SEED, Study
+from experiments.designs.study_model import DEFAULT_RUNS
+from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.outdated import Key, current_key, describe_study
 from packaging_support.names import load_module
 
 FOLDER = Path(__file__).with_name("data")

@@ -9,26 +9,26 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.labels import describe_key, framework_title
+from analysis.answers.setting_words import without_folder
 from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.replay import K
 from analysis.documents.report.report_data import ReportContext
 from analysis.documents.report.report_tables import GAIN, POSTERIOR_TABLE
 from analysis.effects.study_tables import ceasefires_of
-from analysis.labels import describe_key, framework_title
-from analysis.point_columns import own_name
-from analysis.residuals import NO_RESIDUALS, has_residuals
-from analysis.setting_words import without_folder
-from analysis.tables import Table
+from analysis.estimation.residuals import NO_RESIDUALS, has_residuals
+from analysis.formats.point_columns import own_name
+from analysis.formats.tables import Table
 from environment import frameworks
 from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError
 from environment.framework_text import clauses
 from environment.frameworks import Framework
 from environment.platforms import shell_join
-from experiments.identity import UKRAINE_APART, describe_model_version, describe_other_version
-from experiments.study import Study
+from experiments.designs.study import Study
 from experiments.talks.setting import guarantees_of
+from experiments.versioning.identity import UKRAINE_APART, describe_model_version, describe_other_version
 
 TEXTS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_VALUES = 12

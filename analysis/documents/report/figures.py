@@ -6,18 +6,18 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
+from analysis.answers.labels import describe_key
+from analysis.answers.range_results import main_ranking
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
 from analysis.effects.spread import notable_runs
-from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
 from analysis.figures.estimates import NAME, draw_estimates
 from analysis.figures.maps import draw_study_maps
 from analysis.figures.spread import draw_spread
 from analysis.figures.survival import draw_incidence
 from analysis.figures.sweep import draw_study, marks_of
 from analysis.figures.talks import draw_talks
-from analysis.labels import describe_key
-from analysis.range_results import main_ranking
 from analysis.survival.curves import ending_curves
 from experiments.storage.copied_files import original_bytes
 

@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.answers.phrases import capital
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
-from analysis.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
-from analysis.named_numbers import NamedEstimate, Selector, round_significant
-from analysis.phrases import capital
-from analysis.point_columns import joined, place_cells
-from analysis.quantities import HOLDS, QUANTITIES, YEAR
-from analysis.tables import Cell, Table
+from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import HOLDS, QUANTITIES, YEAR
+from analysis.formats.named_numbers import NamedEstimate, Selector, round_significant
+from analysis.formats.point_columns import joined, place_cells
+from analysis.formats.tables import Cell, Table
 
 if TYPE_CHECKING:
     from analysis.results import Results

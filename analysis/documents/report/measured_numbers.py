@@ -16,20 +16,20 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.estimate_table import MONITORING_ONLY
+from analysis.answers.labels import describe_incentive, describe_key
+from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.estimation.quantities import ENDS, HEADLINE, Quantity, describe_period
 from analysis.figures.sweep import point_titles
-from analysis.labels import describe_incentive, describe_key
-from analysis.named_numbers import NamedEstimate, Selector, name_of, number, part_of
-from analysis.point_columns import place_columns, places
-from analysis.quantities import ENDS, HEADLINE, Quantity, describe_period
-from analysis.table_files import cell
+from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, part_of
+from analysis.formats.point_columns import place_columns, places
+from analysis.formats.table_files import cell
 from environment.parameters import VIOLATORS
-from experiments.design import OBSERVE_ONLY
-from experiments.violators import LOSS
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.violators import LOSS
 
 if TYPE_CHECKING:
     from analysis.results import Results
-    from experiments.study import Study
+    from experiments.designs.study import Study
 
 OWN = "report/tables/"
 """The path of a report's tables within a results folder."""

@@ -9,10 +9,10 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import groupby
 
-from analysis.estimate_table import MONITORING_ONLY
-from analysis.named_numbers import SCOPE
-from analysis.table_files import exported
-from analysis.tables import Cell, Table, latex_text
+from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.formats.named_numbers import SCOPE
+from analysis.formats.table_files import exported
+from analysis.formats.tables import Cell, Table, latex_text
 
 BARE = "-tabular"
 """The file-name suffix of a LaTeX table without a caption or label."""

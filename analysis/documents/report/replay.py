@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from analysis.results_folder import ResultsFolder
+from analysis.storage.results_folder import ResultsFolder
 from environment.errors import CeasefireError
 from environment.framework_names import UKRAINE_ACTS
 from environment.platforms import shell_join
-from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again
-from experiments.identity import is_reproducible
-from experiments.study_commands import FROM_FILE, sweep_again, without_folders
+from experiments.designs.design import OBSERVE_ONLY, Design, build_design, replay, run_again
+from experiments.designs.study_commands import FROM_FILE, sweep_again, without_folders
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
+from experiments.versioning.identity import is_reproducible
 
 MOST_RESOLVED = 1000
 """The maximum number of scenarios that are rebuilt to derive replay commands. Each takes about 10 ms."""

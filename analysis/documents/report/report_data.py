@@ -13,19 +13,19 @@ import pandas as pd
 from analysis.closed_forms import ClosedForms, closed_forms
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.report.replay import ReplayCommands, replay_commands
-from analysis.estimate_table import MONITORING_ONLY, OWN
-from analysis.estimates import CONFIDENCE
-from analysis.named_numbers import NamedEstimate, Selector
-from analysis.point_columns import with_cells
-from analysis.quantities import common_replications
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN
+from analysis.estimation.estimates import CONFIDENCE
+from analysis.estimation.quantities import common_replications
+from analysis.formats.named_numbers import NamedEstimate, Selector
+from analysis.formats.point_columns import with_cells
 from analysis.results import Results
-from analysis.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
+from analysis.storage.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
-from experiments.design import OBSERVE_ONLY, typed_arm
-from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.designs.design import OBSERVE_ONLY, typed_arm
 from experiments.storage.layout import BASELINES
 from experiments.storage.store import load
+from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 
 class ReportContext:

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from analysis.answers.labels import describe_key, improvement_sign
 from analysis.documents.report.measured_numbers import (
     BEFORE,
     DECLARED,
@@ -28,13 +29,12 @@ from analysis.documents.report.report_data import ReportContext, groups_of, typi
 from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
 from analysis.effects.spread import notable_runs
 from analysis.effects.study_tables import rows_of_own_violator
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimates import Estimate
-from analysis.labels import describe_key, improvement_sign
-from analysis.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
-from analysis.point_columns import joined, own_name, place_cells, place_columns
-from analysis.quantities import ENDS, HOLDS, describe_period
-from analysis.released_keys import (
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import ENDS, HOLDS, describe_period
+from analysis.formats.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
+from analysis.formats.point_columns import joined, own_name, place_cells, place_columns
+from analysis.formats.released_keys import (
     CONTRIBUTION_COLUMN,
     CONTRIBUTION_KEY,
     GAIN_KEY,
@@ -43,12 +43,12 @@ from analysis.released_keys import (
     UKRAINE_ALONE_COLUMN,
     UKRAINE_ALONE_SUFFIX,
 )
+from analysis.formats.tables import MOST_ROWS, Cell, Table, text_table
 from analysis.survival.curves import CAUSES, TITLES, ending_shares
-from analysis.tables import MOST_ROWS, Cell, Table, text_table
 from environment.formatting import BRACKETS, PARENTHESES, between, fixed
-from experiments.design import FULL, OBSERVE_ONLY
+from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
-from experiments.scenario import UKRAINE_ACTS
+from experiments.settings.scenario import UKRAINE_ACTS
 from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS, is_shard
 
 ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "survived"}
@@ -191,7 +191,7 @@ POSTERIOR_COLUMNS = {
     GAIN_KEY: GAIN_KEY,
     "war": "war",
 }
-"""Maps each column of the table of posterior means to its key in `analysis.released_keys.LIKELY_ROWS`."""
+"""Maps each column of the table of posterior means to its key in `analysis.formats.released_keys.LIKELY_ROWS`."""
 
 
 def likely_tables(data: ReportContext) -> list[Table]:

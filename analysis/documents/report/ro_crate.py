@@ -13,15 +13,15 @@ from collections.abc import Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from analysis.changes import CHANGE
+from analysis.answers.changes import CHANGE
 from analysis.documents.report.content import Content
 from analysis.documents.report.page_tables import BARE
 from analysis.documents.report.report_data import ReportContext
 from environment.errors import BadInput
-from experiments.identity import describe_model_version
-from experiments.plan import PROVENANCE, STUDY_FILE
+from experiments.running.plan import PROVENANCE, STUDY_FILE
 from experiments.storage.checksums import scan_ledger
 from experiments.storage.layout import CHANGED, LIKELY, UKRAINE_ACTS_RUNS, is_shard
+from experiments.versioning.identity import describe_model_version
 
 CRATE = "ro-crate-metadata.json"
 VERSION = "1.2"

@@ -21,22 +21,22 @@ from analysis.documents.briefing.briefing_files import briefing_files, page, wit
 from analysis.documents.briefing.cases import AGREED, CHANGES, brief_study, reliable
 from analysis.documents.briefing.measurements import CHANGE, REACH, Key, Selection
 from analysis.documents.briefing.shapley_values import coalition, coalitions, orders, shapley
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimates import Estimate
-from analysis.likely import PosteriorDraws
-from analysis.quantities import HOLDS, QUANTITIES, SPARED, Arm, estimate, estimate_change
-from analysis.released_keys import CONTRIBUTION_KEY
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED, Arm, estimate, estimate_change
+from analysis.formats.released_keys import CONTRIBUTION_KEY
+from analysis.storage.likely import PosteriorDraws
 from api.briefings import loopholes
 from api.in_memory import results_in_memory
 from api.precomputed_briefings import cited_groups, simulate
 from environment import frameworks
 from environment.parameters import VIOLATORS
 from experiments.compiled import simulate_many
-from experiments.design import OBSERVE_ONLY
-from experiments.identity import SEMANTICS
-from experiments.parameter_sets import ordered_draws, over_sets
-from experiments.scenario import UKRAINE_ACTS, resolve
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.scenario import UKRAINE_ACTS, resolve
 from experiments.sweep import compare_study, design_of
+from experiments.uncertainty.parameter_sets import ordered_draws, over_sets
+from experiments.versioning.identity import SEMANTICS
 from tests.analysis.effects.test_headline import runs_of
 from tests.support.markdown import fences
 

@@ -15,7 +15,7 @@ from analysis.documents.briefing import result
 from analysis.documents.briefing.annexes import ANNEXES, annex_studies
 from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
-from analysis.named_numbers import read_numbers
+from analysis.formats.named_numbers import read_numbers
 from api.briefings import brief
 from api.in_memory import results_in_memory
 from api.precomputed_briefings import simulate
@@ -23,7 +23,7 @@ from api.sweeps import comparison
 from environment.errors import BadInput
 from environment.frameworks import load, shipped
 from experiments import sweep
-from experiments.scenario import partner_tiers
+from experiments.settings.scenario import partner_tiers
 from experiments.storage.folder import store_file
 from experiments.storage.layout import ASSESSMENT
 from experiments.sweep import design_of

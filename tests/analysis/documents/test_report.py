@@ -26,16 +26,16 @@ from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
-from analysis.named_numbers import Selector, read_numbers, round_significant
-from analysis.point_columns import joined
+from analysis.formats.named_numbers import Selector, read_numbers, round_significant
+from analysis.formats.point_columns import joined
+from analysis.formats.tables import Table, text_table
 from analysis.results import Results
-from analysis.results_folder import ResultsFolder, open_unchecked
-from analysis.tables import Table, text_table
+from analysis.storage.results_folder import ResultsFolder, open_unchecked
 from compat.analysis_functions import estimate_effects
 from environment.compiler.kernel import ROOT
+from experiments.designs.study import load_study, override
 from experiments.storage.lock import FolderLock
 from experiments.storage.manifest import read_manifest
-from experiments.study import load_study, override
 from publishing.trace import trace
 from tests.support import small_sweep
 from tests.support.command_line import ceasefire, in_a_process, printed

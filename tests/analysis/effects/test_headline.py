@@ -11,16 +11,16 @@ import pytest
 from analysis.documents.printed_sweep import effect_table, headline_lines
 from analysis.effects.deterrence import as_improvements, effect_csv, estimate_effects
 from analysis.effects.study_tables import headline_table, read_headline
-from analysis.estimates import rate
-from analysis.quantities import HEADLINE, Arm, format_quantity, single_run_values
-from analysis.quantities import headline_estimates as measures
-from analysis.table_files import csv_text
+from analysis.estimation.estimates import rate
+from analysis.estimation.quantities import HEADLINE, Arm, format_quantity, single_run_values
+from analysis.estimation.quantities import headline_estimates as measures
+from analysis.formats.table_files import csv_text
 from environment.parameters import BESIDE, VIOLATORS
-from experiments.design import typed_arm
-from experiments.scenario import resolve
-from experiments.study import parse_study
+from experiments.designs.design import typed_arm
+from experiments.designs.study import parse_study
+from experiments.settings.scenario import resolve
+from experiments.settings.violators import LOSS, describe_violator, violator_at
 from experiments.sweep import design_of
-from experiments.violators import LOSS, describe_violator, violator_at
 from tests.analysis.effects.test_effects import SWEEP, runs_frame
 from tests.support.command_line import printed, table_in
 

@@ -9,17 +9,17 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.changes import CANDIDATES
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.answers.changes import CANDIDATES
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.results import Results
 from api.changes import candidates
 from api.sweeps import comparison
 from compat.shown import Shown
 from environment.formatting import format_percent
 from experiments.compiled import simulate_many
-from experiments.parameter_sets import fixed_keys
-from experiments.scenario import is_left_to_ukraine, resolve, without_partners
+from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners
 from experiments.sweep import design_of
+from experiments.uncertainty.parameter_sets import fixed_keys
 from tests.support.command_line import ceasefire, printed, table_in
 from tests.support.stored_sweeps import rendering_nothing
 
@@ -202,7 +202,7 @@ def test_a_change_is_applied_to_each_of_two_frameworks(tmp_path):
 @pytest.mark.slow
 def test_assumptions_are_ranked_and_each_can_be_repeated_as_a_change(tmp_path, monkeypatch):
     two = {"war.per_exchange": ("chance of war", ()), "reliability": ("reliability of partners", (0, 1))}
-    for module in ("analysis.changes", "api.changes"):
+    for module in ("analysis.answers.changes", "api.changes"):
         monkeypatch.setattr(f"{module}.CANDIDATES", two)
     words = ("compare", "multi-tier", "--runs", "12", *SHORT)
     text = in_one_line(printed(*words, "--assumptions", cwd=tmp_path))

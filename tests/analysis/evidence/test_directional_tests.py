@@ -33,7 +33,7 @@ from analysis.evidence.signs import (
     simulate_outcomes,
 )
 from environment.errors import BadInput
-from experiments.violators import LOSS
+from experiments.settings.violators import LOSS
 from tests.support.command_line import ROOT, ceasefire
 
 ROW = {

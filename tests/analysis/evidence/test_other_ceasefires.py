@@ -10,7 +10,7 @@ import pytest
 
 from analysis.evidence.other_ceasefires import case_tasks, cases, cases_table, wars_fit
 from analysis.evidence.pattern_runs import LOOSE
-from experiments.posterior import draws
+from experiments.uncertainty.posterior import draws
 
 
 @pytest.fixture(scope="module")

@@ -35,10 +35,10 @@ from compat.pattern_prior import prior
 from environment.log import Event
 from environment.parameters import level_names, schema
 from experiments.compiled import run
-from experiments.parameter_sets import replication_scenario
-from experiments.posterior import draws
-from experiments.sampling import ORDERED_FIELDS
-from experiments.scenario import resolve
+from experiments.designs.sampling import ORDERED_FIELDS
+from experiments.settings.scenario import resolve
+from experiments.uncertainty.parameter_sets import replication_scenario
+from experiments.uncertainty.posterior import draws
 from tests.support.command_line import ceasefire
 
 USES = {"fitted", "held out", "implied", "by construction"}

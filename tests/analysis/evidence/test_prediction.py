@@ -23,7 +23,7 @@ from analysis.evidence.prediction import (
     stored,
 )
 from environment.sources import ROOT
-from experiments.posterior import spaced_draws
+from experiments.uncertainty.posterior import spaced_draws
 from tests.support.command_line import ceasefire
 
 START = date(2027, 3, 1)

@@ -8,7 +8,7 @@ from matplotlib.figure import Figure
 
 from analysis.figures.frame import in_percent
 from environment.sources import ROOT
-from experiments.priors import priors
+from experiments.uncertainty.priors import priors
 from page import explainer
 from page.document import stored
 

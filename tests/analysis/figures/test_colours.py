@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 from matplotlib.colors import to_rgb
 
-from analysis.colours import SPARE, Colour
+from analysis.figures.colours import SPARE, Colour
 from analysis.figures.frame import arm_lines
 from environment.sources import ROOT
 from page.theme import MEANINGS, NEUTRAL, variables
@@ -86,7 +86,7 @@ def test_no_style_sheet_script_or_figure_has_a_hue_of_its_own():
         for colour in re.findall(r"#[0-9a-fA-F]{6}\b", path.read_text("utf-8"))
         if np.ptp(to_rgb(colour)) > 0.1
     }
-    assert {name for name, _ in found} == {"analysis/colours.py", "page/theme.py"}
+    assert {name for name, _ in found} == {"analysis/figures/colours.py", "page/theme.py"}
     assert {colour for name, colour in found if name == "page/theme.py"} == {*NEUTRAL["river"]}
 
 

@@ -13,7 +13,6 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.closed_forms import map_thresholds, reliability_threshold
-from analysis.conclusion import Draft
 from analysis.effects.spread import NotableRun, empirical_distribution, notable_runs
 from analysis.figures import sweep
 from analysis.figures.frame import house_style, rendered, words_in
@@ -28,8 +27,9 @@ from analysis.figures.maps import (
 )
 from analysis.figures.spread import draw_spread
 from analysis.results import Results
-from experiments.scenario import resolve
-from experiments.study import parse_study
+from analysis.storage.conclusion import Draft
+from experiments.designs.study import parse_study
+from experiments.settings.scenario import resolve
 from experiments.sweep import compare_study, design_of
 from tests.support.command_line import ROOT, python
 

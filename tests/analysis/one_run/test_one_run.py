@@ -28,7 +28,7 @@ from api.single import run as single_run
 from environment.choice_words import AGAINST
 from environment.platforms import WIDEST
 from experiments.compiled import run, simulate_many
-from experiments.scenario import resolve, without_response
+from experiments.settings.scenario import resolve, without_response
 from page.request import CeasefireRequest, explanation, playback
 from tests.support.command_line import ceasefire
 from tests.support.event_logs import event

@@ -13,11 +13,12 @@ from analysis.documents.printed_details import harm_tables
 from analysis.results import Results
 from analysis.sensitivity.uncertainty import Uncertainty
 from environment.errors import BadInput
-from experiments import priors, sampling
-from experiments.identity import SEMANTICS
-from experiments.posterior import draws
+from experiments.designs import sampling
+from experiments.designs.study import load_study, override, parse_study
 from experiments.storage.integrity import inspect_folder
-from experiments.study import load_study, override, parse_study
+from experiments.uncertainty import priors
+from experiments.uncertainty.posterior import draws
+from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import printed
 
 SMALL = {"sample": {"method": "assumptions", "size": 20}, "runs": 4, "seed": 1}
@@ -114,7 +115,7 @@ def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path
     assert "20 parameter sets, 80 runs per arm" in repr(results)
     assert {*results.estimates["basis"]} == {"all assumptions"}
     assert results.estimate("strikes", baseline="Ukraine alone").runs == 80
-    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
+    monkeypatch.setattr("experiments.versioning.identity.SEMANTICS", SEMANTICS + 1)
     for older in (Results(folder), Results(folder).uncertainty):
         assert f"Made by model version {SEMANTICS}" in repr(older)
         assert f"Made by model version {SEMANTICS}" in older._repr_html_()

@@ -21,9 +21,9 @@ from analysis.effects.robustness import (
 )
 from analysis.figures.alternatives import draw_alternatives
 from commands.sweep_results import ALTERNATIVES, alternatives_text
-from experiments.design import build_design
-from experiments.scenario import resolve, without_response
-from experiments.study import load_study
+from experiments.designs.design import build_design
+from experiments.designs.study import load_study
+from experiments.settings.scenario import resolve, without_response
 from tests.support.command_line import printed
 
 STUDY = """

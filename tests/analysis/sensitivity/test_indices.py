@@ -10,7 +10,7 @@ from SALib.sample import sobol as design
 
 from analysis.sensitivity.indices import SobolIndices, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
-from experiments.sampling import Sample, draw, unit_points
+from experiments.designs.sampling import Sample, draw, unit_points
 
 FIRST, TOTAL = (0.3139, 0.4424, 0.0), (0.5576, 0.4424, 0.2437)
 VARIANCE = 13.8446

@@ -23,10 +23,10 @@ from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
 from commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
+from experiments.designs.study import Study, parse_study
 from experiments.storage.integrity import inspect_folder
 from experiments.storage.points import read_points
 from experiments.storage.store import load
-from experiments.study import Study, parse_study
 from experiments.sweep import run_sweep
 from tests.support.stored_sweeps import rendering_nothing
 from tests.support.toy_engines import interacting, resolve

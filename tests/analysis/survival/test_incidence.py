@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 from scipy import stats
 
-from analysis.estimates import wilson_interval
+from analysis.estimation.estimates import wilson_interval
 from analysis.figures.survival import draw_incidence
 from analysis.survival.curves import CAUSES, MOST_STEPS, incidence, incidence_table, restricted_mean
 

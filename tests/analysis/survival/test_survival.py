@@ -28,7 +28,7 @@ from environment.errors import BadInput
 from environment.log import Event, Row
 from environment.rules.draws import DAY
 from experiments.compiled import run as simulate
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 
 HORIZON = 365.0
 RATES = {"collapse": 1 / 300, "abrogation": 1 / 900, "direct_war": 1 / 600}

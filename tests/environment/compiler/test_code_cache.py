@@ -13,7 +13,7 @@ from environment.sources import ROOT
 from experiments import compiled
 from experiments.compose import compose
 from experiments.running import warmup
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.support.command_line import python
 
 

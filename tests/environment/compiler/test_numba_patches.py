@@ -18,7 +18,7 @@ from environment.layout import blank_state
 from environment.rules.draws import poisson
 from experiments.compiled import packed
 from experiments.running.warmup import warm
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from tests.support.command_line import python
 
 x86 = pytest.mark.skipif(platform.machine() not in ("x86_64", "AMD64"), reason="reads x86 instructions")
@@ -126,7 +126,8 @@ def test_a_freshly_compiled_inner_function_can_call_python():
 
 LOADS = """
 import sys
-from experiments import compiled, scenario
+from experiments import compiled
+from experiments.settings import scenario
 compiled.run(scenario.resolve(days=2), 1, 0)
 assert not {"numba.np.arraymath", "scipy.linalg"} & sys.modules.keys()
 import numba, numpy

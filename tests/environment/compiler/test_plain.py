@@ -39,7 +39,7 @@ ELSEWHERE = (
     "agents.russia.Russia.weighs_war",  # for debriefs: tests/game/test_game_debrief.py
     "agents.ukraine.Ukraine.trusts",
     "environment.loop.read_status",
-    "environment.events.changes.undo_changes",  # between the runs of a batch: tests/experiments/test_what_ifs.py
+    "environment.events.changes.undo_changes",  # between a batch's runs: tests/experiments/settings/test_what_ifs.py
     "agents.adjustment.",  # the learning Russia: tests/solvers/learning/test_learning.py
     "agents.weighing.choose_adjusted",
     "agents.policy.",  # the optimal violator: tests/solvers/exact/test_exact.py
@@ -88,7 +88,7 @@ EXPECTED = (
     "tests/environment/test_complying_side.py",
     "tests/agents/test_memory.py",
     "tests/agents/test_doctrine.py::test_russia_learns_from_a_bluff_and_from_a_promise_kept",
-    "tests/experiments/test_what_ifs.py::test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run",
+    "tests/experiments/settings/test_what_ifs.py::test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run",
 )
 """Tests with hand-written expectations for the events of a case, the end of a term and the US stance."""
 PROTOCOL_CASES = (

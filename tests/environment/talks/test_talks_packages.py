@@ -25,10 +25,10 @@ from environment.talks.packages import (
     red_lines,
     space,
 )
-from experiments.parameter_sets import fixed_keys, replication_scenario
-from experiments.scenario import Scenario, resolve
+from experiments.settings.scenario import Scenario, resolve
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import SUSPENSION, WARNING, ceasefire
+from experiments.uncertainty.parameter_sets import fixed_keys, replication_scenario
 
 STATUSES = {"stated", "inferred", "assumed"}
 NAMES = [issue.name for issue in issues()]

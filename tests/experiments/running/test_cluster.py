@@ -17,9 +17,9 @@ from typing import Any
 import pytest
 
 from environment.errors import BadInput, CeasefireError, RunFailed
+from experiments.designs.study import Study, override
 from experiments.running.cluster import connected
 from experiments.storage.integrity import inspect_folder
-from experiments.study import Study, override
 from packaging_support.names import FOLDERS
 from tests.support.command_line import printed
 from tests.support.dask_processes import Cluster, cluster, kill

@@ -12,18 +12,18 @@ from typing import Any
 
 import pytest
 
-from analysis.atomic_folder import refuse_others
 from analysis.results import Results
-from analysis.results_folder import open_results
+from analysis.storage.atomic_folder import refuse_others
+from analysis.storage.results_folder import open_results
 from commands.sweep_sampled import conclude_sampled
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import shell_split
-from experiments.identity import SEMANTICS
+from experiments.designs.study import parse_study
 from experiments.storage.copied_files import is_system_file
 from experiments.storage.folder import check_folder, store_file
 from experiments.storage.integrity import inspect_folder
-from experiments.study import parse_study
 from experiments.sweep import run_sweep
+from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import ceasefire, printed
 from tests.support.small_sweep import run_here, sweep
 from tests.support.stored_sweeps import digests

@@ -10,9 +10,10 @@ from typing import Any
 import pytest
 
 from environment.errors import BadInput
-from experiments import design, sweep
+from experiments import sweep
+from experiments.designs import design
+from experiments.designs.study import NESTED, Study, parse_study
 from experiments.storage.integrity import inspect_folder
-from experiments.study import NESTED, Study, parse_study
 from tests.support.small_sweep import run_here
 from tests.support.toy_engines import resolve
 

@@ -18,7 +18,7 @@ from environment.errors import RunFailed
 from experiments.running import in_memory
 from experiments.running import shards as many
 from experiments.running.warmup import warm
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from experiments.storage import journal
 from experiments.talks import run_cache
 from page import answers, grid

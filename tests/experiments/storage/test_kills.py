@@ -16,7 +16,7 @@ import pyarrow.dataset as ds
 import pyarrow.parquet as pq
 import pytest
 
-from experiments.plan import _git
+from experiments.running.plan import _git
 from experiments.storage.checksums import read_ledger
 from experiments.storage.integrity import inspect_folder
 from tests.support.command_line import ceasefire
@@ -140,7 +140,7 @@ def test_asking_git_takes_no_lock(tmp_path, monkeypatch):
     git("commit", "-qm", "one")
     os.utime(tmp_path / "file", (1, 1))  # now `git status` would like to refresh the index, under a lock
     before = (tmp_path / ".git" / "index").read_bytes()
-    monkeypatch.setattr("experiments.plan.ROOT", tmp_path)
+    monkeypatch.setattr("experiments.running.plan.ROOT", tmp_path)
     assert _git()["dirty"] is False
     assert (tmp_path / ".git" / "index").read_bytes() == before
     subprocess.run(["git", "status", "--porcelain"], cwd=tmp_path, check=True)

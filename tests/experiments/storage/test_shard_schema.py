@@ -12,12 +12,12 @@ import pyarrow.parquet as pq
 import pytest
 
 from experiments import sweep as sweeping
+from experiments.designs.study import parse_study
 from experiments.engines import declared_outcomes
-from experiments.plan import SweepPlan
+from experiments.running.plan import SweepPlan
 from experiments.storage.folder import store_file
 from experiments.storage.integrity import inspect_folder
 from experiments.storage.store import load
-from experiments.study import parse_study
 from tests.support.small_sweep import run_here
 from tests.support.stored_sweeps import digests
 

@@ -14,16 +14,16 @@ from typing import Any
 
 import pytest
 
-from analysis.stopping_rule import PrecisionRule
+from analysis.estimation.stopping_rule import PrecisionRule
 from commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
-from experiments.identity import SEMANTICS
+from experiments.designs.study import override
 from experiments.storage.checksums import _check, ledger_line
 from experiments.storage.folder import store_file
 from experiments.storage.integrity import inspect_folder
 from experiments.storage.lock import FolderLock
 from experiments.storage.store import load
-from experiments.study import override
+from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import printed
 from tests.support.processes import ROOT, finish, mounted, small_sweep
 from tests.support.small_sweep import STUDY, run_here, sweep
@@ -211,7 +211,7 @@ def test_resume_rejects_another_sweep(copy, tmp_path, monkeypatch, change, said)
 
 
 def test_resume_rejects_another_semantics_version(copy, monkeypatch):
-    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
+    monkeypatch.setattr("experiments.versioning.identity.SEMANTICS", SEMANTICS + 1)
     with pytest.raises(
         BadInput, match=f"semantics: got {SEMANTICS + 1}; allowed: {SEMANTICS}.*another version"
     ):
@@ -227,7 +227,7 @@ def test_resume_rejects_other_rules_despite_damaged_provenance(copy, tmp_path, m
     with pytest.raises(BadInput, match=r"rules of runs/000000-.*: got 'of a third day'; allowed: ''"):
         sweep(copy, resume=True, simulate="third_rules:simulate")
     assert everything(copy) == before
-    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
+    monkeypatch.setattr("experiments.versioning.identity.SEMANTICS", SEMANTICS + 1)
     said = rf"semantics of runs/000000-.*: got '{SEMANTICS + 1}'; allowed: '{SEMANTICS}'"
     with pytest.raises(BadInput, match=said):
         sweep(copy, resume=True)
@@ -247,7 +247,7 @@ def test_resume_rejects_another_compiled_loop(copy, monkeypatch):
     said = json.loads((copy / "provenance.json").read_text("utf-8"))
     assert said["loop"] is None
     store_file(copy, "provenance.json", json.dumps(said | {"loop": "of another day"}).encode())
-    monkeypatch.setattr("experiments.plan.SweepPlan.loop", lambda plan: "of this day")
+    monkeypatch.setattr("experiments.running.plan.SweepPlan.loop", lambda plan: "of this day")
     with pytest.raises(
         BadInput, match="digest of the compiled loop: got 'of this day'; allowed: 'of another"
     ):

@@ -16,19 +16,19 @@ import pandas as pd
 import pyarrow.parquet as pq
 import pytest
 
-from analysis.conclusion import write_outputs
 from analysis.documents.printed_sweep import effect_table
-from analysis.named_numbers import Selector
-from analysis.point_columns import varied
-from analysis.stopping_rule import PrecisionRule
+from analysis.estimation.stopping_rule import PrecisionRule
+from analysis.formats.named_numbers import Selector
+from analysis.formats.point_columns import varied
+from analysis.storage.conclusion import write_outputs
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
-from experiments.identity import SEMANTICS
+from experiments.designs.study import NESTED, Study, parse_study
 from experiments.storage.checksums import read_ledger
 from experiments.storage.folder import check_folder, free_folder, last_folder, make_subfolders, store_file
 from experiments.storage.lock import FolderLock
 from experiments.storage.store import load
-from experiments.study import NESTED, Study, parse_study
 from experiments.sweep import compare_study, run_sweep
+from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import printed
 from tests.support.stored_sweeps import digests, stored
 from tests.support.toy_engines import broken, clash, mixed_types, resolve

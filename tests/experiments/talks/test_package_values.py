@@ -15,7 +15,7 @@ from agents.talks.preferences import FEATURES, RETURN, Preferences, drawn
 from environment.rules.draws import uniforms
 from environment.talks.packages import Space, code_of, issue_of, package_words, space
 from experiments import compiled as engine
-from experiments.scenario import Scenario
+from experiments.settings.scenario import Scenario
 from experiments.talks import run_cache
 from experiments.talks.additive_outcomes import MONITORS, Extrapolation, Times, summarise
 from experiments.talks.run_cache import COLUMNS, simulated

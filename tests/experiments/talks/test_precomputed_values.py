@@ -7,11 +7,11 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from experiments import identity, outdated
 from experiments.talks import engine, shipped
 from experiments.talks.run_cache import simulate_runs, simulated
 from experiments.talks.setting import resolve_talks
 from experiments.talks.worth import PackageValues
+from experiments.versioning import identity, outdated
 from tests.support.command_line import ceasefire
 
 TINY = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-only|multi-tier", "worth.runs": 8}

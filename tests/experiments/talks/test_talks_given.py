@@ -22,8 +22,8 @@ from environment.talks.packages import (
     is_given,
     package_words,
 )
-from experiments.scenario import resolve
-from experiments.study import load_study, override
+from experiments.designs.study import load_study, override
+from experiments.settings.scenario import resolve
 from experiments.talks.engine import course, worth_of
 from experiments.talks.outcomes import admitted
 from experiments.talks.setting import guarantees_of, resolve_talks

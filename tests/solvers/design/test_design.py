@@ -29,8 +29,8 @@ from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.parameters import PARTNERS
 from experiments.compose import compose
-from experiments.reduced import reduced
-from experiments.scenario import resolve
+from experiments.settings.reduced import reduced
+from experiments.settings.scenario import resolve
 from solvers.design import figure, files, labels
 from solvers.design.design_text import as_text, beaten, sentence
 from solvers.design.evaluation import (

@@ -21,8 +21,8 @@ from environment.frameworks import shipped
 from environment.parties import STOP
 from experiments.compiled import results, run
 from experiments.compose import compose
-from experiments.reduced import ALL_FIGHT, reduced
-from experiments.scenario import Scenario, resolve
+from experiments.settings.reduced import ALL_FIGHT, reduced
+from experiments.settings.scenario import Scenario, resolve
 from solvers.exact.chain import HIGHEST, SectorState, Unit, UnitState
 from solvers.exact.iteration import Policy, iterate
 from solvers.exact.joint import COMPONENTS, Joint, build

@@ -17,8 +17,8 @@ from environment.errors import BadInput
 from environment.parties import Situation
 from environment.rules.incidents import opportunity_value
 from experiments.compose import compose
-from experiments.reduced import ALL_FIGHT
-from experiments.scenario import Scenario, resolve
+from experiments.settings.reduced import ALL_FIGHT
+from experiments.settings.scenario import Scenario, resolve
 from solvers.games.backward import subgame_perfect
 from solvers.games.ceasefire_game import BREAK, COALITION, HONOUR, VIOLATOR, ceasefire_game
 from solvers.games.ceasefire_parameters import Stakes, case_parameters, shipped_stakes, stakes_with

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 import pytest
 
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from solvers.games.backward import subgame_perfect
 from solvers.games.bimatrix import equilibria
 from solvers.games.ceasefire_game import ceasefire_game

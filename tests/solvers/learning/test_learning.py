@@ -8,15 +8,15 @@ import numpy as np
 import pytest
 
 from agents.ladder import ATTACK, INCURSION
-from analysis.estimates import Estimate
+from analysis.estimation.estimates import Estimate
 from environment.compiled_scenario import RUSSIA
 from environment.layout import result_dtype
 from environment.parties import ESCALATE, PERSIST, STOP, Situation
 from environment.rules.draws import DAY
 from experiments.compiled import columns_of, packed, results_of, simulate_many
 from experiments.compose import compose
-from experiments.parameter_sets import over_sets
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
+from experiments.uncertainty.parameter_sets import over_sets
 from solvers.learning.objective import Objective, utility_per_year
 from solvers.learning.pipeline import Experiment, has_succeeded
 from solvers.learning.policy import Policy, adopt, policy_at, with_policy

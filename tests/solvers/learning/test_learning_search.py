@@ -10,7 +10,7 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 from solvers.learning import search
 from solvers.learning.pipeline import ARMS, BOTH
 from solvers.learning.result import LearningResult

@@ -1,0 +1,1 @@
+"""Turn estimates into answers: results, their cases, sentences, tidy tables and memos."""

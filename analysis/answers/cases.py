@@ -1,0 +1,151 @@
+"""Compare labelled cases on the same random numbers: which one leads, which are tied with it, and at what risk."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass, field
+from functools import cached_property
+from itertools import takewhile
+from typing import Literal, NamedTuple
+
+from analysis.answers import phrases
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
+from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.figures.colours import Colour
+
+COLOURS = {OWN: Colour.PLAN, UKRAINE_ALONE: Colour.UKRAINE, MONITORING_ONLY: Colour.MONITORING}
+"""The colour of a framework and of its baselines."""
+
+
+class End(NamedTuple):
+    """One end of an arrow in a chart: its position, that number as text, and the words below it."""
+
+    value: float
+    text: str
+    caption: str
+
+
+@dataclass(frozen=True)
+class Case:
+    """One of the alternatives that an answer compares, and one row of its chart (`analysis.figures.case_chart`).
+
+    Attributes
+    ----------
+    label
+        Its name in a chart.
+    estimate
+        The share, or the difference of shares, by which it is compared and plotted.
+    war_risk
+        Its risk of direct war per year, if known.
+    phrase
+        Its name in a sentence, after the quantity: "under the plan". The default is "for" and the label.
+    interval
+        The interval that the chart shows. The default is the 90% interval or, without one, the Monte Carlo interval.
+    text
+        The words above its point. The default is the estimate in per cent, or nothing for a difference.
+    beside
+        Its cells in the columns to the right of the chart.
+    colour, hollow
+        The style of its point. A hollow point is a reference, or a difference that is not clear.
+    baselines
+        The shares to mark for monitoring only and for Ukraine alone.
+    arrow
+        The start and the end of an arrow that replaces its point.
+    """
+
+    label: str
+    estimate: Estimate
+    war_risk: Estimate = NOTHING
+    _: KW_ONLY
+    phrase: str = ""
+    interval: tuple[float, float] | None = None
+    text: str | None = None
+    beside: Sequence[str] = ()
+    colour: str = Colour.PLAN
+    hollow: bool = False
+    baselines: Mapping[str, float] = field(default_factory=dict)
+    arrow: tuple[End, End] | None = None
+
+    @property
+    def in_sentence(self) -> str:
+        """The `phrase`, or its default."""
+        return self.phrase or f"for “{self.label}”"
+
+
+@dataclass(frozen=True)
+class Cases[Key]:
+    """Labelled cases with their paired differences.
+
+    Parameters
+    ----------
+    cases
+        The cases by key, such as the number of a design point.
+    difference
+        Returns the paired estimate of one case minus another, given their keys, with its 95% Monte Carlo interval.
+    war_difference
+        The same for the risk of direct war, if that is to be compared.
+    order
+        Whether the highest or the lowest estimate leads, or the largest in size. For "largest", `difference` returns
+        the difference in size.
+    count
+        The number of cases that were ranked, if `cases` has only some of them.
+
+    Examples
+    --------
+    >>> levels = {"a": Case("a", Estimate(0.74)), "b": Case("b", Estimate(0.73))}
+    >>> cases = Cases(levels, lambda first, second: Estimate(0.01, -0.01, 0.03))
+    >>> cases.best, cases.rivals
+    (None, ['b'])
+    """
+
+    cases: Mapping[Key, Case]
+    difference: Callable[[Key, Key], Estimate]
+    war_difference: Callable[[Key, Key], Estimate] | None = None
+    order: Literal["highest", "lowest", "largest"] = "highest"
+    count: int = 0
+
+    @cached_property
+    def ranked(self) -> list[Key]:
+        """The keys of the cases, the leading one first. Equal cases keep their order."""
+
+        def score(key: Key) -> float:
+            value = round(self.cases[key].estimate.value, 8)
+            return {"highest": value, "lowest": -value, "largest": abs(value)}[self.order]
+
+        return sorted(self.cases, key=score, reverse=True)
+
+    def lead(self, first: Key, second: Key) -> Estimate:
+        """Return how far one case is ahead of another, with an interval that allows for the number of cases."""
+        if first == second:
+            return Estimate(0.0, 0.0, 0.0, 0.0)
+        difference = self.difference(first, second).corrected(self._comparisons)
+        return difference.times(-1) if self.order == "lowest" else difference
+
+    @cached_property
+    def best(self) -> Key | None:
+        """The first of the ranking if its lead over the next case is clear and at least one point; otherwise None."""
+        first, *others = self.ranked
+        return first if not others or self.lead(first, others[0]).is_substantial else None
+
+    @cached_property
+    def rivals(self) -> list[Key]:
+        """The cases that follow the first of the ranking, up to one that it leads substantially."""
+        first, *others = self.ranked
+        return [*takewhile(lambda other: not self.lead(first, other).is_substantial, others)]
+
+    def war_clause(self) -> str:
+        """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""
+        tied = [key for key in (self.ranked[0], *self.rivals) if self.cases[key].war_risk.is_known]
+        if self.war_difference is None or len(tied) < 2:
+            return ""
+        safest, *_, riskiest = sorted(tied, key=lambda key: self.cases[key].war_risk.value)
+        difference = self.war_difference(riskiest, safest).corrected(self._comparisons)
+        # Every run contributes its hazard to this estimate, so it is not a count of runs that could be too small.
+        if not (difference.monte_carlo.is_clear and difference.value > 0):
+            return ""
+        high, low = self.cases[riskiest], self.cases[safest]
+        return phrases.higher_risk(high.in_sentence, high.war_risk.value, low.in_sentence, low.war_risk.value)
+
+    @property
+    def _comparisons(self) -> int:
+        return max(self.count, len(self.cases), 2) - 1

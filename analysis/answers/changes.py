@@ -1,0 +1,605 @@
+"""Estimate how changed assumptions alter the result of a comparison."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answers import phrases
+from analysis.answers.answer import Answer, Clauses, assuming_briefly, long_list
+from analysis.answers.cases import Case, Cases
+from analysis.answers.phrases import capital
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import EstimateRow, Result
+from analysis.answers.setting_words import describe_settings, value_words
+from analysis.answers.study_answer import Line, format_value
+from analysis.answers.tidy import MAIN, Selection, selections
+from analysis.answers.without_effect import study_notes
+from analysis.estimation.estimate_table import (
+    ATTACKS,
+    CONTRIBUTION,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    WAR,
+    EstimateTable,
+)
+from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.estimators import linear_combination
+from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, UNMEANT, Arm
+from analysis.figures.colours import GREY, Colour
+from analysis.formats.released_keys import CONTRIBUTION_KEY, LIKELY_ROWS
+from analysis.results import Results
+from analysis.storage.results_folder import open_results
+from analysis.storage.stored_tables import first_failure
+from environment.errors import BadInput, RunFailed, notice
+from environment.formatting import format_percent, format_points
+from environment.parameters import expanded
+from environment.user_files import user_path
+from experiments.designs.study_commands import as_options, compare_again, without_folders
+from experiments.settings.keys import setting_of
+from experiments.settings.plain_names import CALIBRATED, INCENTIVE, VIOLATOR, stored_settings
+from experiments.settings.ranges import ends_of
+from experiments.storage.integrity import has_changes, inspect_folder
+from experiments.storage.layout import CHANGED
+from experiments.uncertainty.parameter_sets import BLOCK
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+CHANGE = "change"
+"""Name of the chart, and of the swept parameter that numbers several changes. It varies fastest."""
+BEFORE, AFTER, DIFFERENCE = CASES = ("before", "after", "difference")
+MOST_SHOWN = 5
+CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
+    "reliability": ("partners' reliability", (0.22, 0.745)),
+    "measures.denial": ("how well forces halt an attack", (0.3, 3.0)),
+    "measures.punishment": ("what the response costs Russia", (0.3, 3.0)),
+    "halting.local_in_attack": ("Ukraine's effect on a major attack", ()),
+    "payoff.direct_war": ("Russia's fear of direct war", ()),
+    "payoff.beside_incursion": ("value of seizing land", ()),
+    "war.per_exchange": ("chance of war per exchange of fire", ()),
+    "response.preagreed_mean_hours": ("hours until partners arrive", ()),
+    "response.war_fear": ("partners' fear of war", ()),
+    "verification.success": ("chance of verification", ()),
+    "verification.delay_hours": ("hours until verification", ()),
+    "endings.collapse_hours": ("hours of attack until collapse", ()),
+    "opportunities.value_sigma": ("spread of opportunities' values", ()),
+    "us.initial_stance": ("initial stance of the United States", ("disengaged", "committed")),
+}
+"""The uncalibrated parameters that ``--assumptions`` tries, each with a description and the values to try.
+
+If no values are given, the ends of the parameter's range are tried.
+"""
+
+
+@dataclass(frozen=True, repr=False)
+class ChangeResults(Result):
+    """A comparison, and how its answer moves when assumptions change.
+
+    The *answer* is the partners' contribution or, if two frameworks are compared, the difference in their survival.
+
+    `ceasefire.compare` returns this class when it is given `changes` or `assumptions`. The changed runs are stored in
+    ``changed/`` in the results folder, and `load` opens them again.
+
+    Attributes
+    ----------
+    results : Results
+        The comparison without any change.
+    after : EstimateTable
+        The estimates of every framework under every change.
+    changes : sequence of mappings
+        The settings of each change.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> changed = ceasefire.compare(changes={"reliability": 0.9}, runs=8, days=30, workers=1)
+    >>> changed.summary().index.tolist()
+    ['reliability = 0.9']
+    """
+
+    file_stem = CHANGE
+
+    results: Results
+    after: EstimateTable
+    changes: Sequence[Mapping[str, Any]]
+
+    @classmethod
+    def load(cls, folder: str | Path) -> ChangeResults:
+        """Open the results folder of a what-if.
+
+        Parameters
+        ----------
+        folder : str or Path
+            A folder that ``compare`` wrote with changes or assumptions.
+
+        Returns
+        -------
+        ChangeResults
+            The same results that ``compare`` returned.
+
+        Raises
+        ------
+        BadInput
+            If the folder holds no what-if.
+        """
+        if isinstance(changed := open_answer(folder), ChangeResults):
+            return changed
+        raise BadInput(
+            "folder", str(folder), "the results of a comparison with changes; Results opens any other"
+        )
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the usual quantities before and after each change, and their paired differences.
+
+        Relative quantities, such as ``prevented``, have no difference. If assumptions are ranked, the factor ``change``
+        names each of them, and "after" and "difference" use at most 240 runs.
+
+        Examples
+        --------
+        >>> changed.tidy("survival")["case"].tolist()
+        ['before', 'after', 'difference']
+        """
+        return self.selected()
+
+    def selected(self, *quantities: str) -> Iterator[EstimateRow]:
+        """Yield the rows of `tidy`."""
+        chosen = selections(quantities, self._survival)
+        for change, settings in enumerate(self.changes):
+            named = {} if self._is_single else {CHANGE: _describe(settings)}
+            for point, own in self.results.table.points.items():
+                for name, selection in chosen.items():
+                    for case, row in zip(CASES, self._stages(selection, point, change), strict=True):
+                        yield EstimateRow({"framework": own.framework, **named, "case": case}, name, row)
+
+    def _memo_answer(self) -> Answer:
+        answer = self._single(titled=True) if self._is_single else self._ranking()
+        return replace(answer, notes=[*answer.notes, *self.results.failure_notes()])
+
+    def _reproduction(self) -> Reproduction:
+        if self._is_single:
+            return Reproduction.of_folder(self.results.source, self.changes[0])
+        return Reproduction.of_folder(self.results.source, options=["--assumptions"])
+
+    @property
+    def command(self) -> str:
+        """The shell command that repeats the runs before and after the change."""
+        more = as_options("--change", self.changes[0]) if self._is_single else ["--assumptions"]
+        return without_folders(compare_again(self.results.study, *more), self.results.study)
+
+    def summary(self) -> pd.DataFrame:
+        """Return the effect of each changed assumption on the result, largest first.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per change: the ``estimate`` as a difference of shares, its 90% interval over parameter
+            sets (``p05``, ``p95``) and its Monte Carlo standard error (``mc_error``).
+        """
+        rows = [self._moves[k].as_row() for k in self._ranked]
+        index = pd.Index([_describe(self.changes[k]) for k in self._ranked], name=CHANGE)
+        return pd.DataFrame(rows, index)[["estimate", "p05", "p95", "mc_error"]]
+
+    def answer(self) -> Answer:
+        """Return the short answer: the effect of a single change, or the assumptions that matter most."""
+        return self._single() if self._is_single else self._ranking()
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot survival before and after a change, or the effect of each assumption, with the printed intervals.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
+        from analysis.figures.case_chart import WAR_HEAD, plot_cases  # printing needs no Matplotlib
+
+        notes = [*assuming_briefly(self._settings), self.basis_note("Bars"), *self.results.study.caveats()]
+        if not self._is_single:
+            cases = [*map(self._assumption_case, self._ranked[: 2 * MOST_SHOWN])]
+            notes.append(
+                f"Grey points show {phrases.NO_CLEAR_DIFFERENCE}, allowing for the number of changes."
+            )
+            return plot_cases(ax, cases, self.finding(), "change in percentage points", notes, scale="change")
+        cases = [self._case(point, stage) for point in self.results.table.points for stage in (BEFORE, AFTER)]
+        notes = [f"{self._difference_clause()}.", *self._unused_settings, *notes]
+        return plot_cases(ax, cases, self.finding(), self._survival_name, notes, [WAR_HEAD])
+
+    def chart(self) -> dict[str, bytes]:
+        """Return `figure_files`, under the name that it has in release 0.5.0."""
+        return self.figure_files()
+
+    def _case(self, point: int, stage: str) -> Case:
+        """Return survival under one framework before or after a single change."""
+        table, at = (self.results.table, point) if stage == BEFORE else (self.after, self._changed(point, 0))
+        survival, war = table.row(self._survival, at), table.get(WAR, at)
+        baselines = (MONITORING_ONLY, UKRAINE_ALONE)
+        return Case(
+            self._label(point, stage),
+            survival,
+            war,
+            phrase=f"{stage} the change",
+            interval=self.results.wording.interval(survival),
+            beside=[self._level(war, 1)],
+            baselines={arm: table.row(self._survival, at, arm=arm).value for arm in baselines},
+            hollow=stage == BEFORE,
+        )
+
+    @cached_property
+    def _before_and_after(self) -> Cases[str]:
+        """The framework that the sentences describe, before and after a single change."""
+        point = self._answer_arms[1][0]
+
+        def difference(key: str, first: str, second: str) -> Estimate:
+            return self._stages(Selection(key), point)[2].times(1 if first == AFTER else -1)
+
+        cases = {stage: self._case(point, stage) for stage in (BEFORE, AFTER)}
+        return Cases(cases, partial(difference, self._survival), partial(difference, WAR))
+
+    def _assumption_case(self, change: int) -> Case:
+        """Return how far one of the ranked assumptions moves the answer."""
+        [(key, value)], move = self.changes[change].items(), self._moves[change]
+        is_clear = move.corrected(len(self.changes)).is_clear
+        return Case(
+            f"{CANDIDATES[key][0]}: {value_words(key, value)}",
+            move,
+            interval=(move.value - move.error, move.value + move.error),
+            colour=Colour.PLAN if is_clear else GREY,
+            hollow=not is_clear,
+        )
+
+    @cached_property
+    def _assumptions(self) -> Cases[int]:
+        """The ranked assumptions, each at the value at which it moves the answer further."""
+        furthest: dict[str, int] = {}
+        for change in self._ranked:
+            furthest.setdefault(next(iter(self.changes[change])), change)
+
+        def terms(change: int) -> tuple[list[Arm], list[Arm]]:
+            added, subtracted = self._terms(change, self._answer_arms)
+            return (added, subtracted) if self._moves[change].value >= 0 else (subtracted, added)
+
+        def difference(first: int, second: int) -> Estimate:
+            (added, subtracted), (other_added, other_subtracted) = terms(first), terms(second)
+            return linear_combination(
+                self._survival, [*added, *other_subtracted], [*subtracted, *other_added]
+            )
+
+        cases = {change: self._assumption_case(change) for change in furthest.values()}
+        return Cases(cases, difference, order="largest")
+
+    def rows(self) -> list[dict[str, Any]]:
+        """Return every quantity of every framework before and after each change, as ``--format json`` lists them."""
+        rows = []
+        for change in self._ranked:
+            for point in self.results.table.points:
+                for name in (HOLDS, ATTACKS, WAR, CONTRIBUTION_KEY):
+                    key, baseline, _ = LIKELY_ROWS[name]
+                    after = self.after.row(key, self._changed(point, change), baseline)
+                    arms = [(point, OWN), (point, baseline)] if baseline else [(point, OWN)]
+                    moved = self._move(key, change, arms)
+                    before = self.results.table.row(key, point, baseline)
+                    paired = before.value if before.runs == moved.runs else after.value - moved.value
+                    rows.append(
+                        {"settings": dict(self.changes[change]), "point": point, "quantity": name}
+                        | {"draws": moved.runs // BLOCK, "before": paired}
+                        | {"after": after.value, **moved.columns("change")}
+                        | {"likely_low": moved.p05, "likely_high": moved.p95}
+                    )
+        return rows
+
+    def _changed(self, point: int, change: int) -> int:
+        return point * len(self.changes) + change
+
+    def _move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
+        """Estimate how a change moves the level of one arm, or the difference between two."""
+        return linear_combination(key, *self._terms(change, arms))
+
+    def _terms(self, change: int, arms: Sequence[tuple[int, str]]) -> tuple[list[Arm], list[Arm]]:
+        """Return the runs that `_move` adds, and those that it subtracts."""
+        before = [self.results.table.points[point].arms[arm] for point, arm in arms]
+        after = [self.after.points[self._changed(point, change)].arms[arm] for point, arm in arms]
+        return [after[0], *before[1:]], [before[0], *after[1:]]
+
+    @cached_property
+    def _answer_arms(self) -> list[tuple[int, str]]:
+        """The (design point, arm) pairs whose difference in survival is the main result."""
+        points, named = [*self.results.table.points], self.results.wording.named
+        return (
+            [(points[1], OWN), (points[0], OWN)]
+            if len(points) == 2
+            else [(named, OWN), (named, UKRAINE_ALONE)]
+        )
+
+    @property
+    def _name(self) -> str:
+        (first, _), (second, baseline) = self._answer_arms
+        subject = self.results.wording.subject
+        return (
+            f"the {CONTRIBUTION}" if baseline else f"survival under {subject(first)} minus {subject(second)}"
+        )
+
+    @cached_property
+    def _before(self) -> Estimate:
+        first, second = (self.results.table.points[point].arms[arm] for point, arm in self._answer_arms)
+        return linear_combination(self._survival, [first], [second])
+
+    @cached_property
+    def _moves(self) -> list[Estimate]:
+        return [self._move(self._survival, k, self._answer_arms) for k in range(len(self.changes))]
+
+    @cached_property
+    def _ranked(self) -> list[int]:
+        return sorted(range(len(self.changes)), key=lambda change: -abs(self._moves[change].value))
+
+    def _signed(self, change: int) -> str:
+        return format_points(self._moves[change].value, 1, signed=True)
+
+    @property
+    def _is_single(self) -> bool:
+        return len(self.changes) == 1
+
+    @property
+    def _origin_note(self) -> str:
+        return self.results._origin_note
+
+    @property
+    def _survival(self) -> str:
+        return LASTS if LASTS in (self.results.table.survival, self.after.survival) else HOLDS
+
+    @property
+    def _survival_name(self) -> str:
+        days = {point.days for table in (self.results.table, self.after) for point in table.points.values()}
+        return self.results.wording.survival_name if len(days) == 1 else "survival to the horizon"
+
+    @property
+    def _settings(self) -> str:
+        """The settings of the comparison in words, with a remark if the change replaces any of them."""
+        words = self.results.wording.settings
+        own, new = (
+            {*map(setting_of, (*each, *expanded(stored_settings(each))))}
+            for each in (self.results.study.settings, self.changes[0])
+        )
+        changed = long_list(describe_settings(self.changes[0]))
+        if changed or (long_list(words) and own & new):
+            before = [f"before the change, {clause}" for clause in words.items]
+            return Clauses.of([*before, *(f"after the change, {clause}" for clause in changed)])
+        return f"{words} before the change" if words and self._is_single and own & new else words
+
+    @cached_property
+    def _unused_settings(self) -> list[str]:
+        """The notes on those settings of a single change, or of the comparison, that cannot have an effect."""
+        return study_notes(self.results.study, self.changes[0])
+
+    def _stages(
+        self, selection: Selection, point: int, change: int = 0
+    ) -> tuple[Estimate, Estimate, Estimate]:
+        """Return a quantity before and after a change, and the paired difference."""
+        tables = (self.results.table, point), (self.after, self._changed(point, change))
+        before, after = (selection.estimate(*each) for each in tables)
+        if not (before.is_known and after.is_known and selection.key in QUANTITIES):
+            return before, after, NOTHING
+        old, new = (
+            [*table.recorded(selection.key, at, selection.baseline, selection.arm).values()]
+            for table, at in tables
+        )
+        return before, after, linear_combination(selection.key, [new[0], *old[1:]], [old[0], *new[1:]])
+
+    @cached_property
+    def _main(self) -> tuple[Estimate, Estimate, Estimate]:
+        """Survival before and after the change, and the difference, under the framework that the sentences describe."""
+        return self._stages(Selection(self._survival), self._answer_arms[1][0])
+
+    def _condition(self, change: int = 0) -> str:
+        words = describe_settings(self.changes[change])
+        if clauses := long_list(words):
+            return f"{len(clauses)} settings change"
+        return words or "nothing changes"
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the chart."""
+        if self._is_single:
+            before, after, moved = self._main
+            subject = f"{self._survival_name} under {self.results.wording.subject(self._answer_arms[1][0])}"
+            return f"{phrases.change(subject, before.value, after.value, moved)} if {self._condition()}"
+        if (largest := self._largest_clear) is None:
+            return f"no assumption clearly changes {self._name} in these runs"
+        return f"{self._name} changes by {self._signed(largest)} points if {self._condition(largest)}"
+
+    @cached_property
+    def _largest_clear(self) -> int | None:
+        """The ranked change that moves the answer most, among those that move it clearly."""
+        return next((k for k in self._ranked if self._moves[k].corrected(len(self.changes)).is_clear), None)
+
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return a sentence on the runs, and on what the `marks` of the intervals mean."""
+        wording = self.results.wording
+        if not self._is_single:
+            runs = f"{self._moves[self._ranked[0]].runs} runs {wording.basis_words}"
+            return f"Changes are in percentage points ± their Monte Carlo standard error ({runs})."
+        if wording.calibrated and any(map(ends_of, self.changes[0].values())):
+            return f"{wording.basis_note(marks)} After the change, they include the given ranges."
+        return wording.basis_note(marks)
+
+    def _difference_clause(self) -> str:
+        moved = self._main[2]
+        interval = self.results.wording.brackets(moved, 1, named=True)
+        subject = "The difference" if moved.is_clear else "The estimated difference"
+        return f"{subject} is {format_points(moved.value, 1, signed=True)} percentage points{interval}"
+
+    def _answer_sentence(self) -> str:
+        """Return the sentence on how a single change moves the partners' contribution, or the lead of a framework."""
+        move, subject = self._moves[0], capital(self._name)
+        old, new = (format_points(self._before.value + shift, 1) for shift in (0, move.value))
+        course = f"stays at about {old}" if old == new else f"goes from {old} to {new}"
+        if not move.is_clear:
+            return f"{subject} {course} percentage points{phrases.qualifier(move)}."
+        interval = self.results.wording.brackets(move, 1)
+        return f"{subject} {course} percentage points, a change of {self._signed(0)}{interval}."
+
+    def _single(self, titled: bool = False) -> Answer:
+        wording, war = self.results.wording, self._before_and_after.war_clause()
+        sentences = [
+            f"{wording.opening}, {self.finding()}.",
+            f"However, {war}." if war else f"{self._difference_clause()}.",
+            self._answer_sentence(),
+        ]
+        rows = []
+        for point in self.results.table.points:
+            columns = (self._stages(each, point) for each in selections(MAIN, self._survival).values())
+            for case, lasts, gain, war in zip(CASES, *columns, strict=True):
+                cells = (
+                    [self._points(lasts, " points"), self._points(gain), self._points(war, " points")]
+                    if case == DIFFERENCE
+                    else [self._level(lasts), self._points(gain), self._level(war, 1)]
+                )
+                rows.append([self._label(point, case, titled), *cells])
+        heads = [
+            "case",
+            self._survival_name,
+            f"{CONTRIBUTION},\npercentage points",
+            "risk of direct war\nper year",
+        ]
+        notes = [*self._unused_settings, self.basis_note()]
+        if (error := self._main[2].error) >= 0:
+            notes.append(
+                f"Monte Carlo standard error of the difference in survival: {format_points(error, 1)} points. "
+                "Differences are taken before rounding."
+            )
+        notes += [
+            f"The {CONTRIBUTION} is the gain over {UKRAINE_ALONE}. "
+            + ("This is not a forecast." if UNMEANT in self.changes[0] else wording.assumption_note()),
+            *wording.early_period_notes(),
+            *self.results.study.caveats(),
+        ]
+        return Answer(f"What if {self._condition()}?", sentences, heads, rows, notes, self._settings)
+
+    def _label(self, point: int, case: str, titled: bool = True) -> str:
+        if len(self.results.table.points) == 1:
+            return case if case == DIFFERENCE else f"{case} the change"
+        wording = self.results.wording
+        name = wording.title(Line("", point)) if titled else wording.label(point)
+        return case if case == DIFFERENCE else f"{name}, {case}"
+
+    def _level(self, row: Estimate, digits: int = 0) -> str:
+        return (
+            format_percent(row.value, digits) + self.results.wording.brackets(row, digits)
+            if row.is_known
+            else "-"
+        )
+
+    def _points(self, row: Estimate, unit: str = "") -> str:
+        interval = self.results.wording.brackets(row, 1)
+        return f"{format_points(row.value, 1, signed=True)}{unit}{interval}" if row.is_known else "-"
+
+    def _ranking(self) -> Answer:
+        by_key: dict[str, list[int]] = {}
+        for change in self._ranked:
+            by_key.setdefault(next(iter(self.changes[change])), []).append(change)
+        rows = []
+        for key, own in [*by_key.items()][:MOST_SHOWN]:
+            cells = [self._cell(key, change) for change in sorted(own)]
+            rows.append([CANDIDATES[key][0], key, *cells, *[""] * (2 - len(cells))])
+        wording = self.results.wording
+        sentences = [
+            f"In the model, {self._name} is {wording.in_points(self._before)}.",
+            *self._leading_assumptions(),
+        ]
+        notes = [
+            f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
+            self.basis_note(),
+            *wording.limit_notes,
+            *self.results.study.caveats(),
+        ]
+        heads = ["assumption", "key", "change at one value", "at the other"]
+        return Answer(
+            "Which assumptions move the answer most?", sentences, heads, rows, notes, wording.settings
+        )
+
+    def _leading_assumptions(self) -> list[str]:
+        """Return the sentences on the assumption that moves the answer most, and on one that is tied with it."""
+
+        def words(change: int) -> tuple[str, str]:
+            [(key, value)] = self.changes[change].items()
+            move = f"at {format_value(key, value)} it changes by {self._signed(change)} points"
+            return f"“{CANDIDATES[key][0]}”", move
+
+        if (largest := self._largest_clear) is None:
+            return ["None of the assumptions moves it clearly in these runs."]
+        (name, move), cases = words(largest), self._assumptions
+        if largest == cases.best:
+            return [f"The assumption that moves it most is {name}: {move}."]
+        rival = next(change for change in cases.ranked if words(change)[0] != name)
+        tie = phrases.tie(cases.lead(largest, rival), "its effect", f"that of {words(rival)[0]}")
+        return [f"The largest clear effect is that of {name}: {move}.", f"{capital(tie)}."]
+
+    def _cell(self, key: str, change: int) -> str:
+        error = self._moves[change].error
+        cell = f"{format_value(key, self.changes[change][key])}: {self._signed(change)}"
+        return f"{cell} ± {format_points(error, 1)}" if error >= 0 else cell
+
+
+def open_answer(folder: str | Path) -> Results | ChangeResults:
+    """Open the results that a folder was made for: its what-if if it has one, and otherwise its comparison or sweep."""
+    place = user_path(folder, "folder")
+    if not has_changes(place):
+        return Results(folder)
+    results = Results.from_folder(open_results(place, runs_alone=True))
+    return stored_changes(results) or results
+
+
+def stored_changes(results: Results, partial: bool = False) -> ChangeResults | None:
+    """Return the what-if in the folder of a comparison, or None if it has none that belongs to its runs.
+
+    An unfinished what-if raises `CeasefireError`, as a damaged one does, unless `partial` allows leaving it out.
+    """
+    folder, study = results.source.folder, results.study
+    if not has_changes(folder):
+        return None
+    if partial and not inspect_folder(folder / CHANGED).finished:
+        notice(f"{folder / CHANGED} is unfinished, so the what-if is left out")
+        return None
+    after = Results(folder / CHANGED)
+    if after.failed:
+        raise RunFailed(
+            f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"
+        )
+    bundles = after.study.named.get(CHANGE)
+    same = all(
+        getattr(study, name) == getattr(after.study, name)
+        for name in ("seed", "scenario", "fixed_parameters")
+    )
+    same &= study.parameters == {"framework": after.study.parameters.get("framework")}
+    if not (same and (bundles or after.study.runs >= most_runs(results))):
+        notice(
+            f"{folder / CHANGED} is left out, because the comparison has changed; repeat the what-if with --resume"
+        )
+        return None
+    changes = [
+        {key: value for key, value in settings.items() if study.settings.get(key) != value}
+        for settings in (bundles.values() if bundles else [after.study.settings])
+    ]
+    if not bundles and VIOLATOR in study.settings.keys() - after.study.settings.keys():
+        changes[0][INCENTIVE] = CALIBRATED
+    after.table.read_all_columns()
+    return ChangeResults(results, after.table, changes)
+
+
+def most_runs(results: Results) -> int:
+    """Return the largest number of runs of any framework. A target precision may have stopped them early."""
+    return max(len(point.arms[OWN]) for point in results.table.points.values())
+
+
+def _describe(settings: Mapping[str, Any]) -> str:
+    return " and ".join(f"{key} = {value}" for key, value in settings.items())

@@ -1,0 +1,137 @@
+"""Name and format outcomes, parameters and frameworks for readers."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING, NamedTuple
+
+from environment.formatting import fixed
+from experiments.settings.what_ifs import is_what_if
+
+if TYPE_CHECKING:
+    from experiments.designs.study import Study
+
+
+class OutcomeLabel(NamedTuple):
+    """The key of a run's outcome, with the name and unit under which it is printed."""
+
+    key: str
+    name: str
+    unit: str
+
+
+OUTCOME_LABELS = (
+    OutcomeLabel("ending", "ending", ""),
+    OutcomeLabel("days_survived", "survived", "days"),
+    OutcomeLabel("violence", "violence", "line-days (1 = a day of open war along the whole line)"),
+    OutcomeLabel("violence_before", "  before the ending", "line-days"),
+    OutcomeLabel("violence_after", "  after the ending", "line-days"),
+    OutcomeLabel("recorded_per_day", "recorded by monitors, single shots and bursts", "a day"),
+    OutcomeLabel("violations_ordered", "violations ordered, both sides", ""),
+    OutcomeLabel("violations_unauthorised", "unauthorised flare-ups, both sides", ""),
+    OutcomeLabel("violations_retaliation", "retaliations by Ukraine", ""),
+    OutcomeLabel("cases", "cases", ""),
+    OutcomeLabel("tiers_called", "tiers called", ""),
+    OutcomeLabel("choices_decline", "partners' choices: decline", ""),
+    OutcomeLabel("choices_support", "partners' choices: support", ""),
+    OutcomeLabel("choices_force", "partners' choices: force", ""),
+    OutcomeLabel("us_decline", "US choices: decline", ""),
+    OutcomeLabel("us_support", "US choices: support", ""),
+    OutcomeLabel("us_force", "US choices: force", ""),
+    OutcomeLabel("attacks_grown", "major attacks that grew from a lesser breach", ""),
+    OutcomeLabel("attacks_called_off", "major attacks that Russia called off", ""),
+    OutcomeLabel("deadlines_met", "deadlines met", ""),
+    OutcomeLabel("deadlines_missed", "deadlines missed (late responses included)", ""),
+    OutcomeLabel("false_responses", "cases opened against the wrong party", ""),
+    OutcomeLabel("wrong_attributions", "wrong attributions", ""),
+    OutcomeLabel("exchanges", "exchanges of fire with responders", ""),
+    OutcomeLabel("war_risk", "cumulative risk of direct war", ""),
+    OutcomeLabel("outage_hours", "infrastructure outage", "h"),
+    OutcomeLabel("ground_km2", "ground lost", "km2"),
+    OutcomeLabel("responder_cost", "cost to responders", "effort (1 = a delivery of military support)"),
+)
+"""The outcomes that are printed for a single run, in order."""
+
+
+MORE_IS_BETTER = ("days_survived", "relapse_days", "deadlines_met", "response_strength")
+"""Outcomes for which an increase is an improvement. For all others, a decrease is."""
+
+
+def improvement_sign(outcome: str) -> int:
+    """Return the factor that turns a relative fall in an outcome into an improvement: -1 if more is better, else 1."""
+    return -1 if outcome in MORE_IS_BETTER else 1
+
+
+def effect_label(outcome: str) -> str:
+    """Say what the column ``effect`` means for an outcome, including its sign if an increase is an improvement."""
+    sign = " (negative is an increase, which is better)" if outcome in MORE_IS_BETTER else ""
+    return f"relative reduction in {describe_key(outcome)}{sign}"
+
+
+def format_outcome(value: object) -> str:
+    """Format an outcome for printing: floats with two decimals, and names with spaces for underscores."""
+    return (
+        fixed(float(value), 2)
+        if isinstance(value, float) and math.isfinite(value)
+        else str(value).replace("_", " ")
+    )
+
+
+VIOLATION_NAMES = (
+    "harassing fire",
+    "sustained shelling",
+    "deep strikes",
+    "local incursions",
+    "major attacks",
+)
+"""Names of the five levels of violation, which the outcomes ``violations_1`` to ``violations_5`` count."""
+
+
+def describe_key(key: str) -> str:
+    """Turn a parameter key or an outcome name into a readable label."""
+    kind, _, level = key.partition("_")
+    if kind == "violations" and level.isdigit():
+        return VIOLATION_NAMES[int(level) - 1]
+    return key.removeprefix("framework.").replace(".", " ").replace("_", " ")
+
+
+def describe_incentive(violator: str, drawn: bool) -> str:
+    """Name a type of violator by Russia's incentive to attack; `drawn` if the main arm draws it from the posterior."""
+    names = {"hardly": "low", "marginally": "calibrated" if drawn else "medium", "strongly": "high"}
+    return f"{names[violator]} incentive"
+
+
+RELIABILITY = "reliability"
+
+
+def is_reliability(key: str) -> bool:
+    """Return whether a parameter is the reliability of some or all partners, which is shown in per cent."""
+    parts = key.split(".")
+    return parts[0] == RELIABILITY or (is_what_if(key) and RELIABILITY in parts[2:])
+
+
+def varies_reliability(study: Study) -> bool:
+    """Return whether a study sweeps only the partners' reliability, over numeric values."""
+    return study.varied() == (RELIABILITY,) and RELIABILITY not in study.named
+
+
+def format_parameter(key: str, value: float, percent: str = ".3g", plain: str = ".3g") -> str:
+    """Format a parameter value: a reliability in per cent with the format `percent`, any other with `plain`."""
+    return f"{100 * value:{percent}}%" if is_reliability(key) else f"{value:{plain}}"
+
+
+def framework_title(framework: str, study: Study | None = None) -> str:
+    """Return the title of a built-in framework or of a study's framework file, or else the name itself.
+
+    Files of one study that share a title are told apart by their names or, if those are equal too, by a number.
+    """
+    from environment import frameworks
+
+    if study and framework in study.files:
+        title, name = (study.files[framework].get(key) or framework for key in ("title", "name"))
+        same_title = [file for file, content in study.files.items() if content.get("title") == title]
+        same_name = [file for file in same_title if study.files[file].get("name") == name]
+        if len(same_name) > 1:
+            return f"{title} ({name}, no. {same_name.index(framework) + 1})"
+        return f"{title} ({name})" if len(same_title) > 1 else str(title)
+    return frameworks.load(framework).title if framework in frameworks.shipped() else str(framework)

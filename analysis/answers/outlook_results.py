@@ -1,0 +1,312 @@
+"""Estimate and state the odds of a cease-fire that has already lasted for some time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from analysis.answers import phrases
+from analysis.answers.answer import Answer, assuming_briefly
+from analysis.answers.cases import Case
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import EstimateRow, Result
+from analysis.answers.setting_words import describe_setup
+from analysis.answers.study_answer import early_period_notes
+from analysis.answers.without_effect import scenario_notes
+from analysis.estimation.estimates import Estimate, Paired
+from analysis.estimation.estimators import FEWEST_SETS, conditional_level
+from analysis.estimation.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
+from analysis.estimation.residuals import adjusted_survival
+from analysis.formats.tables import json_rows
+from environment.errors import CeasefireError
+from environment.formatting import BARE, between, counted, format_percent, format_points
+from environment.framework_names import PLAN
+from environment.frameworks import caveats
+from experiments.uncertainty.parameter_sets import COLUMN
+from experiments.versioning.identity import version_provenance
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+    from experiments.settings.scenario import Scenario
+
+FEWEST_MATCHES = 100
+NAME = "outlook"
+START, IN_FORCE, MATCHING = "at the start", "in force", "matching"
+"""The cases: all cease-fires on day 0, those in force on the day, and those with the given number of major attacks."""
+
+
+class News(NamedTuple):
+    """The days for which a cease-fire has lasted, and Russia's major attacks so far; None if these are unknown."""
+
+    day: int
+    major_attacks: int | None
+
+    @property
+    def attacks(self) -> str:
+        """The number of major attacks in words."""
+        few: dict[int | None, str] = {0: "no major attack", 1: "one major attack"}
+        return few.get(self.major_attacks, f"{self.major_attacks} major attacks")
+
+    def __str__(self) -> str:
+        return counted(self.day, "day") + ("" if self.major_attacks is None else f" with {self.attacks}")
+
+
+class Odds(NamedTuple):
+    """Survival and the risk of direct war over the period ahead."""
+
+    survival: Estimate
+    war_risk: Estimate
+
+
+def check_matches(news: News, matches: pd.DataFrame, histories: int) -> None:
+    """Raise `CeasefireError` if too few histories match the news, or if too few parameter sets produce them."""
+    if len(matches) < FEWEST_MATCHES:
+        reason = f"and an estimate needs {FEWEST_MATCHES}"
+    elif (
+        len(matches) ** 2 / (matches[COLUMN].value_counts() ** 2).sum() < FEWEST_SETS
+    ):  # Kish's effective number
+        reason = f"but they come from effectively fewer than {FEWEST_SETS} parameter sets"
+    else:
+        return
+    other = "an earlier day" if news.major_attacks is None else "leaving out the number of attacks"
+    raise CeasefireError(
+        f"too few histories match: {len(matches):,} of {histories:,} simulated cease-fires lasted {news}, {reason}. "
+        f"Try more runs, other settings or {other}."
+    )
+
+
+@dataclass(frozen=True, repr=False, eq=False)
+class OutlookResults(Result):
+    """The odds of a cease-fire from a given day on, with and without the news. `ceasefire.outlook` returns it.
+
+    Attributes
+    ----------
+    histories : int
+        The number of cease-fires that were searched for matches.
+    days : int
+        The length of the period ahead.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> odds = ceasefire.outlook(day=10, major_attacks=0, days=30, runs=160, workers=1)
+    >>> odds.answer().question
+    'A cease-fire has lasted 10 days with no major attack. What are its odds now?'
+    """
+
+    file_stem = NAME
+
+    news: News
+    days: int
+    scenario: Scenario
+    settings: Mapping[str, Any]
+    seed: int
+    histories: int
+    futures: Mapping[str, pd.DataFrame]
+    _command: str = "ceasefire outlook"
+    reproduction: Reproduction | None = None
+
+    @cached_property
+    def _odds(self) -> dict[str, Odds]:
+        arms = {
+            case: Arm(runs.assign(**{BLOCK_COLUMN: runs[COLUMN]}), self.days)
+            for case, runs in self.futures.items()
+        }
+        return {
+            case: Odds(conditional_level(LASTS, arm), conditional_level("war-by", arm))
+            for case, arm in arms.items()
+        }
+
+    def answer(self) -> Answer:
+        """Return the odds in three sentences, a table with and without the news, and its notes."""
+        heads = [
+            "what is known",
+            f"lasts {self._period}\nfrom then on",
+            f"risk of direct war\nwithin {self._period}",
+        ]
+        rows = [[case.label, _cell(case.estimate), *case.beside] for case in self._cases.values()]
+        question = f"A cease-fire has lasted {self.news}. What are its odds now?"
+        return Answer(question, self._sentences(), heads, rows, self._notes(), self._setup)
+
+    def summary(self) -> pd.DataFrame:
+        """Return the numbers of the printed table.
+
+        Returns
+        -------
+        pandas.DataFrame
+            ``survival`` with its 90% interval (``p05``, ``p95``), the risk of direct ``war`` and the number of
+            ``runs``. The rows are all cease-fires at the start, those in force on the day and, if the number of major
+            attacks was given, those matching it.
+
+        Examples
+        --------
+        >>> odds.summary().index.tolist()
+        ['at the start', 'in force', 'matching']
+        """
+        rows = [(own.value, own.p05, own.p95, war.value, own.runs) for own, war in self._odds.values()]
+        return pd.DataFrame(
+            rows, pd.Index([*self._odds], name="case"), ["survival", "p05", "p95", "war", "runs"]
+        )
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield ``survival`` and ``war_risk`` over the period ahead, with the rows of `summary` as the factor ``case``.
+
+        Examples
+        --------
+        >>> odds.tidy().columns.tolist()
+        ['framework', 'case', 'quantity', 'estimate', 'p05', 'p95', 'mc_error']
+        """
+        for case, odds in self._odds.items():
+            for quantity, estimate in odds._asdict().items():
+                yield EstimateRow(
+                    {"framework": self.scenario.framework.name, "case": case}, quantity, estimate
+                )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot survival with and without the news, beside the risk of direct war.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+
+        Examples
+        --------
+        >>> odds.plot().get_xlabel()
+        'Lasts 30 days from then on'
+        """
+        from analysis.figures.case_chart import plot_cases
+
+        notes = [*assuming_briefly(self._setup), *self._notes("Bars")]
+        cases, period = [*self._cases.values()], self._period
+        heads = [f"Risk of direct war\nwithin {period}"]
+        return plot_cases(ax, cases, self._finding, f"lasts {period} from then on", notes, heads)
+
+    def _reproduction(self) -> Reproduction:
+        if self.reproduction:
+            return self.reproduction
+        return replace(Reproduction.of_new_runs(self.scenario.model_version), command=self._command)
+
+    def as_json(self) -> dict[str, Any]:
+        """Return what ``ceasefire outlook --format json`` prints."""
+        return {
+            "framework": self.scenario.framework.name,
+            "scenario": self.scenario.name,
+            "settings": dict(self.settings),
+            **self.news._asdict(),
+            "days": self.days,
+            "seed": self.seed,
+            "model_version": version_provenance(self.scenario.model_version)["semantics"],
+            "histories": self.histories,
+            "matches": self._given.survival.runs,
+            "caveats": caveats([self.scenario.framework.name]),
+            "estimates": json_rows(self.tidy()),
+        }
+
+    @property
+    def _given(self) -> Odds:
+        return self._odds.get(MATCHING, self._odds[IN_FORCE])
+
+    @property
+    def _setup(self) -> str:
+        return describe_setup({**self.scenario.ranges, **self.settings}, self.scenario.name)
+
+    @property
+    def _period(self) -> str:
+        return "a year" if self.days == YEAR else counted(self.days, "day")
+
+    @property
+    def _span(self) -> str:
+        """The period as it follows "another" or "first"."""
+        return self._period.removeprefix("a ").removeprefix("1 ")
+
+    @property
+    def _finding(self) -> str:
+        framework = self.scenario.framework
+        subject = "the plan" if framework.name == PLAN else f"“{framework.title}”"
+        share = format_percent(self._given.survival.value)
+        return f"after {self.news}, {share} of cease-fires under {subject} last another {self._span}"
+
+    @cached_property
+    def _cases(self) -> dict[str, Case]:
+        labels = {
+            START: "day 0: just begun",
+            IN_FORCE: f"day {self.news.day:,}: still in force",
+            MATCHING: f"day {self.news.day:,}: still in force, {self.news.attacks} so far",
+        }
+        return {
+            case: Case(
+                labels[case],
+                odds.survival,
+                interval=(odds.survival.p05, odds.survival.p95),
+                beside=[_cell(odds.war_risk, 1)],
+                hollow=odds is not self._given,
+            )
+            for case, odds in self._odds.items()
+        }
+
+    def _sentences(self) -> list[str]:
+        (survival, war), start, reached = self._given, self._odds[START], self._odds[IN_FORCE]
+        without = f"{format_percent(start.survival.value)} of new cease-fires last their first {self._span}"
+        other_risk = f"{format_percent(start.war_risk.value, 1)} for a new cease-fire"
+        if MATCHING in self._odds:
+            qualifier = phrases.qualifier(self._difference(MATCHING, IN_FORCE))
+            others = f"that reach day {self.news.day:,}"
+            share = format_percent(reached.survival.value)
+            without = f"{share} of all cease-fires {others} do so{qualifier}, and {without}"
+            other_risk = f"{format_percent(reached.war_risk.value, 1)} for all {others}"
+        sentences = [
+            f"In the model, {self._finding}{_brackets(survival, 0, '90% interval ')}.",
+            f"By comparison, {without}.",
+        ]
+        if war.value > 0:
+            sentences.append(
+                f"The risk of direct war between Russia and the partners in the next {self._span} is {_cell(war, 1)}, "
+                f"compared with {other_risk}."
+            )
+        return sentences
+
+    def _difference(self, first: str, second: str) -> Estimate:
+        """Estimate survival in one case minus that in another. The cases share their parameter sets."""
+        runs = pd.concat([self.futures[first], self.futures[second]])
+        is_first = (np.arange(len(runs)) < len(self.futures[first])).astype(np.float64)
+        survival = adjusted_survival(runs)
+        own, other = (Paired.ratio(survival * part, part) for part in (is_first, 1 - is_first))
+        difference = (own - other).by_block(runs[COLUMN].to_numpy()).to_estimate()
+        return replace(difference, runs=len(self.futures[first]))
+
+    def _notes(self, marks: str = "Brackets") -> list[str]:
+        sets = "calibrated parameter sets"
+        if self.scenario.ranges:
+            sets += " and the given ranges"
+        error = format_points(max(odds.survival.error for odds in self._odds.values()), 1)
+        faith = "" if self.scenario.values[UNMEANT] else f"{VALUES_PEACE} "
+        return [
+            f"{marks}: 90% intervals over {sets}, weighted by how well they fit the news.",
+            f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed}). "
+            f"Monte Carlo standard error of survival: up to {error} points.",
+            f"No major attack is under way on day {self.news.day:,}. {faith}This is not a forecast.",
+            *scenario_notes(self.scenario),
+            *early_period_notes(self.days, self.scenario.values),
+            *caveats([self.scenario.framework.name]),
+        ]
+
+
+def _cell(estimate: Estimate, digits: int = 0) -> str:
+    return format_percent(estimate.value, digits) + _brackets(estimate, digits)
+
+
+def _brackets(estimate: Estimate, digits: int, name: str = "") -> str:
+    interval = between(estimate.p05, estimate.p95, digits, BARE, format_points)
+    return f" ({name}{interval})" if estimate.p05 < estimate.p95 else ""

@@ -1,0 +1,381 @@
+"""Say which of the user's ranges matters most."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+import pandas as pd
+
+from analysis.answers import phrases
+from analysis.answers.answer import Answer, assuming_briefly
+from analysis.answers.cases import Case, Cases, End
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, capital
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import EstimateRow, Result
+from analysis.answers.setting_words import describe_setup, setting_name, value_words
+from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.tidy import MAIN, factors
+from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, WITHOUT_RESPONSE
+from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.quantities import UNMEANT, VALUES_PEACE, WAR
+from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
+from analysis.figures.colours import GREY, Colour
+from analysis.storage.results_folder import ResultsFolder
+from environment.errors import BadInput, nearest
+from environment.formatting import BARE, between, format_percent, format_points, told_apart
+from environment.plain_values import whole_number
+from experiments.settings.ranges import RUNS, ends_of
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+NAME = "ranges"
+"""The stem of the table and of the figure in a results folder."""
+COLUMNS = (
+    "low_end",
+    "high_end",
+    "at_low",
+    "at_high",
+    "change",
+    "change_low",
+    "change_high",
+    "mc_error",
+    "clear",
+)
+
+
+class RangeResults(Result):
+    """How one quantity changes between the ends of each of the user's ranges. `Results.what_matters` returns it.
+
+    Parameters
+    ----------
+    wording : StudyAnswer
+        The study and its estimates.
+    quantity, point
+        As for `Results.what_matters`.
+    source : callable, optional
+        Returns the results folder, which `memo` needs.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> results = ceasefire.compare(reliability=ceasefire.between(0.15, 0.6), runs=8, days=30, workers=1)
+    >>> ranking = results.what_matters()
+    >>> ranking.answer().sentences
+    ['At least 400 runs are needed to tell which range matters.']
+    """
+
+    file_stem = NAME
+
+    def __init__(
+        self,
+        wording: StudyAnswer,
+        quantity: str = "survival",
+        point: int | None = None,
+        source: Callable[[], ResultsFolder] | None = None,
+    ) -> None:
+        ranged, study = ranged_points(wording), wording.study
+        if not ranged:
+            raise BadInput(
+                "settings", study.settings, "at least one range, such as reliability=between(0.15, 0.6)"
+            )
+        if point is None:
+            point = wording.named if wording.axis and wording.named in ranged else min(ranged)
+        self.point = whole_number("point", point)
+        if self.point not in ranged:
+            raise BadInput(
+                "point", point, f"a design point with a range, from {min(ranged)} to {max(ranged)}"
+            )
+        if quantity not in (known := _quantities(wording, self.point)):
+            raise BadInput("quantity", quantity, ", ".join(known), nearest=nearest(str(quantity), known))
+        self.wording, self.quantity, self.ranges = wording, quantity, ranged[self.point]
+        self._source = source
+
+    @cached_property
+    def effects(self) -> list[RangeEffect]:
+        """The effect of each range, the largest first; empty if the ranges cannot be ranked."""
+        from experiments.settings.scenario import may_affect_ukraine_alone
+
+        table, study = self.wording.table, self.wording.study
+        return range_effects(
+            table.points[self.point].arms,
+            WAR if self.quantity == "war_risk" else table.survival,
+            [*self.ranges],
+            [*filter(may_affect_ukraine_alone, self.ranges)],
+            study.seed or 0,
+            study.model_version(),
+            self.quantity == "contribution",
+        )
+
+    def answer(self) -> Answer:
+        """Return the finding, a table with one row per range, and its notes."""
+        question = "Which of the uncertain assumptions matters most?"
+        if not self.effects:
+            return Answer(question, [f"{capital(self.finding())}."], settings=self.settings)
+        heads = [
+            "assumption (90% range)",
+            "at its\nlow end",
+            "at its\nhigh end",
+            "change,\npercentage points",
+        ]
+        rows = [
+            [f"{self.label(each)} ({' to '.join(self.ends(each))})", *self.levels(each), self.change(each)]
+            for each in self.effects
+        ]
+        settings = self.wording.study.settings_at(self.wording.study.grid()[self.point])[1]
+        faith = (
+            "" if settings.get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT)) else f"{VALUES_PEACE} "
+        )
+        notes = [*self.notes(), *self.wording.limit_notes, f"{faith}This is not a forecast."]
+        if not self.effects[0].is_clear or self._rivals:
+            notes[-1] += f" More runs may decide: try {max(RUNS, 4 * self._runs):,}."
+        return Answer(question, self.sentences(), heads, rows, notes, self.settings)
+
+    def summary(self) -> pd.DataFrame:
+        """Return one row per range, the most important first.
+
+        Returns
+        -------
+        pandas.DataFrame
+            By setting: the ends of its range (``low_end``, ``high_end``), the quantity there as a share (``at_low``,
+            ``at_high``), the ``change`` with its simultaneous 95% Monte Carlo interval and ``mc_error``, and whether
+            it is ``clear``. The frame is empty with fewer than 400 runs.
+
+        Examples
+        --------
+        >>> ranking.summary().columns[:5].tolist()
+        ['low_end', 'high_end', 'at_low', 'at_high', 'change']
+        """
+        rows = [
+            (
+                *(ends_of(self.ranges[each.key]) or ()),
+                each.at_low,
+                each.at_high,
+                *each.change.columns("change").values(),
+                each.change.error,
+                each.is_clear,
+            )
+            for each in self.effects
+        ]
+        return pd.DataFrame(rows, pd.Index([each.key for each in self.effects], name="setting"), [*COLUMNS])
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the quantity at both ends of each range, as a tornado chart.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+
+        Examples
+        --------
+        >>> ranking.plot().get_xlabel()
+        '30-day survival'
+        """
+        from analysis.figures.case_chart import plot_cases
+
+        cases, notes = [*self.cases.cases.values()], [*self.notes(), *assuming_briefly(self._fixed_settings)]
+        name, heads = self._noun.removeprefix("the "), ["Change,\npercentage points"]
+        if self.quantity == "contribution":
+            return plot_cases(ax, cases, self.finding(), f"{name}, percentage points", notes, heads, "change")
+        return plot_cases(ax, cases, self.finding(), name, notes, heads)
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the quantity at both ends of each range, and its change. Only the change has an error."""
+        for effect in self.effects:
+            low_end, high_end = ends_of(self.ranges[effect.key]) or ()
+            place = {"setting": effect.key, "low_end": low_end, "high_end": high_end}
+            stages = {
+                "at_low": Estimate(effect.at_low),
+                "at_high": Estimate(effect.at_high),
+                "change": effect.change,
+            }
+            for case, estimate in stages.items():
+                yield EstimateRow({**place, "case": case}, self.quantity, estimate)
+
+    def _reproduction(self) -> Reproduction:
+        assert self._source is not None
+        reproduction = Reproduction.of_folder(self._source())
+        reproduction.remark = (
+            f"The command writes this table to {NAME}.csv (point {self.point}, quantity {self.quantity})."
+        )
+        return reproduction
+
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """The ranges by their place in `effects`, compared by the size of their change."""
+        return Cases(
+            dict(enumerate(map(self._case, self.effects))),
+            lambda first, second: self.effects[first].minus(self.effects[second]),
+            order="largest",
+        )
+
+    def _case(self, effect: RangeEffect) -> Case:
+        (at_low, at_high), (low_end, high_end) = self.levels(effect), self.ends(effect)
+        colour = Colour.HARM if self.quantity == "war_risk" else Colour.PLAN
+        return Case(
+            self.label(effect),
+            effect.change,
+            beside=[self.change(effect)],
+            colour=colour if effect.is_clear else GREY,
+            arrow=(
+                End(effect.at_low, at_low, f"at {low_end}"),
+                End(effect.at_high, at_high, f"at {high_end}"),
+            ),
+        )
+
+    @property
+    def settings(self) -> str:
+        """The study's settings and the ranges, in words."""
+        return describe_setup({**self.wording.study.settings, **self.ranges}, self.wording.study.scenario)
+
+    @property
+    def _fixed_settings(self) -> str:
+        study = self.wording.study
+        fixed = {
+            key: x
+            for key, x in study.settings.items()
+            if key not in self.ranges or key.startswith("schedule.")
+        }
+        return describe_setup(fixed, study.scenario)
+
+    @property
+    def _runs(self) -> int:
+        return len(self.wording.table.points[self.point].arms[OWN])
+
+    @property
+    def _noun(self) -> str:
+        others = {"contribution": f"the {CONTRIBUTION}", "war_risk": "the yearly risk of direct war"}
+        return others.get(self.quantity, self.wording.survival_name)
+
+    @cached_property
+    def _rivals(self) -> list[int]:
+        """The ranges that are tied with the first. For the risk of direct war, a lead need not be a whole point."""
+        if self.quantity != "war_risk":
+            return self.cases.rivals
+        return [other for other in self.cases.rivals if not self.cases.lead(0, other).is_clear]
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the chart."""
+        if len(self.ranges) > MOST_RANGES:
+            return f"at most {MOST_RANGES} ranges can be ranked"
+        if not self.effects:
+            return f"at least {FEWEST_RUNS} runs are needed to tell which range matters"
+        place = self.wording.at(self.point)
+        if "framework" not in self.wording.table.parameters:
+            place = f"under {self.wording.subject(self.point)} ({place})"
+        subject, (first, *others) = f"{self._noun} {place}", self.effects
+        if not others:
+            verb = "depends" if first.is_clear else "does not clearly depend"
+            return f"{subject} {verb} on {setting_name(first.key)}"
+        if first.is_clear and not self._rivals:
+            return f"{subject} depends most on {setting_name(first.key)}"
+        if first.is_clear and others[0].is_clear and self._rivals == [1]:
+            both = f"{setting_name(first.key)} and {setting_name(others[0].key)}"
+            lead = self.cases.lead(0, 1)
+            tie = phrases.tie(NOTHING if self.quantity == "war_risk" else lead, "the two effects")
+            return f"{subject} depends {'most on' if others[1:] else 'on both'} {both}; {tie}"
+        return f"these runs cannot tell which range matters most for {subject}"
+
+    def sentences(self) -> list[str]:
+        """Return the finding, and the two largest changes that are clear."""
+        finding = self.finding()
+        opening = "In the model and over the given ranges" if len(self.effects) > 1 else "In the model"
+        sentences = [f"{capital(finding)}." if finding.startswith("these") else f"{opening}, {finding}."]
+        subject = "Survival" if self.quantity == "survival" else capital(self._noun)
+        for each in [each for each in self.effects if each.is_clear][:2]:
+            low, high = self.ends(each)
+            sentences.append(
+                f"{self._course(subject, each)} as {setting_name(each.key)} goes from {low} to {high}."
+            )
+            subject = "It"
+        unclear = [setting_name(each.key) for each in self.effects if not each.is_clear]
+        if len(unclear) == 1:
+            sentences.append(f"These runs show {NO_CLEAR_DIFFERENCE} over the range of {unclear[0]}.")
+        elif unclear:
+            which = "any other range" if sentences[1:] else "any of the ranges"
+            sentences.append(f"These runs show {NO_CLEAR_DIFFERENCE} over {which}.")
+        return sentences[:3]
+
+    def _course(self, subject: str, effect: RangeEffect) -> str:
+        """Return a clause on a clear change between the ends of a range."""
+        if self.quantity == "survival":
+            return phrases.change(subject, effect.at_low, effect.at_high, effect.change)
+        start, end = self.levels(effect)
+        course = (
+            f"stays near {start}"
+            if start == end
+            else f"{phrases.direction(effect.change)} from {start} to {end}"
+        )
+        return (
+            f"{subject} {course} percentage points"
+            if self.quantity == "contribution"
+            else f"{subject} {course}"
+        )
+
+    def notes(self) -> list[str]:
+        """Return the notes on the method, and the caveats of the frameworks."""
+        return [
+            f"Values: {self._noun}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
+            "all else that is uncertain.",
+            f"Brackets: simultaneous 95% Monte Carlo intervals. One that includes 0 shows {NO_CLEAR_DIFFERENCE}.",
+            *self.wording.study.caveats(),
+        ]
+
+    def label(self, effect: RangeEffect) -> str:
+        """Return the setting of a range in words."""
+        return setting_name(effect.key).removeprefix("the ")
+
+    def ends(self, effect: RangeEffect) -> list[str]:
+        """Return both ends of a range with their unit."""
+        return [value_words(effect.key, end) for end in ends_of(self.ranges[effect.key]) or ()]
+
+    def levels(self, effect: RangeEffect) -> tuple[str, str]:
+        """Return the quantity at both ends of a range as text."""
+        style = format_points if self.quantity == "contribution" else format_percent
+        return told_apart(effect.at_low, effect.at_high, int(self.quantity == "war_risk"), style)
+
+    def change(self, effect: RangeEffect) -> str:
+        """Return the change over a range, with its interval, in percentage points."""
+        change, digits = effect.change, 1 + (self.quantity == "war_risk")
+        size = format_points(change.value, digits, signed=True)
+        interval = between(change.low, change.high, digits, BARE, format_points) if change.error else ""
+        return f"{size} ({interval})" if interval else size
+
+
+def ranged_points(wording: StudyAnswer) -> Mapping[int, dict[str, str]]:
+    """Return the ranges of each completed design point that has some."""
+    return {point: ranges for point, ranges in wording.ranges.items() if point in wording.table.points}
+
+
+def _quantities(wording: StudyAnswer, point: int) -> list[str]:
+    at = wording.table.points[point]
+    has_contribution = UKRAINE_ALONE in at.arms and at.framework not in WITHOUT_RESPONSE
+    return [name for name in MAIN if name != "contribution" or has_contribution]
+
+
+def main_ranking(wording: StudyAnswer) -> RangeResults | None:
+    """Return the ranking for survival that a study shows, or None if it has no ranges or they cannot be ranked."""
+    ranking = RangeResults(wording) if ranged_points(wording) else None
+    return ranking if ranking and ranking.effects else None
+
+
+def ranges_table(wording: StudyAnswer) -> pd.DataFrame:
+    """Return `RangeResults.summary` for every design point and quantity, for ``ranges.csv`` and JSON."""
+    places = factors(wording.study, wording.table) if wording.ranges else {}
+    rows = []
+    for point in ranged_points(wording):
+        place = {
+            f"{key}_value" if key in ("setting", *COLUMNS) else key: x for key, x in places[point].items()
+        }
+        for quantity in _quantities(wording, point):
+            records = RangeResults(wording, quantity, point).summary().reset_index().to_dict("records")
+            rows += [{"point": point, **place, "quantity": quantity} | record for record in records]
+    return pd.DataFrame(rows)

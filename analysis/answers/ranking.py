@@ -1,0 +1,254 @@
+"""Rank the cases of a study by how much each changes survival compared with the first case."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cached_property, partial
+
+import pandas as pd
+
+from analysis.answers import phrases
+from analysis.answers.answer import Answer
+from analysis.answers.cases import Case, Cases
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, UNCLEAR_MARK, capital
+from analysis.answers.study_answer import Line, StudyAnswer
+from analysis.estimation.estimate_table import FIRST_CASE, OWN, WAR
+from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.figures.colours import GREY, Colour
+from environment.formatting import (
+    between,
+    counted,
+    estimated,
+    fixed,
+    format_percent,
+    format_points,
+    told_apart,
+    who,
+)
+
+COST = "cost"
+MOST_RANKED = 14
+"""The number of cases that the table and the chart show, besides the first."""
+WORTHWHILE = 0.05
+"""The gain in survival for which the answer names the cheapest case."""
+
+
+class Ranking(StudyAnswer):
+    """The answer of a study with ``figure.ranking``. Its intervals are Monte Carlo intervals, which decide the order.
+
+    With "gains", each label completes "if ...", and the best case comes first. With "losses", each label completes
+    "without ...", and the worst case comes first.
+    """
+
+    @property
+    def of_losses(self) -> bool:
+        """Whether the largest loss ranks first, instead of the largest gain."""
+        return self.study.figure.ranking == "losses"
+
+    def change(self, point: int) -> Estimate:
+        """Return survival in a case minus that in the first case."""
+        return self.table.get(self.table.survival, point, FIRST_CASE)
+
+    def case(self, line: Line) -> Case:
+        """Return a line of the table as a case whose estimate is its change in survival."""
+        point, change = line.point, self.change(line.point)
+        war, cost = (self.row(line, key) for key in (WAR, COST))
+        others = [format_percent(war.value, 1), fixed(cost.value, 0)]
+        if not point:
+            return Case(
+                "unchanged" if self.of_losses else line.label, NOTHING, beside=["", *others], colour=GREY
+            )
+        size = format_points(change.value, 1, signed=True)
+        return Case(
+            self.at(point) if self.of_losses else line.label,
+            change,
+            war,
+            phrase=self.at(point),
+            interval=self.interval(change),
+            beside=[size if change.is_clear else size + UNCLEAR_MARK, *others],
+            colour=Colour.PLAN if change.is_clear else GREY,
+            hollow=not change.is_clear,
+        )
+
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """All design points but the first, compared by their change in survival."""
+        return Cases(
+            {point: self.case(Line(self.label(point), point)) for point in self.table.points if point},
+            partial(self.table.between, self.table.survival),
+            partial(self.table.between, WAR),
+            "lowest" if self.of_losses else "highest",
+        )
+
+    @property
+    def ranked(self) -> list[int]:
+        """All design points but the first, in the order of the ranking."""
+        return self.cases.ranked
+
+    def is_clear(self, point: int) -> bool:
+        """Return whether a change in survival is clear, with Bonferroni's correction for all cases."""
+        return self.change(point).is_clear
+
+    @cached_property
+    def worthwhile(self) -> list[int]:
+        """The cases with a clear gain that is estimated at `WORTHWHILE` or more, the cheapest first."""
+        enough = (k for k in self.ranked if self.is_clear(k) and self.change(k).value >= WORTHWHILE)
+        return sorted(enough, key=lambda point: self.table.get(COST, point).value)
+
+    @cached_property
+    def _leaders(self) -> list[int]:
+        """The cases with a clear change in the direction of the ranking."""
+        return [k for k in self.ranked if self.is_clear(k) and (self.change(k).value < 0) == self.of_losses]
+
+    def summary(self) -> pd.DataFrame:
+        """Return the usual summary in ranked order, without baselines, and with each case's change and cost."""
+        points = [*self.table.points]
+        levels = StudyAnswer(self.study, self.table).summary().tail(len(points))
+        changes = [*map(self.change, points)]
+        return (
+            levels.assign(
+                change=[each.value for each in changes],
+                change_low=[each.low for each in changes],
+                change_high=[each.high for each in changes],
+                clear=[*map(self.is_clear, points)],
+                cost=[self.table.get(COST, point).value for point in points],
+            )
+            .iloc[[*map(points.index, (0, *self.ranked))]]
+            .rename_axis("case")
+        )
+
+    @cached_property
+    def named(self) -> int:
+        """The first case, with which all others are compared."""
+        return 0
+
+    @cached_property
+    def lines(self) -> list[Line]:
+        """The first case, then the cases that rank highest."""
+        return [Line(self.label(point), point) for point in (0, *self.ranked[:MOST_RANKED])]
+
+    @cached_property
+    def columns(self) -> list[tuple[str, str, str, str]]:
+        """The heading, quantity, baseline and arm of each column of numbers."""
+        return [
+            (f"lasts\n{self.period}", self.table.survival, "", OWN),
+            ("change,\npercentage points", self.table.survival, FIRST_CASE, OWN),
+            ("direct war\nper year", WAR, "", OWN),
+            ("cost\nper year", COST, "", OWN),
+        ]
+
+    def interval(self, row: Estimate) -> tuple[float, float]:
+        """Return the Monte Carlo interval."""
+        return row.low, row.high
+
+    @property
+    def interval_name(self) -> str:
+        """The name of the interval that is shown."""
+        return "95% Monte Carlo interval"
+
+    def _cell(self, line: Line, quantity: str, baseline: str, arm: str) -> str:
+        row = self.row(line, quantity, baseline)
+        if not row.is_known or (baseline and not line.point):
+            return "-"
+        if quantity == COST:
+            return estimated(row.value, row.low, row.high, 0)
+        digits = int(quantity == WAR or bool(baseline))
+        value = format_points(row.value, 1, signed=True) if baseline else format_percent(row.value, digits)
+        mark = UNCLEAR_MARK if baseline and not self.is_clear(line.point) else ""
+        return " ".join(filter(None, (value, between(row.low, row.high, digits, style=format_points), mark)))
+
+    def at(self, point: int) -> str:
+        """Return a case as a phrase: "without the Netherlands"."""
+        if not point or len(self.table.parameters) > 1 or self.table.parameters[0] not in self.study.named:
+            return super().at(point)
+        return f"without {who(self.label(point))}" if self.of_losses else f"if {self.label(point)}"
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the chart."""
+        if not self._leaders:
+            return f"no case clearly {'lowers' if self.of_losses else 'raises'} {self.survival_name} in these runs"
+        first = self._leaders[0]
+        before, after, change = self._survival(0), self._survival(first), self.change(first)
+        if not change.is_substantial:
+            return f"{phrases.change(self.survival_name, before, after, change)} {self.at(first)}"
+        verb = phrases.direction(change)
+        if first == self.cases.best and len(self.ranked) > 1:
+            verb += " most"
+        old, new = told_apart(before, after)
+        return f"{self.survival_name} {verb} {self.at(first)}: from {old} to {new}"
+
+    def answer(self) -> Answer:
+        """Return the usual answer. It also says so if the cases that tie for first place differ in their risk."""
+        answer = super().answer()
+        if not (war := self.cases.war_clause()):
+            return answer
+        first, *others = answer.sentences
+        remark = f"Among the cases that are tied for first place, {war}."
+        return replace(answer, sentences=[first, " ".join([*others[:1], remark]), *others[1:]])
+
+    def sentences(self) -> list[str]:
+        """Return the case that ranks first, the next one and, for gains, the cheapest one that is worthwhile."""
+        first = f"{self.opening}, {self.finding()}"
+        if not self._leaders:
+            return [f"{first}.", "More runs would show smaller changes."]
+        change = self.change(self._leaders[0])
+        if change.is_substantial:
+            first += f", or by {self.in_points(change.times(-1 if self.of_losses else 1))}"
+        return [f"{first}.", *self._second(), *self._cheapest()]
+
+    def _second(self) -> Iterator[str]:
+        first, *others = self._leaders
+        noun = "loss" if self.of_losses else "gain"
+        if others:
+            second = f"The next clear {noun} is {self._size(others[0])} points, {self.at(others[0])}"
+            lead = self.cases.lead(first, others[0])
+            yield f"{second}." if lead.is_substantial else f"{second}; {phrases.tie(lead, 'the two')}."
+        elif len(self.ranked) > 1:
+            yield f"No other {noun} is clear."
+
+    def _size(self, point: int) -> str:
+        size = abs(self.change(point).value)
+        return format_points(size, int(size < 0.015))
+
+    def _cheapest(self) -> Iterator[str]:
+        if self.of_losses:
+            return
+        enough = f"at least {format_points(WORTHWHILE)} points"
+        if not self.worthwhile:
+            yield f"No change clearly gains {enough}."
+            return
+        first, *others = self.worthwhile
+        after, before = (fixed(self.table.get(COST, point).value, 0) for point in (first, 0))
+        cost = f"responses then cost as much as {after} deliveries of military support a year, instead of {before}"
+        if not others:
+            yield f"The only clear gain of {enough}, and so the cheapest, comes {self.at(first)}; {cost}."
+            return
+        cheapest = (
+            f"Of the {len(self.worthwhile)} gains of {enough}, the cheapest comes {self.at(first)}; {cost}"
+        )
+        if self.table.between(COST, others[0], first).monte_carlo.is_clear:
+            yield f"{cheapest}."
+        else:
+            yield f"{cheapest} (with {NO_CLEAR_DIFFERENCE} from the next cheapest)."
+
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return the sentences on the runs, the intervals, the mark for unclear changes and the cases not shown."""
+        runs = min(len(point.arms[OWN]) for point in self.table.points.values())
+        intervals = f"{self.interval_name}s"
+        if len(self.ranked) > 1:
+            intervals += f", simultaneous for the {len(self.ranked)} changes"
+        note = (
+            f"{marks}: {intervals} ({runs:,} runs {self.basis_words}, seed {self.study.seed}). "
+            f"{UNCLEAR_MARK} {capital(NO_CLEAR_DIFFERENCE)} in these runs."
+        )
+        if rest := self.ranked[MOST_RANKED:]:
+            clear = sum(map(self.is_clear, rest)) or "none"
+            note += f" Not shown: {counted(len(rest), 'further case')}, {clear} with a clear change."
+        return note
+
+    def _error_note(self) -> str:
+        return (
+            "Cost counts all responses, including Ukraine's, in deliveries of military support. "
+            "It leaves out what a change costs to arrange."
+        )

@@ -1,0 +1,182 @@
+"""Tell the reader of a memo how to repeat its runs, without relying on the author's files or folders."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import PureWindowsPath
+from typing import Any
+
+from analysis.answers.setting_words import describe_settings, without_folder
+from analysis.storage.results_folder import ResultsFolder
+from environment import frameworks
+from environment.formatting import listed
+from environment.framework_names import PLAN
+from environment.framework_text import clauses
+from environment.frameworks import TIER_KEYS, Framework
+from environment.platforms import shell_join
+from experiments.designs.study import Study, parse_study
+from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
+from experiments.designs.toml_text import study_toml, toml_lines
+from experiments.settings.keys import rule_file
+from experiments.settings.scenario import read_patch, shipped
+from experiments.versioning.identity import describe_other_version, is_reproducible, version_provenance
+from packaging_support.names import VERSION
+
+STUDY_FILE = "study.toml"
+
+
+@dataclass
+class Reproduction:
+    """A command that repeats some runs, with the text of the files that it reads.
+
+    The methods that take a user's framework, scenario or settings add the files, and return what the command calls
+    them.
+
+    Attributes
+    ----------
+    provenance
+        The versions that made the runs, as a results folder records them.
+    files
+        The text of each file, by name.
+    frameworks
+        For each framework of the user's own, a sentence on how it differs from the plan.
+    agents
+        The names of the files of user-defined agents, which a memo cannot hold.
+    remark
+        A sentence that follows the instructions.
+    """
+
+    provenance: Mapping[str, Any]
+    command: str = ""
+    files: dict[str, str] = field(default_factory=dict)
+    frameworks: list[str] = field(default_factory=list)
+    agents: list[str] = field(default_factory=list)
+    remark: str = ""
+
+    @classmethod
+    def of_new_runs(cls, model_version: int | None = None) -> Reproduction:
+        """Return a reproduction without a command, for runs that this release has just made."""
+        return cls({**version_provenance(model_version), "versions": {"ceasefire": VERSION}})
+
+    @classmethod
+    def of_folder(
+        cls, stored: ResultsFolder, change: Mapping[str, Any] | None = None, options: Sequence[str] = ()
+    ) -> Reproduction:
+        """Return the reproduction of a results folder; a what-if adds its `change`, or further `options`."""
+        again = cls(stored.provenance)
+        study = again._shared_study(stored.study)
+        more = [*as_options("--change", again.settings(change or {})), *options]
+        again.command = compare_again(study, *more)
+        if again.command == FROM_FILE:
+            again.files = {STUDY_FILE: study_toml(study), **again.files}
+        if any(name.lower().endswith(".py") for name in again.agents):
+            again.command += " --engine mesa"
+        return again
+
+    def set_command(self, name: str, options: Mapping[str, Any], settings: Mapping[str, Any]) -> None:
+        """Set the command from its name, its options (None leaves one out) and the settings for ``--set``."""
+        words = ["ceasefire", name]
+        for option, value in options.items():
+            if value is not None:
+                words += [f"--{option}", str(value)]
+        self.command = shell_join([*words, *as_options("--set", self.settings(settings))])
+
+    def framework(self, source: str | Framework) -> str:
+        """Return the name of a built-in framework, or that of the file that holds the user's own."""
+        framework = source if isinstance(source, Framework) else frameworks.load(source)
+        if framework.name in frameworks.shipped():
+            return framework.name
+        usual = Framework("usual", tiers=frameworks.load(PLAN).tiers).to_dict()
+        values = framework.to_dict()
+        lines = toml_lines({key: value for key, value in values.items() if not isinstance(value, Mapping)})
+        for key, table in values.items():
+            if isinstance(table, Mapping) and (key in TIER_KEYS or table != usual[key]):
+                lines += [f"[{key}]", *toml_lines(table)]
+        sentence = _differences_from_plan(framework)
+        if sentence not in self.frameworks:
+            self.frameworks.append(sentence)
+        return self._add_file(framework.name, lines)
+
+    def scenario(self, source: str, content: Mapping[str, Any] | None = None) -> str:
+        """Return the name of a built-in scenario, or that of the file that holds the user's own.
+
+        `content` is the copy that a study has of the file.
+        """
+        if source in shipped():
+            return source
+        name, settings, _ = read_patch(content or source)
+        lines = [*toml_lines({"name": name}), "[set]", *toml_lines(self.settings(settings))]
+        return self._add_file(PureWindowsPath(source).stem, lines)
+
+    def settings(self, settings: Mapping[str, Any]) -> dict[str, Any]:
+        """Return settings in which the file of a user-defined agent has no folder."""
+        return {key: self._shared_value(value, {}) for key, value in settings.items()}
+
+    def instructions(self) -> str:
+        """Return the sentences that tell a reader what to do. They end with the command, so that it is easy to copy."""
+        if not is_reproducible(self.provenance):
+            return describe_other_version(self.provenance)
+        steps = []
+        if self.agents:
+            steps.append(f"ask the author for {listed(self.agents)}")
+        if self.files:
+            steps.append(f"save the text of the annex as {listed([*self.files])}")
+        instructions = f"{listed([*steps, 'run'])}: {self.command}" if steps else self.command
+        return f"{self.remark} {instructions}".strip()
+
+    def _shared_study(self, study: Study) -> Study:
+        """Return a study that refers to the files of this reproduction, instead of those of its author."""
+        names = {
+            source: self.framework(frameworks.from_mapping(content))
+            for source, content in study.files.items()
+            if source != study.scenario
+        }
+        if study.scenario.lower().endswith(".toml"):
+            names[study.scenario] = self.scenario(study.scenario, study.files.get(study.scenario))
+        fields = study.model_dump(exclude={"files"}, exclude_none=True, mode="json")
+        shared = self._shared_value(fields, names)
+        return study if shared == fields and not study.files else parse_study(shared, STUDY_FILE)
+
+    def _shared_value(self, value: Any, names: Mapping[str, str]) -> Any:
+        """Return nested values in which the author's paths are replaced by the names that the reader uses."""
+        if isinstance(value, Mapping):
+            return {key: self._shared_value(each, names) for key, each in value.items()}
+        if isinstance(value, list | tuple):
+            return [self._shared_value(each, names) for each in value]
+        if file := rule_file(value):
+            if without_folder(file) not in self.agents:
+                self.agents.append(without_folder(file))
+            return without_folder(value)
+        return names.get(value, value) if isinstance(value, str) else value
+
+    def _add_file(self, stem: str, lines: Sequence[str]) -> str:
+        """Add a file under a name that no other file has, and return that name."""
+        text, name, number = "\n".join(lines) + "\n", f"{stem}.toml", 1
+        while name == STUDY_FILE or self.files.get(name, text) != text:
+            number += 1
+            name = f"{stem}-{number}.toml"
+        self.files[name] = text
+        return name
+
+
+def _differences_from_plan(framework: Framework) -> str:
+    """Return sentences that state the clauses in which a framework differs from the plan."""
+    plan, subject = frameworks.load(PLAN), f"“{framework.title}” ({framework.name})"
+    usual = {key: leaf.value for key, leaf in frameworks.leaves(plan).items()}
+    added = TIER_KEYS[len(plan.tiers) : len(framework.tiers)]
+    removed = [key.replace("_", " ") for key in TIER_KEYS[len(framework.tiers) : len(plan.tiers)]]
+    changed = {
+        f"framework.{key}": leaf.value
+        for key, leaf in frameworks.leaves(framework).items()
+        if leaf.value != usual.get(key) and not key.startswith(added)
+    }
+    sentences = []
+    if changed:
+        sentences.append(f"{subject} differs from the plan in that {describe_settings(changed)}.")
+    if removed:
+        sentences.append(f"{'It' if sentences else subject} lacks the plan's {listed(removed)}.")
+    if added:
+        sentences.append(f"{'It' if sentences else subject} adds a tier to the plan.")
+        sentences += [clause.sentence for clause in clauses(framework) if clause.id in added]
+    return " ".join(sentences) or f"{subject} has the clauses of the plan."

@@ -1,0 +1,217 @@
+"""The base class of all results, which derives every export from a result's rows, its answer and its plot.
+
+Libraries are imported where they are used, so that printing an answer stays quick.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
+
+from analysis.answers.answer import RESIZABLE, Answer, title_of
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    import pandas as pd
+    from matplotlib.axes import Axes
+
+    from analysis.answers.reproduction import Reproduction
+    from analysis.estimation.estimates import Estimate
+
+
+class EstimateRow(NamedTuple):
+    """One row of a result's tidy table: the values that identify a case, the name of a quantity, and its estimate."""
+
+    factors: Mapping[str, Any]
+    quantity: str
+    estimate: Estimate
+
+
+class Result(ABC):
+    """Base class of the objects that the public functions return.
+
+    A subclass supplies its `estimate_rows`, its `answer` and its `plot`. From these it gets its printed form, its
+    display in a notebook, and every export: `summary`, `tidy`, `memo`, `to_dict` and `export_files`.
+    """
+
+    file_stem: ClassVar[str] = "result"
+    """The name, without a suffix, of the files that hold the tidy table and the chart."""
+
+    def estimate_rows(self) -> Iterable[EstimateRow]:
+        """Return the numbers behind the answer, one for each case and quantity."""
+        return ()
+
+    @abstractmethod
+    def answer(self) -> Answer:
+        """Return the short answer that the result prints.
+
+        Returns
+        -------
+        Answer
+            The question, up to three sentences, one table and its notes.
+        """
+
+    @abstractmethod
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the result on `ax`, or on a new figure, and return the Matplotlib axes."""
+
+    def summary(self) -> pd.DataFrame:
+        """Return the estimates with one row per case and one column per quantity.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The values of `tidy`, without their uncertainty.
+        """
+        from analysis.answers.tidy import wide_frame
+
+        return wide_frame(self.estimate_rows())
+
+    def tidy(self, *quantities: str) -> pd.DataFrame:
+        """Return the estimates as a tidy table, with one row per case and quantity.
+
+        Parameters
+        ----------
+        *quantities : str
+            The quantities to list. The default is those of the answer.
+
+            Comparisons, sweeps and what-ifs list ``survival`` (to the horizon), ``contribution`` (survival minus
+            survival with Ukraine alone), ``war_risk``, ``cost`` and ``major_attacks`` (each per year),
+            ``survival_ukraine_alone``, ``survival_monitoring_only`` and, for longer runs, ``one_year_survival``.
+            A ranking adds ``survival_change``, the difference from its first case.
+            They also offer ``gain`` (over monitoring only) and any key in the reference on files. The suffixes
+            ``_ukraine_alone`` and ``_monitoring_only`` select any level in a baseline.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The columns that identify a case, such as ``framework`` and each swept parameter, then ``quantity``,
+            ``estimate``, its 90% interval over parameter sets (``p05``, ``p95``) and its Monte Carlo standard error
+            (``mc_error``). Percentages are shares from 0 to 1, and what the runs do not allow is NaN.
+            In a what-if, ``case`` is "before", "after" or their paired "difference".
+
+        Raises
+        ------
+        BadInput
+            If a quantity is unknown.
+
+        Examples
+        --------
+        >>> import ceasefire
+        >>> table = ceasefire.compare(runs=8, days=30, workers=1).tidy("survival", "war_risk")
+        >>> len(table), table.columns.tolist()
+        (2, ['framework', 'quantity', 'estimate', 'p05', 'p95', 'mc_error'])
+        """
+        from analysis.answers.tidy import tidy_frame
+
+        return tidy_frame(self.selected(*quantities))
+
+    def selected(self, *quantities: str) -> Iterable[EstimateRow]:
+        """Return the rows of `tidy`. A result that offers more quantities than its `estimate_rows` overrides this."""
+        from analysis.answers.tidy import chosen_quantities
+
+        rows = [*self.estimate_rows()]
+        chosen = chosen_quantities(quantities, dict.fromkeys(row.quantity for row in rows))
+        return [row for row in rows if not chosen or row.quantity in chosen]
+
+    def memo(self, path: str | Path | None = None) -> Path:
+        """Write a Word memo: the answer, your settings, the table, the chart, the limits and how to reproduce it.
+
+        Parameters
+        ----------
+        path : str or Path, optional
+            The file to write or replace. The default is ``memo.docx`` or, if that exists, ``memo-2.docx`` and so on.
+
+        Returns
+        -------
+        pathlib.Path
+            The path of the file.
+
+        Raises
+        ------
+        BadInput
+            If the name does not end in ``.docx``, or the file cannot be written.
+
+        Examples
+        --------
+        >>> import ceasefire
+        >>> ceasefire.compare(runs=8, days=30, workers=1).memo("plan.docx").name
+        'plan.docx'
+        """
+        from analysis.answers.memo import write_memo
+
+        return write_memo(path, self._memo_answer(), self.plot, self._reproduction())
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the answer and its estimates as plain values for JSON.
+
+        Returns
+        -------
+        dict
+            The ``question``, the ``answer``, its ``notes``, and the rows of the ``tidy`` table with None for NaN.
+            A result that a command prints with ``--format json`` also has the keys that the command prints.
+
+        Examples
+        --------
+        >>> import ceasefire
+        >>> ceasefire.compare(runs=8, days=30, workers=1).to_dict()["tidy"][0]["quantity"]
+        'survival'
+        """
+        return {**self._shared_keys(), **self.as_json()}
+
+    def as_json(self) -> Any:
+        """Return what the result's command prints with ``--format json``. The default is the keys of every result."""
+        return self._shared_keys()
+
+    def figure_files(self) -> dict[str, bytes]:
+        """Render `plot`, and return its SVG, PNG and PDF files by name."""
+        from matplotlib.figure import Figure
+
+        from analysis.figures.frame import house_style, rendered
+
+        with house_style():
+            figure = Figure(layout="constrained")
+            figure.set_label(RESIZABLE)
+            axes = self.plot(figure.subplots())
+            return rendered(figure, self.file_stem, title_of(axes), self.answer().paragraph)
+
+    def export_files(self) -> dict[str, bytes]:
+        """Return the tidy table as CSV and the files of the chart, by name."""
+        from analysis.formats.table_files import csv_text
+
+        return {f"{self.file_stem}.csv": csv_text(self.tidy()).encode(), **self.figure_files()}
+
+    def _shared_keys(self) -> dict[str, Any]:
+        from analysis.formats.tables import json_rows
+
+        answer = self._displayed()
+        words = {"question": answer.question, "answer": answer.paragraph, "notes": [*answer.notes]}
+        return {**words, "tidy": json_rows(self.tidy())}
+
+    def _memo_answer(self) -> Answer:
+        """Return the answer as a memo shows it, for readers who do not know the names of files and frameworks."""
+        return self.answer()
+
+    def _reproduction(self) -> Reproduction:
+        """Return how the reader of a memo can repeat the runs."""
+        from analysis.answers.reproduction import Reproduction
+
+        return Reproduction.of_new_runs()
+
+    @property
+    def _origin_note(self) -> str:
+        """A note on the model version of a stored result that this version cannot reproduce; otherwise empty."""
+        return ""
+
+    def _displayed(self) -> Answer:
+        answer = self.answer()
+        return replace(answer, notes=[*answer.notes, *filter(None, [self._origin_note])])
+
+    def __repr__(self) -> str:
+        return self._displayed().text()
+
+    def _repr_html_(self) -> str:
+        return self._displayed().html()

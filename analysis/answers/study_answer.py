@@ -1,0 +1,601 @@
+"""Write the short answer of a sweep or a comparison: at most three sentences, one table and three notes."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property, partial
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from analysis.answers import phrases
+from analysis.answers.answer import Answer, Clauses
+from analysis.answers.cases import COLOURS, Case, Cases
+from analysis.answers.labels import RELIABILITY, describe_key, framework_title, is_reliability
+from analysis.answers.phrases import capital
+from analysis.answers.setting_words import (
+    describe_settings,
+    describe_study,
+    setting_name,
+    value_words,
+)
+from analysis.answers.without_effect import study_notes
+from analysis.estimation.estimate_table import (
+    CALIBRATED,
+    CONTRIBUTION,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    WAR,
+    WITHOUT_RESPONSE,
+    EstimateTable,
+)
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
+from analysis.estimation.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, VALUES_PEACE, YEAR
+from environment.formatting import (
+    BARE,
+    between,
+    counted,
+    format_percent,
+    format_points,
+    listed,
+    significant,
+    told_apart,
+)
+from environment.framework_names import PLAN
+from environment.parameters import defaults, expanded
+from environment.plain_values import plain
+from experiments.designs.study import Study, default_question
+from experiments.settings.ranges import ends_of
+from experiments.uncertainty.parameter_sets import COLUMN
+
+MOST_ROWS = 12
+"""Maximum number of design points in the table. Larger studies show those with the highest and lowest survival."""
+CALIBRATED_SETS = "calibrated parameter sets"
+
+
+class Line(NamedTuple):
+    """A line of the main table: its label, and the design point and arm whose estimates it shows."""
+
+    label: str
+    point: int
+    arm: str = OWN
+
+
+@dataclass(frozen=True)
+class StudyAnswer:
+    """The main table of a study and the sentences about it.
+
+    Parameters
+    ----------
+    study : Study
+        The study as it was run.
+    table : EstimateTable
+        Its estimates.
+    defaults : mapping, optional
+        The parameter values of its first scenario, as the results folder records them.
+    sets : str, optional
+        What its parameter sets are called.
+    """
+
+    study: Study
+    table: EstimateTable
+    defaults: Mapping[str, Any] | None = None
+    sets: str = CALIBRATED_SETS
+
+    def answer(self) -> Answer:
+        """Return the question, the answer in sentences, the main table and the notes."""
+        if not self.table.points:
+            return Answer(self.study.question, ["Too few runs were completed for an answer."])
+        heads = [self.first_heading, *(head for head, *_ in self.columns)]
+        rows = [
+            [line.label, *(self._cell(line, *column[1:]) for column in self.columns)] for line in self.lines
+        ]
+        return Answer(self.question, self.sentences(), heads, rows, self.notes(), self.settings)
+
+    @property
+    def question(self) -> str:
+        """The study's question. One that was generated from keys is put into words."""
+        keys = self.table.parameters
+        if self.study.question != default_question({"parameters": dict.fromkeys(keys)}):
+            return self.study.question
+        return f"How does cease-fire survival depend on {listed([*map(self._noun, keys)])}?"
+
+    @property
+    def settings(self) -> Clauses:
+        """The scenario and the settings that apply at every design point, in words."""
+        return describe_study(self.study)
+
+    @cached_property
+    def ranges(self) -> dict[int, dict[str, str]]:
+        """The settings that are ranges, for each design point that has some."""
+        return self.study.ranges()
+
+    def summary(self) -> pd.DataFrame:
+        """Return the numbers of the main table, with a row for each of its lines and for every other design point."""
+        ends = ("p05", "p95") if self.calibrated else ("low", "high")
+        lines = [
+            *(line for line in self.lines if line.arm),
+            *(Line(self.label(k), k) for k in self.table.points),
+        ]
+        rows = []
+        for line in lines:
+            survival = self.row(line, self.table.survival)
+            rows.append(
+                {"survival": survival.value, **dict(zip(ends, self.interval(survival), strict=True))}
+                | {"contribution": self.row(line, self.table.survival, UKRAINE_ALONE).value}
+                | {"war": self.row(line, WAR).value}
+            )
+        index = [line.arm or self._key(line.point) for line in lines]
+        return pd.DataFrame(rows, pd.Index(index, name=", ".join(self.table.parameters), dtype=object))
+
+    @property
+    def calibrated(self) -> bool:
+        """Whether the runs drew calibrated parameter sets."""
+        return self.table.basis == CALIBRATED
+
+    @property
+    def basis_words(self) -> str:
+        """A phrase that says how parameters were chosen, such as "at fixed parameters"."""
+        return f"over {self.sets}" if self.calibrated else "at fixed parameters"
+
+    def row(self, line: Line, quantity: str, baseline: str = "") -> Estimate:
+        """Select the estimate of a line of the table. Baselines, and frameworks without a response, show no gain."""
+        if baseline and (line.arm or (baseline == UKRAINE_ALONE and not self._has_contribution(line.point))):
+            return Estimate()
+        return self.table.get(quantity, line.point, baseline, line.arm)
+
+    def interval(self, row: Estimate) -> tuple[float, float]:
+        """Return the one interval that is shown: over parameter sets or, at fixed parameters, the Monte Carlo one."""
+        return (row.p05, row.p95) if self.calibrated else (row.low, row.high)
+
+    @property
+    def interval_name(self) -> str:
+        """The name of the interval that is shown."""
+        return "90% interval" if self.calibrated else "95% Monte Carlo interval"
+
+    @cached_property
+    def shared_baselines(self) -> list[str]:
+        """The baselines that have the same runs at all design points."""
+        points = self.table.points.values()
+        return [
+            arm
+            for arm in (MONITORING_ONLY, UKRAINE_ALONE)
+            if all(arm in point.arms for point in points)
+            and len({id(point.arms[arm].runs) for point in points}) == 1
+        ]
+
+    @cached_property
+    def lines(self) -> list[Line]:
+        """The lines of the table: the baselines that all design points share, then the design points."""
+        points = [*self.table.points]
+        if len(points) > MOST_ROWS:
+            ranked = sorted(points, key=self._survival)
+            points = sorted([*ranked[: MOST_ROWS // 2], *ranked[-(MOST_ROWS // 2) :]])
+        baselines = [Line(arm, points[0], arm) for arm in self.shared_baselines]
+        return [*baselines, *(Line(self.label(point), point) for point in points)]
+
+    @property
+    def first_heading(self) -> str:
+        """The heading of the column that names the design points."""
+        return ",\n".join(map(self.parameter_name, self.table.parameters))
+
+    def parameter_name(self, key: str) -> str:
+        """Return a swept parameter in words."""
+        return self._noun(key).removeprefix("the ")
+
+    def _noun(self, key: str) -> str:
+        return describe_key(key) if self._is_label(key) else setting_name(key)
+
+    def _is_label(self, key: str) -> bool:
+        """Return whether a swept parameter is the user's own label for several settings."""
+        return key in self.study.named or key in self.study.together
+
+    def _value(self, key: str, value: object) -> str:
+        return format_value(key, value) if self._is_label(key) else value_words(key, value)
+
+    def title(self, line: Line) -> str:
+        """Return the label of a line for figures and memos, where a framework has its title instead of its name."""
+        if line.arm:
+            return line.label
+        framework = self.subject(line.point).removeprefix("“").removesuffix("”")
+        if framework in (capital(MONITORING_ONLY), UKRAINE_ALONE):
+            framework += f" ({self.table.points[line.point].framework})"
+        values = self.table.points[line.point].values
+        return (
+            ", ".join(framework if key == "framework" else self._value(key, x) for key, x in values.items())
+            or framework
+        )
+
+    def label(self, point: int) -> str:
+        """Return the values of a design point as the table shows them."""
+        values = self.table.points[point].values
+        return ", ".join(self._value(key, value) for key, value in values.items()) or self.subject(point)
+
+    def _key(self, point: int) -> Any:
+        values = self.table.points[point].values
+        if len(values) == 1:
+            return plain(*values.values())
+        return ", ".join(format_value(key, value) for key, value in values.items()) or self.subject(point)
+
+    @cached_property
+    def period(self) -> str:
+        """The time that survival refers to: "a year", "60 days", or "to the horizon" if the points differ in it."""
+        days, *others = {point.days for point in self.table.points.values()}
+        if others:
+            return "to the horizon"
+        return "a year" if days == YEAR else counted(days, "day", spec=",g")
+
+    @property
+    def survival_name(self) -> str:
+        """Survival over `period` as a noun: "one-year survival"."""
+        special = {"a year": "one-year survival", "to the horizon": "survival to the horizon"}
+        return special.get(self.period) or f"{self.period.split()[0]}-day survival"
+
+    @cached_property
+    def columns(self) -> list[tuple[str, str, str, str]]:
+        """The heading, quantity, baseline and arm of each column of numbers."""
+        key = self.table.survival
+        columns = [(f"lasts\n{self.period}", key, "", OWN)]
+        if key == LASTS:
+            columns.insert(0, ("lasts\na year", HOLDS, "", OWN))
+        elif MONITORING_ONLY not in self.shared_baselines:
+            columns.append(("lasts with\nmonitoring only", key, "", MONITORING_ONLY))
+        if self._has_contribution(self.named):
+            columns.append((f"{CONTRIBUTION},\npercentage points", key, UKRAINE_ALONE, OWN))
+        else:
+            columns.append(("gain over monitoring only,\npercentage points", key, MONITORING_ONLY, OWN))
+        return [*columns, ("risk of direct war\nper year", WAR, "", OWN)]
+
+    def _cell(self, line: Line, quantity: str, baseline: str, arm: str) -> str:
+        row = self.row(line._replace(arm=arm or line.arm), quantity, baseline)
+        if not row.is_known or (quantity == WAR and line.arm and row.value == 0):
+            return "-"
+        digits = self._digits(quantity, row, baseline)
+        value = (
+            format_points(row.value, digits, signed=True) if baseline else format_percent(row.value, digits)
+        )
+        return value + self.brackets(row, digits)
+
+    def _digits(self, quantity: str, row: Estimate, baseline: str = "") -> int:
+        return int(quantity == WAR or (bool(baseline) and 0 < abs(row.value) < 0.015))
+
+    def brackets(self, row: Estimate, digits: int = 0, named: bool = False) -> str:
+        """Return the interval of an estimate in brackets, in percentage points; empty if it has none."""
+        low, high = self.interval(row)
+        if math.isnan(low) or low == high:
+            return ""
+        name = f"{self.interval_name} " if named else ""
+        return f" ({name}{between(low, high, digits, BARE, format_points)})"
+
+    @cached_property
+    def axis(self) -> str | None:
+        """The swept parameter, if there is only one and it has at least two numeric values; otherwise None."""
+        values = [[*point.values.values()] for point in self.table.points.values()]
+        numeric = all(
+            len(own) == 1 and not isinstance(own[0], str) and not pd.api.types.is_bool(own[0])
+            for own in values
+        )
+        return self.table.parameters[0] if numeric and len(values) > 1 else None
+
+    @cached_property
+    def named(self) -> int:
+        """The design point that the sentences describe: the one nearest the default value, or else the best one."""
+        points = self.table.points
+        keys = [*expanded({self.axis: 0})] if self.axis and is_reliability(self.axis) else [self.axis]
+        usual = defaults().get(str(keys[0]))
+        if self.axis and isinstance(usual, int | float) and usual >= 0:
+            values = {number: float(point.values[self.axis]) for number, point in points.items()}
+            nobody = self.axis == RELIABILITY
+            return min(values, key=lambda k: (nobody and values[k] == 0, abs(values[k] - usual)))
+        return self.cases.ranked[0]
+
+    def subject(self, point: int) -> str:
+        """Return the framework of a design point as a sentence names it."""
+        return self._subjects[self.study.settings_at(self._grid[point])[0]]
+
+    @cached_property
+    def _subjects(self) -> dict[str, str]:
+        plan, subjects = framework_title(PLAN), {}
+        for name in {self.study.settings_at(row)[0] for row in self._grid}:
+            title = framework_title(name, self.study)
+            is_variant = name not in self.study.files and title.startswith(plan)
+            subjects[name] = f"the plan{title.removeprefix(plan)}" if is_variant else f"“{title}”"
+        if "ad-hoc" in subjects:  # its title, "The same measures, ...", makes no sense alone
+            subjects["ad-hoc"] = "ad hoc responses"
+        return subjects
+
+    @cached_property
+    def _grid(self) -> list[dict[str, Any]]:
+        return self.study.grid()
+
+    def _survival(self, point: int, arm: str = OWN) -> float:
+        return self.table.row(self.table.survival, point, arm=arm).value
+
+    def _share(self, point: int, arm: str = OWN) -> str:
+        return format_percent(self._survival(point, arm))
+
+    def _has_contribution(self, point: int) -> bool:
+        at = self.table.points[point]
+        return UKRAINE_ALONE in at.arms and at.framework not in WITHOUT_RESPONSE
+
+    def case(self, line: Line) -> Case:
+        """Return a line of the table as a case to compare or to plot."""
+        key = self.table.survival
+        survival, war = self.row(line, key), self.row(line, WAR)
+        if line.arm:
+            return Case(line.label, survival, interval=self.interval(survival), colour=COLOURS[line.arm])
+        own_baselines = [arm for arm in (MONITORING_ONLY, UKRAINE_ALONE) if arm not in self.shared_baselines]
+        return Case(
+            self.title(line),
+            survival,
+            war,
+            phrase=self.at(line.point),
+            interval=self.interval(survival),
+            beside=[format_percent(war.value, 1) + self.brackets(war, 1) if war.is_known else ""],
+            baselines={arm: self.row(line._replace(arm=arm), key).value for arm in own_baselines},
+        )
+
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """The design points that the table shows, compared by survival."""
+        return Cases(
+            {line.point: self.case(line) for line in self.lines if not line.arm},
+            partial(self.table.between, self.table.survival),
+            partial(self.table.between, WAR),
+            count=len(self.table.points),
+        )
+
+    @property
+    def opening(self) -> str:
+        """The words with which an answer begins."""
+        return "In the model" if self.calibrated else "In the model at fixed parameters"
+
+    def sentences(self) -> list[str]:
+        """Return the answer in at most three sentences."""
+        point, count = self.named, len(self.table.points)
+        if count == 1:
+            first = f"{self.finding()}{self._baselines(point)}"
+            further = [self._gain(point, ""), self._risk(point)]
+        elif self.table.parameters != ("framework",):
+            first, further = self.finding(), self._on_named_point()
+        elif count == 2:
+            first = f"{self._two_levels(*self.cases.ranked)}{self._baselines(point)}"
+            further = self._two_frameworks(*self.cases.ranked)
+        elif self.cases.best is not None:
+            first = f"{self.finding()}{self._baselines(point)}"
+            further = [self._gain(point, "under that framework, "), self._risk(point)]
+        else:
+            first = f"{self._lasting(point)}{self._baselines(point)}"
+            further = [self._tied_frameworks(), self._gain(point, f"{self.at(point)}, ")]
+        return [f"{self.opening}, {first}.", *(capital(text) for text in further if text)]
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the main figure."""
+        count = len(self.table.points)
+        if count == 1:
+            return self._lasting(self.named)
+        if self.table.parameters != ("framework",):
+            return self._trend or self._spread()
+        first, second, *_ = self.cases.ranked
+        if count > 2 and self.cases.best is not None:
+            return f"{self._lasting(first)}, the best of {count} frameworks"
+        return self._two_levels(first, second) + phrases.qualifier(self.cases.lead(first, second))
+
+    def _lasting(self, point: int) -> str:
+        return f"{self._share(point)} of cease-fires last {self.period} under {self.subject(point)}"
+
+    def _two_levels(self, first: int, second: int) -> str:
+        return f"{self._lasting(first)} and {self._share(second)} under {self.subject(second)}"
+
+    @cached_property
+    def _trend(self) -> str:
+        """A clause on how survival changes along the swept number; empty unless its extremes lie at the ends."""
+        if not self.axis:
+            return ""
+        key, cases = self.axis, self.cases
+        first, *_, last = sorted(self.table.points, key=lambda point: self.table.points[point].values[key])
+        low, high = sorted((first, last), key=self._survival)
+        best, *_, worst = cases.ranked
+        gain = cases.lead(high, low)
+        if not gain.is_clear or cases.lead(best, high).is_clear or cases.lead(low, worst).is_clear:
+            return ""
+        difference = gain if high == last else gain.times(-1)
+        change = phrases.change(self.survival_name, self._survival(first), self._survival(last), difference)
+        return f"{change} as {self._noun(key)} goes from {self.label(first)} to {self.label(last)}"
+
+    def _spread(self) -> str:
+        best, *_, worst = self.cases.ranked
+        lead = self.cases.lead(best, worst)
+        if lead.is_substantial:
+            lowest, highest = told_apart(self._survival(worst), self._survival(best))
+            return f"{self.survival_name} ranges from {lowest} {self.at(worst)} to {highest} {self.at(best)}"
+        span = " to ".join(dict.fromkeys((self._share(worst), self._share(best))))
+        return f"{self.survival_name} is {span}, and {phrases.tie(lead, 'the settings')}"
+
+    def _on_named_point(self) -> list[str]:
+        """Return the sentences on the design point that a sweep describes, and on the risks of any tied with it."""
+        point, cases = self.named, self.cases
+        place = self.at(point)
+        if not self.axis and cases.best is not None and self.finding().endswith(f" {place}"):
+            place = "in the best case"
+        level = f"{self._share(point)} of cease-fires last {self.period}"
+        gain = self._gain(point, f"{place}, {level}{self._baselines(point, (MONITORING_ONLY,))}, and ")
+        if self._trend or not (war := cases.war_clause()):
+            return [gain, self._risk(point)]
+        if cases.ranked[-1] in cases.rivals:  # the finding has stated the tie
+            return [gain, f"however, {war}."]
+        return [gain, f"among the cases that are tied for the highest survival, {war}."]
+
+    def _tied_frameworks(self) -> str:
+        first, second, *_ = self.cases.ranked
+        rival = f"{self.subject(second)} ({self._share(second)})"
+        tie = phrases.tie(self.cases.lead(first, second), "that framework", rival)
+        war = self.cases.war_clause()
+        return f"{tie}, but {war}." if war else f"{tie}."
+
+    def at(self, point: int) -> str:
+        """Return a design point as a phrase: "at 50% reliability"."""
+        parts: list[str] = []
+        settings: dict[str, Any] = {}
+        for key, value in self.table.points[point].values.items():
+            if key == "framework":
+                parts.append(f"under {self.subject(point)}")
+            elif key in self.study.named:
+                follows_label = bool(parts) and parts[-1].startswith(("for ", "and "))
+                parts.append(f"{'and' if follows_label else 'for'} “{value}”")
+            elif key == RELIABILITY and not ends_of(value):
+                parts.append(f"at {self._value(key, value)} reliability")
+            else:
+                settings |= self.study.meant(key, self._grid[point][key])
+        if settings:
+            parts.append(f"if {describe_settings(settings)}")
+        return " ".join(parts)
+
+    def _baselines(self, point: int, arms: tuple[str, ...] = (UKRAINE_ALONE, MONITORING_ONLY)) -> str:
+        known = [
+            f"{self._share(point, arm)} with {arm}"
+            for arm in arms
+            if not math.isnan(self._survival(point, arm))
+        ]
+        return f", compared with {' and '.join(known)}" if known else ""
+
+    def _gain(self, point: int, place: str) -> str:
+        baseline = UKRAINE_ALONE if self._has_contribution(point) else MONITORING_ONLY
+        row = self.table.row(self.table.survival, point, baseline)
+        name = f"the {CONTRIBUTION}" if baseline == UKRAINE_ALONE else "the gain over monitoring only"
+        return f"{place}{name} is {self.in_points(row)}." if row.is_known else ""
+
+    def in_points(self, row: Estimate) -> str:
+        """Return a difference in survival with its unit and its interval."""
+        digits = self._digits(HOLDS, row, UKRAINE_ALONE)
+        return f"{format_points(row.value, digits)} percentage points{self.brackets(row, digits, named=True)}"
+
+    def _risk(self, point: int) -> str:
+        row = self.table.get(WAR, point)
+        if not row.value > 0:
+            return ""
+        return f"the risk of direct war between Russia and the partners is {self._yearly(row)}."
+
+    def _yearly(self, row: Estimate) -> str:
+        return f"{format_percent(row.value, 1)} per year{self.brackets(row, 1)}"
+
+    def _two_frameworks(self, first: int, second: int) -> list[str]:
+        lead, sentences = self.cases.lead(first, second), []
+        if lead.is_substantial:
+            sentences.append(f"The difference between the two is {self.in_points(lead)}.")
+        elif war := self.cases.war_clause():
+            return [f"{phrases.tie(lead, 'the two')}.", f"However, {war}."]
+        else:
+            sentences.append(f"{phrases.tie(lead, 'the two')}.")
+        own, other = (self.table.get(WAR, point) for point in (first, second))
+        if own.value > 0 or other.value > 0:
+            sentences.append(
+                f"The risk of direct war is {self._yearly(own)} under the first and {self._yearly(other)} "
+                "under the second."
+            )
+        return sentences
+
+    def notes(self, marks: str = "Brackets") -> list[str]:
+        """Return the notes below the table: intervals, Monte Carlo error, assumptions and framework caveats."""
+        notes = (self.basis_note(marks), self._error_note(), self.assumption_note())
+        return [*filter(None, notes), *self.limit_notes, *self.study.caveats()]
+
+    @cached_property
+    def limit_notes(self) -> list[str]:
+        """The notes on settings that cannot have an effect, and on a period that is too short for a renunciation."""
+        return [*study_notes(self.study), *self.early_period_notes()]
+
+    def early_period_notes(self) -> list[str]:
+        """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
+        for number, point in self.table.points.items():
+            values = {**(self.defaults or {}), **self.study.settings_at(self._grid[number])[1]}
+            if notes := early_period_notes(point.days, values):
+                return notes
+        return []
+
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return a sentence on the kind and the number of runs, and on what the `marks` of the intervals mean."""
+        arms = [point.arms[OWN] for point in self.table.points.values()]
+        least, most = min(map(len, arms)), max(map(len, arms))
+        runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
+        size = f"{runs} runs, seed {self.study.seed}"
+        if len(arms) > MOST_ROWS:
+            size += f"; the table has the {MOST_ROWS // 2} best and worst of {len(arms):,} design points"
+        brackets = marks if self._has_all_intervals else f"{marks}, where runs suffice"
+        if not self.calibrated:
+            return f"{brackets}: 95% Monte Carlo intervals at fixed parameters ({size})."
+        sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
+        if sets < FEWEST_SETS:
+            needed = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
+            return f"Too few runs for an interval over {self.sets} ({size}); it takes {needed}."
+        if self.ranges:
+            return f"{brackets}: 90% intervals over {sets} {self.sets} and the given 90% ranges ({size})."
+        return f"{brackets}: 90% intervals over {sets} {self.sets} ({size})."
+
+    @cached_property
+    def _has_all_intervals(self) -> bool:
+        rows = (
+            self.row(line._replace(arm=arm or line.arm), quantity, baseline)
+            for line in self.lines
+            for _, quantity, baseline, arm in self.columns
+        )
+        return not any(row.is_known and row.value != 0 and math.isnan(self.interval(row)[0]) for row in rows)
+
+    def _error_note(self) -> str:
+        """Return the largest Monte Carlo errors of the table. At fixed parameters its brackets show them."""
+        key = self.table.survival
+        parts: list[str] = []
+        for name, baseline in (("survival", ""), (f"the {CONTRIBUTION}", UKRAINE_ALONE)):
+            errors = [error for line in self.lines if (error := self.row(line, key, baseline).error) > 0]
+            if errors and self.calibrated:
+                error = format_points(max(errors), 1)
+                parts.append(f"{error} in {name}" if parts else f"{error} points in {name}")
+        return f"Monte Carlo standard error: up to {' and '.join(parts)}." if parts else ""
+
+    @property
+    def _incentive_moves_renunciations(self) -> bool:
+        """Whether the user sets the incentive in runs that draw Russia's value of war, which can reverse its effect."""
+        is_set = any("violator" in self.study.settings_at(row)[1] for row in self._grid)
+        return is_set and self.calibrated and (self.defaults or {}).get("abrogation.war_value") == -1
+
+    def assumption_note(self) -> str:
+        """Return the note on what is assumed about Russia."""
+        usual = (self.defaults or {}).get(UNMEANT, 0)
+        given = [self.study.settings_at(row)[1].get(UNMEANT, usual) for row in self._grid]
+        chances = {float(end) for chance in given for end in ends_of(chance) or [chance]}
+        faith = VALUES_PEACE
+        if chances != {0}:
+            faith = "Russia signs in bad faith." if chances == {1} else "Russia may sign in bad faith."
+        elif self._incentive_moves_renunciations:
+            faith = "As calibrated, a Russia that attacks less renounces more."
+        if RELIABILITY in self.table.parameters:
+            return f"Reliability: the chance of a response. {faith}"
+        if any(point.days < YEAR for point in self.table.points.values()):
+            return f"{faith} Risks per year are scaled up from shorter runs."
+        return f"{faith} This is not a forecast."
+
+
+def early_period_notes(last_day: float, values: Mapping[str, Any]) -> list[str]:
+    """Return a note that the model allows no renunciation in a period, in a list that is empty if it allows one.
+
+    `values` are the parameters of the runs, which last until `last_day`.
+    """
+    first_review, bad_faith = values.get("endings.review_days"), values.get(UNMEANT)
+    if not isinstance(first_review, int | float) or last_day > first_review or bad_faith not in (None, 0):
+        return []
+    return [f"The model rules out a renunciation until day {first_review:g}, so later periods look riskier."]
+
+
+def format_value(key: str, value: object) -> str:
+    """Return the value of a swept parameter as text, with reliabilities in per cent."""
+    if pd.api.types.is_bool(value):
+        return str(value).lower()
+    if isinstance(value, int | float):
+        return (
+            f"{significant(100 * value, 4)}%" if is_reliability(key) and value >= 0 else significant(value, 6)
+        )
+    return str(value)

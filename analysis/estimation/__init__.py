@@ -1,0 +1,1 @@
+"""Declare the reported quantities, and estimate them from runs with their uncertainty."""

@@ -1,0 +1,405 @@
+"""The table of a study's estimates, from which every text, figure and document selects its numbers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+
+from analysis.effects.deterrence import arms_by_point
+from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.estimators import (
+    difference,
+    level,
+    linear_combination,
+    relative_change,
+    share_prevented,
+    split_gain,
+)
+from analysis.estimation.quantities import ATTACKS as ATTACKS
+from analysis.estimation.quantities import (
+    BY_PREFERENCE,
+    HOLDS,
+    LASTS,
+    NO_ATTACK,
+    QUANTITIES,
+    QUIET,
+    RELATIVE_QUANTITIES,
+    VIOLENCE,
+    YEAR,
+    Arm,
+    Quantity,
+    estimate_change,
+)
+from analysis.estimation.quantities import WAR as WAR
+from environment.errors import BadInput, CeasefireError, nearest, notice
+from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
+from experiments.running.progress import if_long
+from experiments.uncertainty.parameter_sets import COLUMN
+
+if TYPE_CHECKING:
+    from analysis.estimation.quantities import Runs
+
+OWN, MONITORING_ONLY, UKRAINE_ALONE = "", "monitoring only", "Ukraine alone"
+"""The three arms of a design point: its own framework, and the two baselines as the table names them."""
+FIRST_CASE = "the first case"
+"""The baseline of a ranking: design point 0. The Monte Carlo intervals of all points hold simultaneously."""
+CONTRIBUTION = "partners' contribution"
+"""The name of the difference in survival between a framework and `UKRAINE_ALONE`."""
+CALIBRATED, FIXED = "calibrated", "fixed"
+"""Values of the column ``basis``: runs over the calibrated parameter sets, or at fixed parameters."""
+COMPARED = (HOLDS, LASTS, QUIET, ATTACKS, WAR, VIOLENCE, NO_ATTACK)
+"""The quantities that are listed both as levels and as differences from the baselines."""
+SHARES, CHANGES, SPLIT = (
+    {key: each.of for key, each in RELATIVE_QUANTITIES.items() if each.kind == kind}
+    for kind in ("prevented", "change", "split")
+)
+"""The relative quantities of each kind, each with the key of the quantity that it compares."""
+WITHOUT_RESPONSE = ("none", OBSERVE_ONLY)
+"""Frameworks that bind nobody to respond."""
+COLUMNS = (
+    "quantity",
+    "baseline",
+    "estimate",
+    "p05",
+    "p95",
+    "mc_error",
+    "basis",
+    "low",
+    "high",
+    "runs",
+    "days",
+    "point",
+)
+
+
+class NotRecorded(BadInput):
+    """Raised for a quantity that needs something that the runs did not record."""
+
+
+@dataclass(frozen=True)
+class PointArms:
+    """The completed runs of one design point and of its baselines.
+
+    Attributes
+    ----------
+    framework, values
+        The name of the point's framework, and its value of each swept parameter.
+    baseline
+        The number of its monitoring-only scenario, which points may share.
+    arms
+        By `OWN`, `MONITORING_ONLY` and, if it was run, `UKRAINE_ALONE`.
+    """
+
+    framework: str
+    values: dict[str, Any]
+    baseline: int
+    arms: dict[str, Arm]
+
+    @property
+    def days(self) -> float:
+        """The number of days for which the runs were simulated."""
+        return self.arms[OWN].days
+
+
+class EstimateTable:
+    """The estimates of a study at one level of Russia's incentive to attack. Rows are computed on first use.
+
+    Parameters
+    ----------
+    runs : pandas.DataFrame
+        The runs, as `experiments.storage.store.load` returns them.
+    parameters : sequence of str
+        The swept parameters.
+    without_partners : pandas.DataFrame, optional
+        The runs of Ukraine alone. Their column ``points`` lists the design points that each is paired with.
+    horizon : float, optional
+        The days simulated. It is needed only where no cease-fire of a point reached the horizon.
+    violator : str, optional
+        The key of another incentive that the study ran, such as "strongly". The default is the main one.
+    reread : callable, optional
+        Returns `runs` and `without_partners` with the columns of all quantities. It is called when a quantity first
+        needs a column that they lack, so that the main results do not wait for columns that they do not use. If it
+        fails, the quantities whose columns are in memory can still be estimated.
+    partner_tiers : callable, optional
+        Returns `Arm.partners` for the framework of a design point, or None if they are unknown.
+    """
+
+    def __init__(
+        self,
+        runs: pd.DataFrame,
+        parameters: Sequence[str],
+        without_partners: pd.DataFrame | None = None,
+        horizon: float | None = None,
+        violator: str = "",
+        *,
+        reread: Callable[[], tuple[pd.DataFrame, pd.DataFrame | None]] | None = None,
+        partner_tiers: Callable[[int], Sequence[int] | None] | None = None,
+    ) -> None:
+        self.parameters = tuple(parameters)
+        self.basis = CALIBRATED if COLUMN in runs else FIXED
+        self._read = partial(_points, self.parameters, horizon, violator)
+        self.points = self._complete = dict(self._read(runs, without_partners))
+        self._reread, self._partner_tiers = reread, partner_tiers
+        self._rows: dict[tuple[object, ...], Estimate] = {}
+        self._why_unread = ""
+
+    def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
+        """Select one estimate.
+
+        Parameters
+        ----------
+        quantity : str
+            A key of `analysis.estimation.quantities.QUANTITIES` or, with a baseline, of `RELATIVE_QUANTITIES`.
+        point : int
+            The design point, counted from 0.
+        baseline : str, optional
+            `MONITORING_ONLY` or `UKRAINE_ALONE` selects the paired difference from that baseline. By default, the
+            level.
+        arm : str, optional
+            One of the baselines in place of the point's own framework.
+
+        Returns
+        -------
+        Estimate
+            It is unknown if the arm or the baseline was not run, or if the quantity's denominator is 0.
+
+        Raises
+        ------
+        BadInput
+            If there is no such quantity or baseline, or the runs did not record what the quantity needs.
+        """
+        if baseline == FIRST_CASE:
+            return self._against_first(quantity, point)
+        arms = self.recorded(quantity, point, baseline, arm)
+        if arm not in arms or (baseline and baseline not in arms):
+            return NOTHING
+        key = quantity, arms[arm].days, id(arms[arm].runs), id(arms[baseline].runs) if baseline else None
+        if key not in self._rows:  # points that share a baseline share its runs, and so its rows
+            if quantity in SHARES:
+                self._rows[key] = share_prevented(SHARES[quantity], arms[arm], arms[baseline])
+            elif quantity in CHANGES:
+                self._rows[key] = relative_change(CHANGES[quantity], arms[arm], arms[baseline])
+            elif quantity in SPLIT:
+                self._rows[key] = getattr(split_gain(arms[arm], arms[baseline]), quantity.replace("-", "_"))
+            elif baseline:
+                self._rows[key] = difference(quantity, arms[arm], arms[baseline])
+            else:
+                self._rows[key] = level(quantity, arms[arm])
+        return self._rows[key]
+
+    def _against_first(self, quantity: str, point: int) -> Estimate:
+        key = quantity, point, FIRST_CASE
+        if key not in self._rows:
+            after, before = (self.recorded(quantity, each, "", OWN)[OWN] for each in (point, 0))
+            change = estimate_change(QUANTITIES[quantity], after, before, max(len(self.points) - 1, 1))
+            self._rows[key] = replace(change, runs=min(len(after), len(before)))
+        return self._rows[key]
+
+    def get(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
+        """Select an estimate as `row` does, but leave it unknown if the runs did not record what it needs."""
+        try:
+            return self.row(quantity, point, baseline, arm)
+        except NotRecorded:
+            return NOTHING
+
+    def between(self, quantity: str, point: int, other: int, baseline: str = "", arm: str = OWN) -> Estimate:
+        """Estimate a quantity at one design point minus the same quantity at another; raise errors as `row` does.
+
+        With a baseline, this is the difference between the two points' differences from it.
+        """
+        first, second = (self.recorded(quantity, each, baseline, arm) for each in (point, other))
+        if baseline and first[baseline].runs is not second[baseline].runs:
+            return linear_combination(
+                quantity, [first[arm], second[baseline]], [first[baseline], second[arm]]
+            )
+        return difference(quantity, first[arm], second[arm])
+
+    def why_unknown(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> str:
+        """Say why `get` has no value for an estimate; empty if it has one."""
+        if self.get(quantity, point, baseline, arm).is_known:
+            return ""
+        if point not in self.points:
+            return f"design point {point} has no completed runs"
+        arms = self._arms(quantity, point, baseline, arm)
+        if absent := [name for name in (arm, baseline) if name and not len(arms.get(name) or ())]:
+            return f"there are no runs of {absent[0]}"
+        if unrecorded := _unrecorded(quantity, arms, self._why_unread):
+            return unrecorded
+        measured = _measured(quantity)
+        words = measured.words.format(year="a year")
+        for name, each in arms.items():
+            if not measured.over(each).any():
+                return f"{words} has a denominator of 0 in every run{_with(name)}"
+        if quantity in SPLIT:
+            return "the split needs cease-fires that survive a major attack in both arms, and its share a clear gain"
+        if quantity in RELATIVE_QUANTITIES and not self.get(measured.key, point, arm=baseline).value > 0:
+            return f"{words} is 0{_with(baseline)}"
+        return "too few runs are paired"
+
+    def read_all_columns(self) -> None:
+        """Read the columns of all quantities now, so that the table no longer needs its results folder."""
+        if self._reread:
+            complete = dict(self._read(*self._reread()))
+            if _outline(complete) != _outline(self.points):
+                raise CeasefireError(
+                    "the results folder now holds other runs; open it again with Results(folder)"
+                )
+            self._complete, self._reread = complete, None
+
+    def _try_reading_all_columns(self) -> None:
+        """Read the columns of all quantities, or warn once if the results folder has been removed or changed."""
+        try:
+            self.read_all_columns()
+        except (CeasefireError, OSError) as error:
+            self._reread, self._why_unread = None, f"the runs cannot be read again ({error})"
+            notice(f"some quantities are left out, because {self._why_unread}")
+
+    def recorded(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
+        """Return the arm and then the baseline, with the columns that a quantity needs; raise errors as `row` does."""
+        arms = self._arms(quantity, point, baseline, arm)
+        if unrecorded := _unrecorded(quantity, arms, self._why_unread):
+            raise NotRecorded("quantity", quantity, f"a quantity that these runs allow; {unrecorded}")
+        return arms
+
+    def _arms(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
+        """Return those of the arm and the baseline that were run, with all that is known of what a quantity needs."""
+        measured, baselines = _measured(quantity), (MONITORING_ONLY, UKRAINE_ALONE)
+        for field, name in (("baseline", baseline), ("arm", arm)):
+            if name not in baselines and (name or (field == "baseline" and quantity in RELATIVE_QUANTITIES)):
+                allowed = f'"{MONITORING_ONLY}" or "{UKRAINE_ALONE}"'
+                raise BadInput(
+                    field, name, f"{allowed} for {quantity}", nearest=nearest(str(name), baselines)
+                )
+        if point not in self.points:
+            return {}
+        names = [name for name in (arm, *filter(None, [baseline])) if name in self.points[point].arms]
+        arms = {name: self.points[point].arms[name] for name in names}
+        if measured.by_tier and OWN in arms and arms[OWN].partners is None and self._partner_tiers:
+            arms[OWN] = replace(arms[OWN], partners=self._partner_tiers(point))
+        if any(map(measured.lacking, arms.values())):
+            self._try_reading_all_columns()
+            return {
+                name: replace(each, runs=self._complete[point].arms[name].runs) for name, each in arms.items()
+            }
+        return arms
+
+    @cached_property
+    def survival(self) -> str:
+        """The key of survival to the horizon: `LASTS` if any run is longer than a year, otherwise `HOLDS`."""
+        return LASTS if any(point.days > YEAR for point in self.points.values()) else HOLDS
+
+    @cached_property
+    def frame(self) -> pd.DataFrame:
+        """All estimates as a long data frame; see `analysis.results.Results.estimates`."""
+        swept = {
+            key: f"{key}_value" if key in COLUMNS else key for key in self.parameters if key != "framework"
+        }
+        rows = []
+        for number, point in if_long(self.points.items(), "estimating", "point"):
+            place = {column: point.values[key] for key, column in swept.items()}
+            for arm, quantity, baseline in self._listed():
+                if (row := self.get(quantity, number, baseline, arm)).is_known:
+                    days = min(point.days, YEAR) if quantity in (HOLDS, *BY_PREFERENCE) else point.days
+                    rows.append(
+                        {
+                            "framework": arm or point.framework,
+                            **place,
+                            "quantity": quantity,
+                            "baseline": baseline,
+                        }
+                        | row.as_row()
+                        | {"basis": self.basis, "days": days, "point": number}
+                    )
+        frame = pd.DataFrame(rows, columns=["framework", *swept.values(), *COLUMNS])
+        repeated = frame["framework"].isin([MONITORING_ONLY, UKRAINE_ALONE]) & frame.duplicated(
+            frame.columns[:-1]
+        )
+        return frame[~repeated].reset_index(drop=True)
+
+    def _listed(self) -> Iterator[tuple[str, str, str]]:
+        """Yield the arm, quantity and baseline of each row that `frame` lists for a design point."""
+        compared = [key for key in COMPARED if key != LASTS or self.survival == LASTS]
+        arms = (MONITORING_ONLY, UKRAINE_ALONE, OWN)
+        for place, arm in enumerate(arms):
+            yield from ((arm, key, "") for key in dict.fromkeys((*compared, *QUANTITIES)))
+            yield from ((arm, key, baseline) for baseline in arms[:place] for key in (*compared, *SHARES))
+        yield from ((OWN, key, UKRAINE_ALONE) for key in SPLIT)
+        yield from ((OWN, key, MONITORING_ONLY) for key in CHANGES)
+
+
+def _measured(key: str) -> Quantity:
+    """Return a quantity or, for a relative one, the quantity that it compares; raise `BadInput` if there is none."""
+    known = (*QUANTITIES, *RELATIVE_QUANTITIES)
+    if key not in known:
+        raise BadInput("quantity", key, ", ".join(known), nearest=nearest(str(key), known))
+    return QUANTITIES[RELATIVE_QUANTITIES[key].of if key in RELATIVE_QUANTITIES else key]
+
+
+def _unrecorded(quantity: str, arms: Mapping[str, Arm], why_unread: str) -> str:
+    """Say what a quantity needs that the runs of some arms did not record; empty if they recorded everything."""
+    measured = _measured(quantity)
+    for name, arm in arms.items():
+        if lacking := measured.lacking(arm):
+            return why_unread or f"the runs{_with(name)} have no column {', '.join(lacking)}"
+        if measured.by_tier and arm.partners is None:
+            return "it is not recorded which tiers of this framework ask the partners"
+    return ""
+
+
+def _outline(points: Mapping[int, PointArms]) -> dict[tuple[int, str], list[bytes]]:
+    """Return enough of each arm's runs to tell them from those of another sweep."""
+    return {
+        (number, name): [
+            arm.column(column).tobytes() for column in ("replication", "days_survived", VIOLENCE)
+        ]
+        for number, point in points.items()
+        for name, arm in point.arms.items()
+    }
+
+
+def _with(arm: str) -> str:
+    return f" with {arm}" if arm else ""
+
+
+def _points(
+    parameters: Sequence[str],
+    horizon: float | None,
+    violator: str,
+    runs: pd.DataFrame,
+    without_partners: pd.DataFrame | None,
+) -> Iterator[tuple[int, PointArms]]:
+    full, control = (typed_arm(arm, violator) if violator else arm for arm in (FULL, OBSERVE_ONLY))
+    ukraine_alone = dict(ukraine_alone_by_point(None if violator else without_partners))
+    for point, own in arms_by_point(runs, (full,), control).items():
+        treated = own[full]
+        if not len(Arm(treated)):
+            continue
+        framework, values = str(treated["framework"][0]), {key: treated[key][0] for key in parameters}
+        days = _horizon([treated, own[OBSERVE_ONLY]], values.get("scenario.days", horizon))
+        arms = {
+            OWN: Arm(treated, days, () if framework in WITHOUT_RESPONSE else None),
+            MONITORING_ONLY: Arm(own[OBSERVE_ONLY], days, ()),
+        }
+        if point in ukraine_alone:
+            arms[UKRAINE_ALONE] = Arm(ukraine_alone[point], days, ())
+        yield point, PointArms(framework, values, int(treated["baseline"][0]), arms)
+
+
+def ukraine_alone_by_point(ukraine_alone: pd.DataFrame | None) -> Iterator[tuple[int, Runs]]:
+    """Yield each design point with the runs of Ukraine alone that it is paired with."""
+    for points, rows in (
+        () if ukraine_alone is None else ukraine_alone.groupby("points", sort=False, observed=True)
+    ):
+        columns = {str(name): rows[name].to_numpy() for name in rows}
+        yield from ((int(point), columns) for point in str(points).split())
+
+
+def _horizon(arms: Sequence[Runs], default: float | None) -> float:
+    """Return the days that runs were followed, which is how long the surviving ones lasted."""
+    lasted = np.concatenate([part["days_survived"][part["ending"] == "survived"] for part in arms])
+    return float(lasted.max()) if len(lasted) else float(default or YEAR)

@@ -1,0 +1,258 @@
+"""Estimate levels and differences from the runs of arms, with both kinds of uncertainty.
+
+The *Monte Carlo error* says how far an estimate would move with another seed. The *90% interval* says how much the
+quantity differs between calibrated parameter sets. A set has only a few runs, so their noise is measured and removed
+from that interval (`analysis.estimation.between_sets`). Runs at fixed parameters have no such interval.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING, NamedTuple
+
+import numpy as np
+
+from analysis.effects.deterrence import effect_on
+from analysis.estimation.between_sets import DRAWS, intraclass_correlation, posterior_means
+from analysis.estimation.estimates import NOTHING, Estimate, Floats, Paired
+from analysis.estimation.quantities import (
+    LASTS,
+    QUANTITIES,
+    VIOLENCE,
+    Arm,
+    common_replications,
+    estimate,
+    estimate_change,
+)
+from experiments.uncertainty.parameter_sets import BLOCK, COLUMN
+
+if TYPE_CHECKING:
+    from numpy.typing import NDArray
+
+FEWEST_SETS = 20
+"""Number of parameter sets below which their 5th and 95th percentiles are not estimated."""
+FEWEST_RUNS = FEWEST_SETS * BLOCK
+PERCENTILES = (0.05, 0.95)
+"""The ends of the 90% interval."""
+FEWEST_ATTACKS = 0.2
+"""Baseline rate of major attacks per year below which a parameter set's share prevented is not estimated."""
+
+
+def has_quantity(key: str, arm: Arm) -> bool:
+    """Return whether an arm has runs, and all that a quantity needs to know about them."""
+    quantity = QUANTITIES[key]
+    return len(arm) > 0 and not quantity.lacking(arm) and not (quantity.by_tier and arm.partners is None)
+
+
+def level(key: str, arm: Arm) -> Estimate:
+    """Estimate the quantity named `key` (see `analysis.estimation.quantities.QUANTITIES`) in one arm."""
+    if not has_quantity(key, arm):
+        return NOTHING
+    return _with_sets(estimate(QUANTITIES[key], arm), set_draws(key, [arm]), (0.0, _largest(key)), len(arm))
+
+
+def conditional_level(key: str, arm: Arm) -> Estimate:
+    """Estimate a mean per run among runs that were selected by what happened in them.
+
+    In the 90% interval a parameter set counts once for each of its runs, which weights it by its likelihood.
+    """
+    sets = np.unique(np.asarray(arm.runs[COLUMN]), return_inverse=True)[1]
+    values, several = np.divide(*QUANTITIES[key].sums(arm)), np.bincount(sets)[sets] > 1
+    repeated, numbers = np.unique(sets[several], return_inverse=True)
+    draws: Floats = np.empty((0, 0))
+    if len(repeated) >= FEWEST_SETS:
+        draws = posterior_means(sets, values[None], intraclass_correlation(numbers, values[several]))[0][
+            :, sets
+        ]
+    return _with_sets(estimate(QUANTITIES[key], arm), draws, (0.0, _largest(key)), len(arm))
+
+
+def difference(key: str, arm: Arm, baseline: Arm) -> Estimate:
+    """Estimate a quantity in one arm minus the same quantity in another, from the replications that both have."""
+    return linear_combination(key, [arm], [baseline])
+
+
+def linear_combination(key: str, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Estimate:
+    """Estimate the sum of a quantity in some arms minus its sum in as many others.
+
+    With two arms on each side this is a difference in differences.
+    """
+    arms = _paired(key, [*added, *subtracted])
+    if not arms:
+        return NOTHING
+    pairs = [*zip(arms[: len(added)], arms[len(added) :], strict=True)]
+    if len(pairs) == 1:
+        found = estimate_change(QUANTITIES[key], *pairs[0])
+    else:
+        found = (
+            _alternating([(_mean(key, a), _mean(key, b)) for a, b in pairs])
+            .by_block(arms[0].blocks)
+            .to_estimate()
+        )
+    most = len(pairs) * _largest(key)
+    return _with_sets(
+        found, set_draws(key, arms[: len(added)], arms[len(added) :]), (-most, most), len(arms[0])
+    )
+
+
+def set_draws(key: str, added: Sequence[Arm], subtracted: Sequence[Arm] = (), least: int = DRAWS) -> Floats:
+    """Draw each parameter set's true value of a quantity, or of its sum in some arms minus its sum in others.
+
+    Parameters
+    ----------
+    added, subtracted
+        Arms with the same replications.
+    least
+        The smallest number of draws over all sets.
+
+    Returns
+    -------
+    ndarray
+        (draws for each set, sets), with the sets in ascending order. NaN for a set that has a single run or nothing to
+        count the quantity over; empty at fixed parameters and with too few sets.
+    """
+    if (sets := _sets(added[0])) is None:
+        return np.empty((0, 0))
+    terms = [_by_set(key, arm, sets) for arm in (*added, *subtracted)]
+    signs = [1] * len(added) + [-1] * len(subtracted)
+    values = np.sum(
+        [sign * (term.value + term.influence) for sign, term in zip(signs, terms, strict=True)], axis=0
+    )
+    return _draws(sets, values, least)
+
+
+def share_prevented(key: str, arm: Arm, baseline: Arm) -> Estimate:
+    """Estimate the share of the baseline's violence or major attacks that an arm prevents."""
+    arms = _paired(key, [arm, baseline])
+    if not arms:
+        return NOTHING
+    arm, baseline = arms
+    if key == VIOLENCE:
+        found = effect_on(key, arm.runs, baseline.runs)
+    else:
+        fall = (1 - _mean(key, arm) / _mean(key, baseline)).by_block(arm.blocks)
+        found = replace(fall, most=1.0).to_estimate() if len(arm) > 1 else NOTHING
+    return _with_sets(found, _prevented_draws(key, arm, baseline), (-math.inf, 1.0), len(arm))
+
+
+def _prevented_draws(key: str, arm: Arm, baseline: Arm) -> Floats:
+    """Draw each parameter set's true share prevented."""
+    if (sets := _sets(arm)) is None:
+        return np.empty((0, 0))
+    if key != VIOLENCE:
+        after, before = _by_set(key, arm, sets), _by_set(key, baseline, sets)
+        fall = (before - after) / before
+        return _draws(sets, np.where(before.value > FEWEST_ATTACKS, fall.value + fall.influence, math.nan))
+    # A set's own mean violence is too noisy to divide by, so the means of both arms are drawn together.
+    several = np.bincount(sets)[sets] > 1
+    columns = np.array([QUANTITIES[key].amount(each)[several] for each in (arm, baseline)])
+    sets, pooled = np.unique(sets[several], return_inverse=True)[1], Paired.ratio(*columns)
+    if math.isnan(pooled.value):
+        return np.empty((0, 0))
+    treated, control = posterior_means(sets, columns, intraclass_correlation(sets, pooled.influence))
+    shares: Floats = 1 - treated / np.where(control > 0, control, math.nan)
+    return shares
+
+
+class GainSplit(NamedTuple):
+    """A gain in survival to the horizon, split by `split_gain`. The parts have no interval over parameter sets."""
+
+    deterred: Estimate = NOTHING
+    halted: Estimate = NOTHING
+    deterred_share: Estimate = NOTHING
+
+
+def split_gain(arm: Arm, baseline: Arm) -> GainSplit:
+    """Split the gain in survival over a baseline into deterrence and halting.
+
+    *Halting* is the survival that would be lost if Russia attacked as often as it does in `arm`, but each major attack
+    ended the cease-fire as often as it does in `baseline`. A cease-fire that lasted through *n* attacks is weighted by
+    ``r**n``, where *r* is the ratio of the two chances of surviving an attack (mediation analysis by weighting: Hong
+    2010, Proceedings of the American Statistical Association). An attack that Russia breaks off counts as halted.
+    *Deterrence* is the rest: fewer attacks, net of any change in direct war and renunciation.
+    """
+    arms = _paired("attacks", [arm, baseline])
+    if not arms or len(arms[0]) < 2:
+        return GainSplit()
+    arm, baseline = arms
+    attacks, lasted = arm.column("violations_5"), arm.ended("survived")
+    own, other = (1 - Paired.ratio(each.ended("collapse"), each.column("violations_5")) for each in arms)
+    ratio = other / own
+    if not ratio.value > 0:  # no attack was seen or survived in one of the arms
+        return GainSplit()
+    weights = lasted * ratio.value**attacks
+    direct, slope = Paired.mean(lasted - weights), np.mean(attacks * weights) / ratio.value
+    halted = Paired(direct.value, direct.influence - slope * ratio.influence)
+    gain = _mean(LASTS, arm) - _mean(LASTS, baseline)
+    deterred, halting, whole = (each.by_block(arm.blocks) for each in (gain - halted, halted, gain))
+    share = (deterred / whole).to_estimate() if whole.to_estimate().low > 0 else NOTHING
+    found = (deterred.to_estimate(), halting.to_estimate(), share)
+    return GainSplit(*(_with_sets(each, np.empty((0, 0)), (-1.0, 1.0), len(arm)) for each in found))
+
+
+def relative_change(key: str, arm: Arm, baseline: Arm) -> Estimate:
+    """Estimate a yearly rate in one arm divided by the same rate in a baseline, minus 1. It is at least -1."""
+    return share_prevented(key, arm, baseline).times(-1)
+
+
+def _paired(key: str, arms: Sequence[Arm]) -> list[Arm]:
+    """Return the arms reduced to their common replications; empty if the quantity cannot be estimated from them."""
+    common = common_replications([arm.runs for arm in arms])
+    paired = [replace(arm, runs=runs) for arm, runs in zip(arms, common, strict=True)]
+    return paired if all(has_quantity(key, arm) for arm in paired) else []
+
+
+def _mean(key: str, arm: Arm) -> Paired:
+    return Paired.ratio(*QUANTITIES[key].sums(arm))
+
+
+def _alternating(pairs: Sequence[tuple[Paired, Paired]]) -> Paired:
+    """Return the sum of the first members of some pairs minus the sum of the second members."""
+    total = pairs[0][0] - pairs[0][1]
+    for first, second in pairs[1:]:
+        total = total - (second - first)
+    return total
+
+
+def _largest(key: str) -> float:
+    return 1.0 if QUANTITIES[key].percent else math.inf
+
+
+def _sets(arm: Arm) -> NDArray[np.int64] | None:
+    """Return the parameter set of each run, numbered from 0; None at fixed parameters and with too few sets."""
+    if COLUMN not in arm.runs:
+        return None
+    _, sets, sizes = np.unique(np.asarray(arm.runs[COLUMN]), return_inverse=True, return_counts=True)
+    return sets if np.count_nonzero(sizes > 1) >= FEWEST_SETS else None
+
+
+def _by_set(key: str, arm: Arm, sets: NDArray[np.int64]) -> Paired:
+    """Return, for each run, the quantity in its parameter set and the run's influence on that value."""
+    sizes, parts = np.bincount(sets), []
+    for column in QUANTITIES[key].sums(arm):
+        means = (np.bincount(sets, column) / sizes)[sets]
+        parts.append(Paired(means, column - means))
+    return parts[0] / parts[1]
+
+
+def _draws(sets: NDArray[np.int64], values: Floats, least: int = DRAWS) -> Floats:
+    """Draw the true means of the parameter sets from their posterior, given one value per run."""
+    known = np.isfinite(values) & (np.bincount(sets)[sets] > 1)
+    numbers, used = np.unique(sets[known], return_inverse=True)
+    if len(numbers) < 2:
+        return np.empty((0, 0))
+    found = posterior_means(used, values[None, known], intraclass_correlation(used, values[known]), least)[0]
+    draws = np.full((len(found), sets.max() + 1), math.nan)
+    draws[:, numbers] = found
+    return draws
+
+
+def _with_sets(found: Estimate, draws: Floats, bounds: tuple[float, float], runs: int) -> Estimate:
+    """Return an estimate with its 90% interval, which is widened to the mean if a few sets pull that outside."""
+    known, p05, p95 = draws[np.isfinite(draws)], math.nan, math.nan
+    if len(known) and not math.isnan(found.value):
+        low, high = np.quantile(known, PERCENTILES)
+        p05, p95 = np.clip([min(low, found.value), max(high, found.value)], *bounds).tolist()
+    return replace(found, p05=p05, p95=p95, runs=runs)

@@ -1,0 +1,789 @@
+"""Declare every quantity that tables, documents and the web app report.
+
+A `Quantity` is a ratio of two sums over the runs of an arm, such as major attacks per year in force. Its declaration in
+`QUANTITIES` is all that is needed to read its columns from a results folder and list it in ``Results.estimates``.
+`estimate` gives its value in one arm, and `estimate_change` the paired difference between two arms. A
+`RelativeQuantity` exists only in comparison with a baseline.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial, reduce
+from typing import TYPE_CHECKING, Any, Literal
+
+import numpy as np
+
+from analysis.estimation.residuals import (
+    MOST_PER_EXCHANGE,
+    RESIDUAL_COLUMNS,
+    YEAR_RESIDUAL,
+    adjusted_outcome,
+    adjusted_survival,
+    has_residuals,
+)
+from environment.formatting import estimated, format_points, percent_digits
+from experiments.uncertainty.parameter_sets import BLOCK
+from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
+
+if TYPE_CHECKING:
+    import pandas as pd
+    from numpy.typing import NDArray
+
+    from analysis.estimation.estimates import Blocks, Estimate
+
+    type Floats = NDArray[np.float64]
+    type Runs = Mapping[str, Any] | pd.DataFrame  # columns by name
+
+YEAR = 365.0
+UNMEANT = "truce.unmeant"
+TAKEN_HOLD = "cease-fires that Russia does not sign merely to gain a pause"
+"""The cease-fires that results describe by default. All but one of those used in calibration lasted a month."""
+VALUES_PEACE = "Russia is assumed not to sign merely to gain a pause."
+"""What results assume unless Russia signs in bad faith, in which case the peace is worth nothing to it."""
+ENDS = ("", "_low", "_high")
+"""Column suffixes of an estimate and of the lower and upper limits of its interval."""
+
+
+BLOCK_COLUMN = "block"
+"""Optional column that names the block of each run, for designs with blocks of their own."""
+
+
+def blocks_of(runs: Runs) -> Blocks:
+    """Return the block of every run, or None for runs at fixed parameters, which are independent.
+
+    The runs of a block share a parameter set, so the block is the independent unit of every error and test.
+    """
+    if BLOCK_COLUMN in runs:
+        return np.asarray(runs[BLOCK_COLUMN], np.int64)
+    return np.asarray(runs["replication"], np.int64) // BLOCK if PARAMETER_SET in runs else None
+
+
+@dataclass(frozen=True)
+class Arm:
+    """The completed runs of one experimental arm (a framework or a baseline), ordered by replication.
+
+    Parameters
+    ----------
+    runs
+        Columns by name: a frame, or arrays.
+    days
+        The horizon of the runs in days.
+    partners
+        The numbers of the tiers that ask states other than Ukraine to respond; empty if there are none. None if
+        unknown, which matters only for quantities about requests to partners.
+    """
+
+    runs: Runs
+    days: float = YEAR
+    partners: Sequence[int] | None = None
+
+    def __len__(self) -> int:
+        return len(self.runs["days_survived"])
+
+    @property
+    def frame(self) -> pd.DataFrame:
+        """The runs as a data frame."""
+        import pandas as pd
+
+        return self.runs if isinstance(self.runs, pd.DataFrame) else pd.DataFrame(self.runs)
+
+    @property
+    def blocks(self) -> Blocks:
+        """The block of each run, within which runs share a parameter set; None at fixed parameters."""
+        return blocks_of(self.runs)
+
+    def column(self, name: str) -> Floats:
+        """Return an outcome of each run as floats, with 0 for missing values or a missing column."""
+        if name not in self.runs:
+            return np.zeros(len(self))
+        values: Floats = np.nan_to_num(np.asarray(self.runs[name], np.float64))
+        return values
+
+    def called(self, what: str) -> Floats:
+        """Count in each run how often the partners' tiers were "called" or "delivered", as `what` selects."""
+        return sum((self.column(f"tier_{k}_{what}") for k in self.partners or ()), np.zeros(len(self)))
+
+    @property
+    def years(self) -> Floats:
+        """The number of years for which each run's cease-fire was in force."""
+        years: Floats = self.column("days_survived") / YEAR
+        return years
+
+    @property
+    def each(self) -> Floats:
+        """An array with a 1 for every run: the denominator of a mean per run."""
+        return np.ones(len(self))
+
+    def ended(self, *endings: str) -> Floats:
+        """Return 1 for each run that had one of the given endings, and 0 for the others."""
+        how = np.asarray(self.runs["ending"])
+        return np.asarray(np.logical_or.reduce([how == ending for ending in endings]), np.float64)
+
+    @property
+    def held(self) -> Floats:
+        """A 0/1 indicator per run of surviving one year, or to the horizon if that is shorter."""
+        lasted = self.column("days_survived") >= min(YEAR, self.days)
+        return np.asarray(lasted | (self.ended("survived") > 0), np.float64)
+
+
+def common_replications(arms: Sequence[Runs]) -> list[Runs]:
+    """Restrict the runs of several arms to the replications that all of them have, so that they are paired."""
+    numbers = [np.asarray(rows["replication"]) for rows in arms]
+    shared = reduce(np.intersect1d, numbers, numbers[0])
+    return [
+        rows
+        if np.array_equal(own, shared)
+        else select_runs(rows, np.intersect1d(own, shared, return_indices=True)[1])
+        for rows, own in zip(arms, numbers, strict=True)
+    ]
+
+
+def select_runs(runs: Runs, places: Any) -> Runs:
+    """Return the runs selected by indices, a mask or a slice, as arrays by column."""
+    return {str(name): np.asarray(column)[places] for name, column in runs.items()}
+
+
+@dataclass(frozen=True)
+class Quantity:
+    """A reported measure, defined as a numerator divided by a denominator, both summed over the runs of an arm.
+
+    Parameters
+    ----------
+    key
+        Its identifier in column names and number names.
+    words
+        Its description as the subject of a sentence; ``{year}`` is replaced by the period.
+    head
+        Its column heading and axis label.
+    amount, over
+        Functions that return the numerator and the denominator of each run of an arm.
+    columns
+        The columns of the runs that it needs, apart from residuals. It is unavailable for runs that lack one.
+    unit
+        ``%``, the name of the unit, or empty for a plain number.
+    digits
+        Decimals that are shown.
+    drawn
+        A function that returns the raw numerator, if `amount` subtracts a residual.
+    share
+        Whether the amount of a run is 0 or 1, so that the value is a share of runs.
+    most
+        The largest amount that one rare event can contribute.
+    of_partners
+        Whether it is known to be exactly 0 in an arm without partners.
+    by_tier
+        Whether it counts requests to partners, and so needs `Arm.partners`.
+    """
+
+    key: str
+    words: str
+    head: str
+    amount: Callable[[Arm], Floats]
+    over: Callable[[Arm], Floats] = lambda arm: arm.each
+    columns: tuple[str, ...] = ()
+    unit: str = ""
+    digits: int = 2
+    drawn: Callable[[Arm], Floats] | None = None
+    share: bool = False
+    most: float = 1.0
+    of_partners: bool = False
+    by_tier: bool = False
+
+    @property
+    def percent(self) -> bool:
+        """Whether the quantity is shown in per cent."""
+        return self.unit == "%"
+
+    @property
+    def scale(self) -> float:
+        """The factor applied for display: 100 for percentages, otherwise 1."""
+        return 100.0 if self.percent else 1.0
+
+    def sums(self, arm: Arm) -> tuple[Floats, Floats]:
+        """Return the numerator and the denominator of the quantity for each run of an arm."""
+        return self.amount(arm), self.over(arm)
+
+    def lacking(self, arm: Arm) -> list[str]:
+        """Return the columns that the quantity needs and an arm lacks. Of the tiers, only the partners' are needed."""
+        others = {*_BY_TIER} - {*_tier_columns(arm.partners or ())} if self.by_tier else ()
+        return [name for name in self.columns if name not in arm.runs and name not in others]
+
+
+@dataclass(frozen=True)
+class RelativeQuantity:
+    """A reported measure that compares a `Quantity` in an arm with the same quantity in a baseline.
+
+    Parameters
+    ----------
+    key, words, head, unit, digits
+        As for `Quantity`.
+    of
+        The key of the quantity that is compared, whose columns it needs.
+    kind
+        "prevented" for the share by which it falls, "change" for the share by which it rises, and "split" for a part of
+        the gain in survival (`analysis.estimation.estimators.split_gain`).
+    """
+
+    key: str
+    words: str
+    head: str
+    of: str
+    kind: Literal["prevented", "change", "split"]
+    unit: str = "%"
+    digits: int = 0
+
+
+def _one_year_survival(arm: Arm) -> Floats:
+    """Return each run's one-year survival minus its residual; unadjusted for longer runs without `YEAR_RESIDUAL`."""
+    if YEAR_RESIDUAL in arm.runs:
+        return arm.held - arm.column(YEAR_RESIDUAL)
+    return adjusted_survival(arm.runs) if arm.days <= YEAR and has_residuals(arm.runs) else arm.held
+
+
+def _tier_columns(tiers: Iterable[int]) -> tuple[str, ...]:
+    return tuple(f"tier_{k}_{what}" for k in tiers for what in ("called", "delivered"))
+
+
+def _total(names: Sequence[str], arm: Arm) -> Floats:
+    total: Floats = np.sum([arm.column(name) for name in names], axis=0)
+    return total
+
+
+def _per_year(key: str, words: str, head: str, *counts: str, **options: Any) -> Quantity:
+    """Declare the sum of the columns `counts` per year in force. `options` are further fields of `Quantity`."""
+    columns = (*counts, "days_survived")
+    return Quantity(key, words, head, partial(_total, counts), lambda arm: arm.years, columns, **options)
+
+
+def _share(key: str, words: str, head: str, part: str, *, of: Sequence[str], digits: int = 0) -> Quantity:
+    """Declare the column `part` as a percentage of the sum of the columns `of`."""
+    columns = tuple(dict.fromkeys(of if part in of else (part, *of)))
+    return Quantity(key, words, head, partial(_total, [part]), partial(_total, of), columns, "%", digits)
+
+
+def _war(arm: Arm) -> Floats:
+    """Return each run's summed probabilities of direct war or, if these were not stored, a 0/1 indicator of war."""
+    return arm.column("war_risk") if "war_risk" in arm.runs else arm.ended("direct_war")
+
+
+def _violations(key: str, words: str, *levels: int) -> Quantity:
+    """Declare the yearly rate of Russia's violations of some levels."""
+    counts = (f"violations_{level}" for level in levels)
+    return _per_year(key, f"the number of {words} a year", f"{words} a year", *counts)
+
+
+def _quiet(arm: Arm) -> Floats:
+    """Return 1 where the cease-fire lasted to the horizon with mean violence below `QUIET_BELOW`."""
+    return arm.ended("survived") * (arm.column("violence_before") < QUIET_BELOW * arm.column("days_survived"))
+
+
+def _collapsed(arm: Arm) -> Floats:
+    """Return 1 for a collapse, plus the residual that survival subtracts, so that the two stay consistent."""
+    return arm.ended("collapse", "survived") - adjusted_survival(arm.runs)
+
+
+def _survival_if_russia_prefers(option: Literal["peace", "war"]) -> Quantity:
+    """Declare one-year survival among the runs in which Russia starts with this preference."""
+
+    def among(arm: Arm) -> Floats:
+        return np.asarray(arm.column("prefers_war") == (option == "war"), np.float64)
+
+    return Quantity(
+        f"{HOLDS}-prefers-{option}",
+        f"the chance that the cease-fire lasts {{year}} if Russia prefers {option}",
+        f"lasts {{year}} if Russia prefers {option}",
+        lambda arm: among(arm) * _one_year_survival(arm),
+        among,
+        (*SURVIVAL_COLUMNS, "prefers_war"),
+        "%",
+        0,
+    )
+
+
+def _choice(option: str, by_us: bool) -> Quantity:
+    """Declare the share of one option among the choices of all partners, or of the United States."""
+    prefix, whose = ("us", "the United States'") if by_us else ("choices", "partners'")
+    return _share(
+        f"us-{option}" if by_us else option,
+        f"the share of {whose} choices that are to {OPTIONS[option]}",
+        f"{'United States' if by_us else 'partners'}: {option}",
+        f"{prefix}_{option}",
+        of=[f"{prefix}_{each}" for each in OPTIONS],
+    )
+
+
+def _change(key: str) -> RelativeQuantity:
+    """Declare the relative change in a yearly rate."""
+    rate = QUANTITIES[key]
+    return RelativeQuantity(
+        f"{key}-change", f"the relative change in {rate.words}", f"change in {rate.head}", key, "change"
+    )
+
+
+OPTIONS = {"decline": "decline", "support": "give support without combat", "force": "use force"}
+"""What a partner may choose when it is asked to respond to a Russian breach."""
+QUIET, NO_ATTACK = "quiet", "no-attack"
+QUIET_BELOW = 0.05
+"""Mean violence, as a share of open war, below which a cease-fire is quiet.
+
+This is the default severity of harassing fire, the mildest violation: a cease-fire at the threshold is as violent as
+harassing fire along the whole line on every day. It is a constant, so that all results folders use the same one.
+"""
+HOLDS, COMMITMENTS_KEPT, LASTS, VIOLENCE = "holds", "kept", "lasts", "violence"
+ATTACKS, WAR, PREVENTED, SPARED = "attacks", "war", "prevented", "spared"
+SURVIVAL_COLUMNS = ("ending", "days_survived")
+_BY_TIER = _tier_columns(range(1, 5))
+_DECLARED = (
+    Quantity(
+        HOLDS,
+        "the chance that the cease-fire lasts {year}",
+        "lasts {year}",
+        _one_year_survival,
+        columns=SURVIVAL_COLUMNS,
+        unit="%",
+        digits=0,
+        drawn=lambda arm: arm.held,
+        share=True,
+    ),
+    Quantity(
+        ATTACKS,
+        "the number of major attacks a year",
+        "major attacks a year",
+        lambda arm: adjusted_outcome(arm.runs, "violations_5"),
+        lambda arm: arm.years,
+        columns=("violations_5", "days_survived"),
+        drawn=lambda arm: arm.column("violations_5"),
+    ),
+    Quantity(
+        WAR,
+        "the risk of direct war a year",
+        "direct war a year",
+        _war,
+        lambda arm: arm.each * arm.days / YEAR,
+        columns=("war_risk",),
+        unit="%",
+        most=MOST_PER_EXCHANGE,
+        of_partners=True,
+    ),
+    _share(
+        "intensity",
+        "the violence while it lasts, as a share of open war along the line",
+        "violence while it lasts",
+        "violence_before",
+        of=["days_survived"],
+        digits=1,
+    ),
+    _share(
+        COMMITMENTS_KEPT,
+        "the share of their commitments that partners keep",
+        "commitments that partners keep",
+        "commitments_kept",
+        of=["commitments_called"],
+    ),
+    Quantity(
+        "comes",
+        "the share of requests that partners meet in the required strength",
+        "requests met in strength",
+        lambda arm: arm.called("delivered"),
+        lambda arm: arm.called("called"),
+        columns=_BY_TIER,
+        unit="%",
+        digits=0,
+        by_tier=True,
+    ),
+    Quantity(
+        "calls",
+        "the number of requests to partners a year",
+        "requests to partners a year",
+        lambda arm: arm.called("called"),
+        lambda arm: arm.years,
+        columns=(*_BY_TIER[::2], "days_survived"),
+        digits=1,
+        by_tier=True,
+    ),
+    _share(
+        "confirmed",
+        "the share of incidents examined that are confirmed",
+        "incidents confirmed",
+        "verified",
+        of=["verified", "dismissed"],
+    ),
+    _share(
+        "wrong",
+        "the share of findings that name the wrong party",
+        "findings that name the wrong party",
+        "wrong_attributions",
+        of=["verified"],
+        digits=1,
+    ),
+    _per_year(
+        "fire",
+        "the number of exchanges of fire with Russian forces a year",
+        "exchanges of fire a year",
+        "exchanges",
+        of_partners=True,
+    ),
+    _per_year(
+        "cost",
+        "the cost to partners in deliveries a year",
+        "cost a year (deliveries)",
+        "responder_cost",
+        digits=1,
+    ),
+    Quantity(
+        "held",
+        "the chance that the cease-fire has lasted",
+        "has lasted",
+        lambda arm: arm.ended("survived"),
+        columns=("ending",),
+        unit="%",
+        digits=0,
+        share=True,
+    ),
+    Quantity(
+        "ended",
+        "the chance that the cease-fire has ended without direct war",
+        "has ended, no direct war",
+        lambda arm: arm.ended("collapse", "abrogation"),
+        columns=("ending",),
+        unit="%",
+        digits=0,
+        share=True,
+    ),
+    Quantity(
+        "war-by",
+        "the risk of direct war",
+        "direct war",
+        _war,
+        columns=("war_risk",),
+        unit="%",
+        digits=1,
+        most=MOST_PER_EXCHANGE,
+        of_partners=True,
+    ),
+    Quantity(
+        LASTS,
+        "the chance that the cease-fire lasts to the horizon",
+        "lasts to the horizon",
+        lambda arm: adjusted_survival(arm.runs),
+        columns=("ending",),
+        unit="%",
+        digits=0,
+        drawn=lambda arm: arm.ended("survived"),
+        share=True,
+    ),
+    Quantity(
+        VIOLENCE,
+        "the mean violence of a run, in days of open war along the line",
+        "violence (line-days)",
+        lambda arm: adjusted_outcome(arm.runs, VIOLENCE),
+        columns=(VIOLENCE,),
+        unit="line-days",
+        digits=1,
+    ),
+    _share(
+        "missed",
+        "the share of deadlines that are missed",
+        "deadlines missed",
+        "deadlines_missed",
+        of=["deadlines_met", "deadlines_missed"],
+    ),
+    _share(
+        "late",
+        "the share of missed deadlines whose tier opened after the deadline",
+        "opened after the deadline",
+        "deadlines_late",
+        of=["deadlines_missed"],
+    ),
+    Quantity(
+        "endings",
+        "the rate at which cease-fires end, per year in force",
+        "endings a year",
+        lambda arm: 1.0 - adjusted_survival(arm.runs),
+        lambda arm: adjusted_outcome(arm.runs, "days_survived") / YEAR,
+        columns=SURVIVAL_COLUMNS,
+    ),
+    _per_year(
+        "retaliations",
+        "the number of retaliations by Ukraine a year",
+        "retaliations a year",
+        "violations_retaliation",
+    ),
+    _violations("shelling", "cases of harassing fire and shelling", 1, 2),
+    _violations("strikes", "deep strikes", 3),
+    _violations("incursions", "local incursions", 4),
+    _violations("lesser", "violations below a major attack", 1, 2, 3, 4),
+    Quantity(
+        QUIET,
+        "the chance that the cease-fire lasts to the horizon and is quiet",
+        "lasts and is quiet",
+        lambda arm: adjusted_survival(arm.runs) - arm.ended("survived") + _quiet(arm),
+        columns=(*SURVIVAL_COLUMNS, "violence_before"),
+        unit="%",
+        digits=0,
+        drawn=_quiet,
+        share=True,
+    ),
+    *(_choice(option, by_us) for by_us in (False, True) for option in OPTIONS),
+    _share(
+        "grown",
+        "the share of major attacks that grew from a lesser breach",
+        "attacks that grew from a lesser breach",
+        "attacks_grown",
+        of=["violations_5"],
+    ),
+    _share(
+        "called-off",
+        "the share of major attacks that Russia calls off",
+        "attacks that Russia calls off",
+        "attacks_called_off",
+        of=["violations_5"],
+    ),
+    Quantity(
+        NO_ATTACK,
+        "the chance that the cease-fire lasts to the horizon without a major attack by Russia",
+        "lasts without a major attack",
+        lambda arm: arm.ended("survived") * (arm.column("violations_5") == 0),
+        columns=("ending", "violations_5"),
+        unit="%",
+        digits=0,
+        share=True,
+    ),
+    Quantity(
+        "collapsed",
+        "the chance that a major attack ends the cease-fire",
+        "collapses",
+        _collapsed,
+        columns=("ending",),
+        unit="%",
+        digits=0,
+        drawn=lambda arm: arm.ended("collapse"),
+        share=True,
+    ),
+    Quantity(
+        "renounced",
+        "the chance that either side renounces the cease-fire",
+        "is renounced",
+        lambda arm: arm.ended("abrogation"),
+        columns=("ending",),
+        unit="%",
+        digits=0,
+        share=True,
+    ),
+    Quantity(
+        "prefers-war",
+        "the chance that Russia prefers an unanswered war to the peace at the start",
+        "Russia prefers war",
+        lambda arm: arm.column("prefers_war"),
+        columns=("prefers_war",),
+        unit="%",
+        digits=0,
+        share=True,
+    ),
+    _survival_if_russia_prefers("peace"),
+    _survival_if_russia_prefers("war"),
+)
+QUANTITIES: Mapping[str, Quantity] = {quantity.key: quantity for quantity in _DECLARED}
+"""The quantities that are estimated for an arm, by key."""
+_RELATIVE = (
+    RelativeQuantity(
+        PREVENTED,
+        "the share of the baseline's violence that is prevented",
+        "violence prevented",
+        VIOLENCE,
+        "prevented",
+    ),
+    RelativeQuantity(
+        SPARED,
+        "the share of the baseline's major attacks that are prevented",
+        "major attacks prevented",
+        ATTACKS,
+        "prevented",
+    ),
+    *map(_change, (ATTACKS, "shelling", "strikes", "incursions", "lesser", "endings")),
+    RelativeQuantity(
+        "deterred",
+        "the gain in survival that comes from fewer attacks and renunciations",
+        "deterrence",
+        ATTACKS,
+        "split",
+        "percentage points",
+        1,
+    ),
+    RelativeQuantity(
+        "halted",
+        "the gain in survival that comes from halting major attacks",
+        "halting",
+        ATTACKS,
+        "split",
+        "percentage points",
+        1,
+    ),
+    RelativeQuantity(
+        "deterred-share",
+        "the share of the gain in survival that comes from fewer attacks and renunciations",
+        "share due to deterrence",
+        ATTACKS,
+        "split",
+    ),
+)
+RELATIVE_QUANTITIES: Mapping[str, RelativeQuantity] = {quantity.key: quantity for quantity in _RELATIVE}
+"""The quantities that exist only in comparison with a baseline, by key."""
+
+
+def columns_needed(keys: Iterable[str]) -> tuple[str, ...]:
+    """Return the columns of the runs that some of `QUANTITIES` need, apart from residuals."""
+    return tuple(dict.fromkeys(name for key in keys for name in QUANTITIES[key].columns))
+
+
+CHOICES = (*OPTIONS, *(f"us-{option}" for option in OPTIONS))
+"""The shares of the partners' choices. Runs of model version 8 or earlier lack them, and `COURSES`."""
+COURSES = ("grown", "called-off")
+"""The shares of major attacks that grew from a lesser breach, and that Russia called off."""
+BY_PREFERENCE = ("holds-prefers-peace", "holds-prefers-war")
+"""One-year survival by what Russia prefers at the start. Runs of model version 9 or earlier may lack them."""
+HEADLINE = tuple(QUANTITIES[key] for key in (HOLDS, ATTACKS, WAR, "intensity"))
+"""The four main quantities. None of them includes violence after a cease-fire has ended."""
+HEADLINE_COLUMNS = columns_needed(each.key for each in HEADLINE)
+TERM = ("held", "ended", "war-by")
+"""The quantities of a briefing for horizons of several years. They use raw endings, as residuals add noise there."""
+YEARLY = (
+    HOLDS,
+    ATTACKS,
+    WAR,
+    "intensity",
+    COMMITMENTS_KEPT,
+    "comes",
+    "calls",
+    "confirmed",
+    "wrong",
+    "fire",
+    "cost",
+)
+"""The quantities of a briefing for one year."""
+QUANTITY_COLUMNS = tuple(
+    dict.fromkeys(
+        (
+            "framework",
+            "arm",
+            "point",
+            "baseline",
+            "replication",
+            "status",
+            PARAMETER_SET,
+            YEAR_RESIDUAL,
+            *columns_needed((*YEARLY, *TERM, VIOLENCE)),
+            *RESIDUAL_COLUMNS,
+        )
+    )
+)
+"""The columns of the runs that a briefing needs."""
+
+
+def estimate(quantity: Quantity, arm: Arm) -> Estimate:
+    """Estimate a quantity in one arm with its 95% Monte Carlo interval; NaN if its denominator is 0."""
+    from analysis.estimation.estimates import (
+        NOTHING,
+        Estimate,
+        compensated_rate,
+        rate,
+        share_estimate,
+        survival_share,
+    )
+
+    if not len(arm):
+        return NOTHING
+    (amount, over), blocks = quantity.sums(arm), arm.blocks
+    if quantity.of_partners and arm.partners is not None and not len(arm.partners) and not amount.any():
+        return Estimate(0.0, 0.0, 0.0, 0.0)
+    if quantity.drawn is not None and not np.array_equal(amount, quantity.drawn(arm)):
+        mostly = quantity.share and amount.mean() > 0.5  # then endings are the rare events
+        estimated = compensated_rate(1.0 - amount if mostly else amount, over, blocks)
+        if mostly:
+            estimated = Estimate(
+                1.0 - estimated.value, 1.0 - estimated.high, 1.0 - estimated.low, estimated.error
+            )
+        return estimated.within(0.0, 1.0 if quantity.share else math.inf)
+    if quantity.share:
+        return (survival_share if quantity.drawn else share_estimate)(amount > 0, blocks)
+    estimated = rate(amount, over, quantity.most, blocks)
+    if quantity.key in BY_PREFERENCE:  # residuals can push the mean of a few runs above 1
+        return estimated.within(0.0, 1.0)
+    return replace(estimated, high=min(estimated.high, 1.0)) if quantity.percent else estimated
+
+
+def headline_estimates(arm: Arm) -> dict[str, Estimate]:
+    """Estimate the main quantities and the share of commitments kept, skipping those whose columns are missing."""
+    if not len(arm):
+        return {}
+    known = (each for each in (*HEADLINE, QUANTITIES[COMMITMENTS_KEPT]) if not each.lacking(arm))
+    return {each.key: estimate(each, arm) for each in known}
+
+
+def single_run_values(outcomes: Mapping[str, Any], horizon: float) -> dict[str, float]:
+    """Return the main quantities (`HEADLINE`) of one run from its raw outcomes and its horizon in days."""
+    arm = Arm({name: np.asarray([outcomes[name]]) for name in HEADLINE_COLUMNS}, horizon)
+    values = {}
+    for each in HEADLINE:
+        amount, over = float((each.drawn or each.amount)(arm)[0]), float(each.over(arm)[0])
+        values[each.key] = amount / over if over > 0 else math.nan
+    return values
+
+
+def estimate_change(quantity: Quantity, after: Arm, before: Arm, comparisons: int = 1) -> Estimate:
+    """Estimate the paired difference in a quantity between two arms, `after` minus `before`.
+
+    The interval uses the delta method, corrected for skewness, with Bonferroni's correction for `comparisons`. It is
+    NaN if there are too few effective replications or blocks (`analysis.estimation.estimates.Paired.unreliable`).
+    """
+    from analysis.estimation.estimates import CONFIDENCE, NOTHING, Paired
+
+    mine, theirs = common_replications([after.runs, before.runs])
+    after, before = replace(after, runs=mine), replace(before, runs=theirs)
+    if len(after) < 2:
+        return NOTHING
+    change = Paired.ratio(*quantity.sums(after)) - Paired.ratio(*quantity.sums(before))
+    return change.by_block(after.blocks).to_estimate(1 - (1 - CONFIDENCE) / comparisons)
+
+
+def describe_ceasefires(*scenarios: Mapping[str, Any]) -> str:
+    """Return a phrase that says whether Russia signs in bad faith; neutral if the scenarios differ in that."""
+    unmeant, *others = {float(values.get(UNMEANT, 0.0)) for values in scenarios}
+    if others:
+        return "cease-fires"
+    known = {0.0: TAKEN_HOLD, 1.0: "cease-fires that Russia signs in bad faith"}
+    return known.get(unmeant, f"cease-fires of which Russia signs {100 * unmeant:.3g}% in bad faith")
+
+
+def describe_period(days: float) -> str:
+    """Return the period that survival refers to: "a year", or the horizon in days if that is shorter."""
+    return "a year" if days >= YEAR else f"{days:g} days"
+
+
+def format_quantity(quantity: Quantity, value: float, low: float = math.nan, high: float = math.nan) -> str:
+    """Format a value with its interval, as in ``94% [92, 95]``; a dash for NaN.
+
+    A share close to 0% or 100% gets more decimals, to avoid rounding it to either.
+    """
+    if math.isnan(value):
+        return "-"
+    if not quantity.percent:
+        return estimated(value, low, high, quantity.digits)
+    return estimated(
+        value, low, high, percent_digits(value, least=quantity.digits), style=format_points, unit="%"
+    )
+
+
+def format_measure(quantity: Quantity, row: Mapping[Any, Any] | pd.Series[Any], column: str = "") -> str:
+    """Format a quantity and its interval from a table row; a dash if the row lacks it.
+
+    Parameters
+    ----------
+    column
+        The column with the value. The default is the quantity's key.
+    """
+    key = column or quantity.key
+    return format_quantity(quantity, *(float(row[key + end]) for end in ENDS)) if key in row else "-"

@@ -1,0 +1,1 @@
+"""Write tables and named numbers as text, LaTeX, JSON and spreadsheets."""

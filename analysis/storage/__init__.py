@@ -1,0 +1,1 @@
+"""Read the runs of a results folder, and store tables and figures beside them."""

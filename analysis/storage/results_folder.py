@@ -1,0 +1,344 @@
+"""Open a results folder, check that it is complete and undamaged, and read its runs."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from analysis.estimation.quantities import (
+    CHOICES,
+    COMMITMENTS_KEPT,
+    COURSES,
+    HEADLINE_COLUMNS,
+    columns_needed,
+)
+from analysis.estimation.residuals import RESIDUAL_COLUMNS as RESIDUALS
+from analysis.estimation.residuals import YEAR_RESIDUAL
+from environment.errors import BadInput, CeasefireError, FolderInUse
+from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.study import Study, stored_study
+from experiments.running.plan import PROVENANCE, STUDY_FILE
+from experiments.running.progress import say
+from experiments.running.shards import read_shard
+from experiments.storage.checksums import LedgerEntry, describe_damage, scan_ledger
+from experiments.storage.folder import read_provenance
+from experiments.storage.integrity import (
+    MOVE,
+    TORN,
+    Fault,
+    Report,
+    folder_advice,
+    folder_error,
+    inspect_folder,
+)
+from experiments.storage.layout import BASELINES, LEDGER, RUNS, UKRAINE_ACTS_RUNS, is_derived
+from experiments.storage.lock import describe_holder
+from experiments.storage.manifest import REPORT
+from experiments.storage.store import load
+from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.versioning.identity import is_reproducible
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+FIXED = ("framework", "arm", "point", "baseline", "replication", "status", "ending", "days_survived")
+"""The columns that identify a run and record how it ended."""
+CALLED = re.compile(r"tier_(\d+)\.called")
+"""The key of the clause that lists the states that a tier asks."""
+
+
+@dataclass(frozen=True)
+class ResultsFolder:
+    """An open results folder, with its study, provenance and checksums.
+
+    Parameters
+    ----------
+    study
+        The study as it was run.
+    provenance
+        The contents of provenance.json.
+    entries
+        The checksum entry of each file, by file name.
+    missing
+        Describes what is missing; empty for a complete folder.
+    changed
+        Derived files, such as tables, that have changed or are missing and are therefore not used.
+    """
+
+    folder: Path
+    study: Study
+    provenance: Mapping[str, Any]
+    entries: Mapping[str, LedgerEntry]
+    missing: str = ""
+    changed: tuple[str, ...] = ()
+
+    @property
+    def seed(self) -> int:
+        """The random seed of the sweep."""
+        return int(self.provenance["seed"])
+
+    @property
+    def sampled(self) -> bool:
+        """Whether the study's design points are a random sample rather than a grid."""
+        return getattr(self.study, "sample", None) is not None
+
+    @cached_property
+    def groups(self) -> list[dict[str, Any]]:
+        """One record per scenario: ``group``, ``arm``, ``point`` (None for monitoring only) and ``digest``."""
+        return [dict(group) for group in self.provenance["scenarios"]]
+
+    def has_intact(self, name: str) -> bool:
+        """Return whether the folder has a file as the sweep wrote it. Check this before reading a derived file."""
+        return name in self.entries and describe_damage(self.folder, self.entries[name]) is None
+
+    def describe_changed(self) -> str:
+        """Return a note on the derived files that are not used; empty if there are none."""
+        if not self.changed:
+            return ""
+        names = ", ".join(self.changed)
+        return f"The runs are intact. These files have changed or are missing, and are not used: {names}."
+
+    def baseline_of(self, point: int) -> int:
+        """Return the number of the monitoring-only scenario that a design point is compared with."""
+        group = next(group["group"] for group in self.groups if group["point"] == point)
+        shard = next(name for name in self.shards_of(None) if group_of(name) == group)
+        return int(load(self.folder, ("baseline",), {Path(shard).stem})["baseline"].iloc[0])
+
+    def shards_of(self, point: int | None) -> list[str]:
+        """Return the files with the runs of a design point and its baseline; all run files if `point` is None."""
+        names = [name for name in sorted(self.entries) if name.startswith(RUNS + "/")]
+        if point is None:
+            return names
+        controls = [group["group"] for group in self.groups if group["arm"] == OBSERVE_ONLY]
+        numbers = {group["group"] for group in self.groups if group["point"] == point}
+        numbers.add(controls[self.baseline_of(point)])
+        shared = [g for g in self.groups if g["arm"].startswith(f"{OBSERVE_ONLY}-") and g["point"] != point]
+        if shared:  # a baseline at another incentive is filed under the first design point that uses it
+            own = self.baseline_of(point)
+            numbers |= {group["group"] for group in shared if self.baseline_of(group["point"]) == own}
+        return [name for name in names if group_of(name) in numbers]
+
+    def runs(self, point: int | None = None) -> pd.DataFrame:
+        """Load the runs of a design point and its baseline, or all runs, with one row per run.
+
+        Raises
+        ------
+        CeasefireError
+            If a file of runs does not match its checksum.
+        """
+        columns = (
+            None if self.study.kind == "talks" else run_columns(self.study, "scenario", "error", "command")
+        )
+        shards = {Path(name).stem for name in self.shards_of(point)}
+        return load(self.folder, columns, shards, categories=True)
+
+    def without_partners(self, *more: str) -> pd.DataFrame | None:
+        """Return the completed runs of Ukraine alone; None if the folder has none.
+
+        They have the columns of `run_columns` and `more`, and ``points``, which lists the design points that each run
+        is paired with.
+        """
+        if self._baselines is None:  # model version 7 stored them in one file only
+            if not self.has_intact(UKRAINE_ACTS_RUNS):
+                return None
+            earlier: pd.DataFrame = read_shard(self.folder / UKRAINE_ACTS_RUNS).to_pandas(use_threads=False)
+            return earlier
+        return ukraine_alone_frame(
+            self._read_baselines(*more) if more else self._baselines, self.study, self.groups
+        )
+
+    @property
+    def failed_baselines(self) -> int:
+        """The number of failed runs of Ukraine alone."""
+        return 0 if self._baselines is None else int((self._baselines["status"] == "failed").sum())
+
+    @cached_property
+    def _baselines(self) -> pd.DataFrame | None:
+        if not any(name.startswith(BASELINES + "/") for name in self.entries):
+            return None
+        return self._read_baselines()
+
+    def _read_baselines(self, *more: str) -> pd.DataFrame:
+        varied = {*self.study.varied()}  # hundreds in a sampled study, and not needed here
+        return load(
+            self.folder,
+            [name for name in run_columns(self.study, *more) if name not in varied],
+            within=BASELINES,
+        )
+
+
+def ukraine_alone_frame(
+    runs: pd.DataFrame, study: Study, groups: Sequence[Mapping[str, Any]]
+) -> pd.DataFrame:
+    """Return the completed runs of Ukraine alone in the form of ``ukraine-acts.parquet``.
+
+    Parameters
+    ----------
+    groups
+        The scenarios of the study, as its provenance lists them.
+    """
+    own = {group["point"]: group for group in groups if "points" in group}
+    done = runs[runs["status"] == "done"]
+    labels = {
+        "scenario": done["point"].map({point: group["digest"] for point, group in own.items()}),
+        "points": done["point"].map(
+            {point: " ".join(map(str, group["points"])) for point, group in own.items()}
+        ),
+    }
+    unused = ("framework", "arm", "point", "baseline", "status", *study.varied())
+    return done.drop(columns=[*unused], errors="ignore").assign(**labels).reset_index(drop=True)
+
+
+def run_columns(study: Study, *more: str) -> tuple[str, ...]:
+    """Return the columns that a study's printed tables need, followed by `more`.
+
+    The columns of other quantities are read when they are first needed
+    (`analysis.estimation.estimate_table.EstimateTable`).
+    """
+    needed = (
+        *FIXED,
+        *HEADLINE_COLUMNS,
+        *columns_needed((COMMITMENTS_KEPT, *CHOICES, *COURSES)),
+        *columns_needed(["cost"] if study.figure.ranking else []),
+        "abrogated_by",
+        *RESIDUALS,
+        YEAR_RESIDUAL,
+        PARAMETER_SET,
+        "violence",
+        *study.varied(),
+        *study.outcomes,
+        *more,
+    )
+    return tuple(dict.fromkeys(needed))
+
+
+def tiers_of_partners(study: Study, provenance: Mapping[str, Any], point: int) -> list[int] | None:
+    """Return the numbers of the tiers that ask the partners at a design point; None if they are unknown.
+
+    The provenance records the framework of the first design point. Other frameworks are read again, unless another
+    model version made the runs, whose built-in frameworks may have had other tiers.
+    """
+    from experiments.settings.scenario import asks_partners, partner_tiers
+    from experiments.sweep import scenario_at
+
+    first, own = (_choice_of_tiers(study, each) for each in (0, point))
+    clauses = (provenance.get("first_scenario") or {}).get("framework") or {}
+    if clauses and own == first:
+        asked = {int(found[1]): states for key, states in clauses.items() if (found := CALLED.fullmatch(key))}
+        return sorted(number for number, states in asked.items() if asks_partners(states))
+    if not is_reproducible(provenance):
+        return None
+    try:
+        return partner_tiers(scenario_at(study, point).framework)
+    except BadInput:  # for example, a custom agent's file is no longer there
+        return None
+
+
+def _choice_of_tiers(study: Study, point: int) -> tuple[str, dict[str, Any]]:
+    """Return the framework of a design point, with the settings that change whom its tiers ask."""
+    framework, settings = study.settings_at(study.rows()[point])
+    return framework, {key: value for key, value in settings.items() if key.endswith(".called")}
+
+
+def group_of(name: str) -> int:
+    """Return the number of the scenario whose runs a shard file contains, given the file's name."""
+    return int(Path(name).stem.partition("-")[0])
+
+
+def open_results(
+    folder: Path, partial: bool | None = None, *, runs_alone: bool = False, strict: bool = False
+) -> ResultsFolder:
+    """Verify a results folder and return it as a `ResultsFolder`.
+
+    Parameters
+    ----------
+    partial
+        Whether to accept an unfinished sweep. None also refuses it, but without suggesting ``--partial``.
+    runs_alone
+        Whether to accept a folder with all its runs but no tables, as `experiments.sweep.run_sweep` writes it.
+    strict
+        Whether to refuse a folder whose derived files have changed. By default they are named on standard error and
+        not used.
+
+    Raises
+    ------
+    BadInput
+        If it is not a results folder, or no run is stored.
+    FolderInUse
+        If a sweep is writing into it.
+    CeasefireError
+        If a required file is damaged, or the sweep is unfinished.
+    """
+    report = inspect_folder(folder)
+    if report.being_written:
+        raise FolderInUse(describe_holder(folder))
+    faults = [fault for fault in report.faults if _matters(fault)]
+    # In model version 7 this file had the only runs of Ukraine alone. Beside baselines/ it is a copy.
+    copies = {UKRAINE_ACTS_RUNS} if (folder / BASELINES).is_dir() else set()
+    needed = [fault for fault in faults if not is_derived(fault.file) and fault.file not in copies]
+    _refuse_damage(folder, faults if strict else needed)
+    stored = open_unchecked(folder, _describe_missing(folder, report, partial, runs_alone))
+    stored = replace(stored, changed=tuple(fault.file for fault in faults))
+    if stored.changed:
+        say(f"{folder}: {stored.describe_changed()}")
+    return stored
+
+
+def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
+    """Open a results folder without verifying all its files. Runs are still verified when they are read.
+
+    Raises
+    ------
+    BadInput
+        If it is not a results folder, or no run is stored.
+    CeasefireError
+        If its study or its provenance cannot be read.
+    """
+    entries = scan_ledger(folder).entries
+    if not any(name.startswith(RUNS + "/") for name in entries):
+        raise folder_error(folder, "a results folder with at least one complete file of runs")
+    for name in (STUDY_FILE, PROVENANCE):
+        fault = describe_damage(folder, entries[name]) if name in entries else "has no recorded checksum"
+        if fault:
+            repair = folder_advice(folder).repair(name if name in entries else LEDGER)
+            raise CeasefireError(f"{folder / name} {fault}. What to do: {repair}")
+    provenance = read_provenance(folder)
+    if provenance is None:
+        raise CeasefireError(f"{folder / PROVENANCE} does not identify the sweep that wrote this folder")
+    return ResultsFolder(folder, stored_study(folder), provenance, entries, missing)
+
+
+def _refuse_damage(folder: Path, faults: list[Fault]) -> None:
+    """Raise an error that names the first fault, if there is one."""
+    if faults:
+        first = faults[0]
+        more = f" (and {len(faults) - 1} more faults)" if len(faults) > 1 else ""
+        raise CeasefireError(
+            f"{folder} is damaged: {first.file} {first.what}{more}. What to do: {first.do}; "
+            "`ceasefire verify` lists every fault"
+        )
+
+
+def _describe_missing(folder: Path, report: Report, partial: bool | None, runs_alone: bool) -> str:
+    """Return how far an unfinished sweep got, or raise an error if it may not be read; empty for a finished one."""
+    if report.finished or (runs_alone and report.shards == report.expected):
+        return ""
+    of = "an unknown number" if report.expected is None else str(report.expected)
+    progress = f"{report.shards} of {of} shards are stored"
+    if not partial:
+        advice = folder_advice(folder)
+        or_else = "" if partial is None else f", or {advice.report(partial=True)} to report the stored runs"
+        raise CeasefireError(f"{folder} is incomplete: {progress}. What to do: {advice.finish()}{or_else}")
+    return progress
+
+
+def _matters(fault: Fault) -> bool:
+    """Return whether a fault concerns a file of the sweep, rather than its report or a file that was added.
+
+    A truncated last line of the checksum file does not count, because the file that it named has a fault of its own.
+    """
+    return fault.do != MOVE and fault.what != TORN and fault.file.partition("/")[0] != REPORT

@@ -1,0 +1,48 @@
+"""Read the runs of a finished sweep and store tables beside them, for every kind of study."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from pathlib import Path
+
+import pandas as pd
+
+from analysis.effects.study_tables import append_columns
+from analysis.formats.point_columns import with_parameters
+from analysis.formats.table_files import csv_text
+from environment.errors import RunFailed
+from experiments.designs.study import Study
+from experiments.storage.folder import store_file
+from experiments.storage.layout import BASELINES
+from experiments.storage.store import load
+
+
+def store_table(
+    folder: Path, name: str, table: pd.DataFrame, study: Study, more: pd.DataFrame | None = None
+) -> None:
+    """Store a table of design points as CSV, adding a column per swept parameter and the columns of `more`."""
+    table = with_parameters(table, study)
+    store_file(folder, name, csv_text(table if more is None else append_columns(table, more)).encode())
+
+
+def stored_runs(folder: Path, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
+    """Return the runs of a results folder and the number that failed. Raise `RunFailed` if all did."""
+    runs = load(folder, None if columns is None else tuple(dict.fromkeys(columns)), categories=True)
+    failed = int((runs["status"] == "failed").sum())
+    refuse_all_failed(folder, failed, len(runs))
+    return runs, failed
+
+
+def refuse_all_failed(folder: Path, failed: int, runs: int) -> None:
+    """Raise `RunFailed`, with the first error, if all runs of a folder have failed."""
+    if failed == runs:
+        raise RunFailed(f"all {failed} runs failed, so there is nothing to compare. {first_failure(folder)}")
+
+
+def first_failure(folder: Path) -> str:
+    """Return a message with the error of the first failed run and the command that replays it."""
+    runs = load(folder, ("status", "error", "command"))
+    if not (runs["status"] == "failed").any():
+        runs = load(folder, ("status", "error", "command"), within=BASELINES)
+    row = runs[runs["status"] == "failed"].iloc[0]
+    return f"First failed run: {row['error']}\n  {row['command']}"

@@ -1,0 +1,1 @@
+"""Read and check studies, and expand them into design points, arms and shards."""

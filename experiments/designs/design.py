@@ -1,0 +1,483 @@
+"""Expand a study into its design: the design points, arms and shards to simulate.
+
+Every design point is run with common random numbers under the full framework (A3) and two baselines: monitoring only
+(observe-only, A0) and Ukraine alone. A study may add nested arms, in which the response affects only the decision to
+start a violation (A1) or also the decision to continue it (A2). Points with the same baseline share its runs.
+
+A shard is a batch of runs that is stored as one file. The division into shards depends only on the design, never on the
+number of workers or on the engine.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from itertools import chain
+from typing import TYPE_CHECKING, Any
+
+from environment.errors import BadInput, CeasefireError
+from environment.framework_names import OBSERVE_ONLY as OBSERVE_ONLY
+from environment.framework_names import UKRAINE_ACTS
+from environment.platforms import shell_join
+from experiments.designs.sampling import OVER_SETS, check_digest
+from experiments.designs.study import NESTED, Study, Value
+from experiments.designs.study_faults import locate_errors
+from experiments.running.progress import if_long
+from experiments.settings import what_ifs
+from experiments.uncertainty.parameter_sets import calibrated_digest
+from experiments.versioning.identity import version_of
+
+if TYPE_CHECKING:
+    from experiments.settings.scenario import Scenario
+
+SHARD_RUNS = 2000  # most runs per shard; changing this or FIRST_ROUND changes the stored files
+FIRST_ROUND = 200  # replications in the first round of a sweep that stops by precision
+MOST_KEPT = 400  # design points whose scenarios stay in memory, at some 65 kB each
+MOST_WITH_UKRAINE_ALONE = 400  # points of a grid up to which the baseline of Ukraine alone is run
+FULL = "full"
+"""Name of the arm with the full framework."""
+OWN_ARMS = (OBSERVE_ONLY, *NESTED, UKRAINE_ACTS)
+"""The arms that use the study's own incentive to attack. They give the main result, so they are run first."""
+FRAMEWORK = "framework."  # prefix of the settings that change the framework
+
+type Resolver = Callable[..., Scenario]
+type Stripper = Callable[[Scenario], Scenario]
+
+
+class Recipe:
+    """A validated scenario and its digest. To save memory, the scenario can be rebuilt on demand instead of cached.
+
+    Parameters
+    ----------
+    calibrated
+        Whether its runs draw calibrated parameter sets. The digest then covers the sets too.
+    """
+
+    __slots__ = ("_kept", "_make", "calibrated", "digest", "model_version")
+
+    def __init__(self, make: Callable[[], Scenario], keep: bool, calibrated: bool = False) -> None:
+        scenario = make()
+        self.calibrated = calibrated and _is_model_scenario(scenario)
+        self.model_version = version_of(scenario)
+        self._make, self._kept, self.digest = make, scenario if keep else None, self._digest(scenario)
+
+    def scenario(self) -> Scenario:
+        """Return the scenario; raise `CeasefireError` if one of its files has changed since it was validated."""
+        if self._kept is not None:
+            return self._kept
+        scenario = self._make()
+        if self._digest(scenario) != self.digest:
+            raise CeasefireError("a framework or scenario file has changed since the study was checked")
+        return scenario
+
+    def _digest(self, scenario: Scenario) -> str:
+        return calibrated_digest(scenario) if self.calibrated else scenario.digest()
+
+
+def _is_model_scenario(scenario: object) -> bool:
+    """Return whether a scenario is of this model. A caller's own `resolve` may return any other kind."""
+    return hasattr(scenario, "parameter_set")
+
+
+@dataclass(frozen=True)
+class Point:
+    """A design point: its parameter values, its scenario, and the number of its monitoring-only baseline."""
+
+    index: int
+    values: dict[str, Value]
+    recipe: Recipe
+    baseline: int
+
+    @property
+    def scenario(self) -> Scenario:
+        """The point's scenario under the full framework."""
+        return self.recipe.scenario()
+
+
+@dataclass(frozen=True, eq=False)
+class Group:
+    """All replications of one scenario: one arm of a design point, or a baseline that several points share.
+
+    Parameters
+    ----------
+    point
+        Index of the design point; None for observe-only, which points may share.
+    baseline
+        Number of the observe-only group that these runs are paired with.
+    values
+        Values of the varied parameters. A baseline omits those that apply only to the framework.
+    framework, settings
+        The framework's name or file, and the settings, from which the scenario was resolved.
+    first
+        Number of the first replication. It is above 0 only in sampled studies, whose rows use separate random numbers.
+    points
+        For the baseline of Ukraine alone, all design points that are compared with it; `point` is the first of them.
+    """
+
+    index: int
+    arm: str
+    point: int | None
+    baseline: int
+    values: dict[str, Value]
+    framework: str
+    settings: dict[str, Any]
+    recipe: Recipe
+    first: int = 0
+    points: tuple[int, ...] = ()
+
+    @property
+    def scenario(self) -> Scenario:
+        """The scenario that this group simulates."""
+        return self.recipe.scenario()
+
+    def serves(self, points: Sequence[Point]) -> bool:
+        """Return whether any of these design points needs this group's runs."""
+        if self.arm.startswith(OBSERVE_ONLY):
+            return any(point.baseline == self.baseline for point in points)
+        return any(point.index in (self.point, *self.points) for point in points)
+
+
+@dataclass(frozen=True)
+class Shard:
+    """Consecutive replications of one group, stored as one file."""
+
+    group: Group
+    first: int
+    count: int
+
+    @property
+    def name(self) -> str:
+        """Name of the shard; names sort in the order of the design."""
+        return shard_name(self.group.index, self.group.arm, self.first)
+
+
+@dataclass(frozen=True)
+class _Scenarios(Sequence["Scenario"]):
+    points: list[Point]
+
+    def __len__(self) -> int:
+        return len(self.points)
+
+    def __getitem__(self, at: int | slice) -> Any:
+        return _Scenarios(self.points[at]) if isinstance(at, slice) else self.points[at].scenario
+
+
+@dataclass(frozen=True)
+class Design:
+    """A study resolved into scenarios."""
+
+    study: Study
+    points: list[Point]
+    groups: list[Group]
+
+    @property
+    def scenarios(self) -> Sequence[Scenario]:
+        """The scenario of each design point, prepared when it is asked for."""
+        return _Scenarios(self.points)
+
+    def rounds(self) -> Iterator[Iterator[Shard]]:
+        """Yield the shards of each round. A sweep with a target precision may stop after any round.
+
+        Without a target precision there is one round, ordered by group. Otherwise each round adds the same number of
+        replications to every group, and interleaves the groups' shards.
+        """
+        groups = sorted(self.groups, key=lambda group: group.arm not in OWN_ARMS)
+        for bounds in round_bounds(self.study):
+            if self.study.precision is None:
+                yield (
+                    Shard(group, group.first + first, count)
+                    for group in groups
+                    for first, count in pieces(*bounds)
+                )
+            else:
+                yield (Shard(group, *piece) for piece in pieces(*bounds) for group in groups)
+
+    def shards(self) -> Iterator[Shard]:
+        """Iterate over the shards of all rounds, in the order in which they are run."""
+        return chain.from_iterable(self.rounds())
+
+    def size(self) -> int:
+        """Return the total number of runs, which is an upper bound if the study has a target precision."""
+        return len(self.groups) * self.study.runs
+
+
+def shard_name(group: int, arm: str, first: int) -> str:
+    """Return the name of a shard, built from its group, arm and first replication."""
+    return f"{group:06d}-{arm}-{first:08d}"
+
+
+def round_bounds(study: Study) -> Iterator[tuple[int, int]]:
+    """Yield the half-open range of replications in each round of a sweep.
+
+    Without a target precision there is one round. Otherwise rounds end at 200, 300, 400, 600, 800, 1200, ...
+    replications. The number of runs only truncates the last round, so extending a sweep keeps its shard boundaries.
+    """
+    if study.precision is None:
+        yield 0, study.runs
+        return
+    first, last, share = 0, FIRST_ROUND, 2
+    while first < study.runs:
+        yield first, min(last, study.runs)
+        first, last, share = last, last + last // share, 5 - share
+
+
+def pieces(first: int, last: int) -> list[tuple[int, int]]:
+    """Split a range of replications into shards, and return the first replication and size of each."""
+    return [(start, min(SHARD_RUNS, last - start)) for start in range(first, last, SHARD_RUNS)]
+
+
+def build_design(study: Study, resolve: Resolver, without_response: Stripper | None = None) -> Design:
+    """Resolve and validate every scenario of a study, and return its design.
+
+    Parameters
+    ----------
+    resolve
+        `experiments.settings.scenario.resolve`, or a function with the same signature.
+    without_response
+        Function that derives the monitoring-only baseline from a point's scenario, normally
+        `experiments.settings.scenario.without_response`. If it is omitted, or if the study asks for this, the baseline
+        is the unmodified built-in framework observe-only.
+
+    Raises
+    ------
+    BadInput
+        If a setting is invalid, or if a stored study's sample no longer gives the same points.
+    """
+    if study.sample:
+        check_digest(study.sample, study.model_version())
+    resolve = from_files(study, resolve)
+    own_clauses = (
+        study.comparison == "same-monitoring" or without_response is None or _share_baselines(study, resolve)
+    )
+    strip = None if study.comparison == OBSERVE_ONLY else without_response
+    if strip and not own_clauses:
+        strip = partial(_with_monitoring_of_plan, strip)
+    controls = _Baselines(study, resolve, strip)
+    points: list[Point] = []
+    groups: list[Group] = []
+    baselines: dict[tuple[str, int], int] = {}
+    for index, values in enumerate(if_long(study.rows(), "checking design points", "point")):
+        first = study.first_replication(index)
+        with locate_errors(study, index, values):
+            framework, settings = study.settings_at(values)
+            control, own_settings = controls.for_framework(framework, settings)
+            arms = [
+                (arm, settings if arm == "full" else {**settings, "ladder.arm": arm})
+                for arm in _nested_arms(study)
+            ]
+            scenarios = [_recipe(study, resolve, framework, own) for _, own in arms]
+        name = control.digest, first
+        number = baselines.get(name)
+        if number is None:
+            number = baselines[name] = len(baselines)
+            shared = {key: value for key, value in values.items() if own_settings.get(key) == value}
+            place = len(groups)
+            groups.append(
+                Group(place, OBSERVE_ONLY, None, number, shared, OBSERVE_ONLY, own_settings, control, first)
+            )
+        for (arm, own), scenario in zip(arms, scenarios, strict=True):
+            groups.append(Group(len(groups), arm, index, number, values, framework, own, scenario, first))
+        points.append(Point(index, values, groups[-1].recipe, number))
+    _check_one_version(study, points)
+    for violator in study.further_violators():
+        groups += _incentive_groups(study, violator, points, controls, resolve, len(groups))
+    if without_response and has_ukraine_alone(study) and _is_model_scenario(points[0].scenario):
+        groups += _ukraine_alone_groups(study, points, resolve, own_clauses, len(groups))
+    return Design(study, points, groups)
+
+
+def _check_one_version(study: Study, points: list[Point]) -> None:
+    """Raise `BadInput` unless all design points, and the sample that gave them, are of one model version."""
+    versions = {point.recipe.model_version for point in points}
+    if len(versions | {study.model_version()} if study.sample else versions) > 1:
+        allowed = (
+            "one version in the study's [settings], because a results folder holds runs of one model version"
+        )
+        raise BadInput("model_version", "several versions", allowed)
+
+
+def _recipe(study: Study, resolve: Resolver, framework: str, settings: dict[str, Any]) -> Recipe:
+    make = partial(resolve, framework, study.scenario, settings, study.days)
+    return Recipe(make, study.size() <= MOST_KEPT, calibrated=not study.fixed_parameters)
+
+
+def has_ukraine_alone(study: Study) -> bool:
+    """Return whether a study is run with the baseline of Ukraine alone. Sensitivity designs and huge grids are not."""
+    over_sets = study.sample is None or study.sample.method in OVER_SETS
+    return study.kind == "ceasefire" and over_sets and len(study.grid()) <= MOST_WITH_UKRAINE_ALONE
+
+
+def _share_baselines(study: Study, resolve: Resolver) -> bool:
+    """Return whether the frameworks of a study all have tiers, and the same monitoring and action by Ukraine."""
+    from experiments.settings.scenario import has_same_baselines
+
+    first: dict[str, Scenario] = {}
+    for values in study.grid():
+        framework, settings = study.settings_at(values)
+        if framework not in first:
+            with locate_errors(study, 0, values):
+                first[framework] = resolve(framework, study.scenario, settings, study.days)
+    return not all(map(_is_model_scenario, first.values())) or has_same_baselines([*first.values()])
+
+
+def _with_monitoring_of_plan(strip: Stripper, scenario: Scenario) -> Scenario:
+    from experiments.settings.scenario import without_partners
+
+    return strip(replace(scenario, framework=without_partners(scenario, own_clauses=False).framework))
+
+
+def _ukraine_alone_groups(
+    study: Study, points: list[Point], resolve: Resolver, own_clauses: bool, place: int
+) -> list[Group]:
+    """Return the groups in which Ukraine acts and no partner is bound. Points with the same scenario share one."""
+    from experiments.settings.scenario import settings_without_partners
+
+    groups: dict[tuple[str, int], Group] = {}
+    for point in if_long(points, "checking design points (Ukraine alone)", "point"):
+        given = study.settings_at(point.values)[1]
+        settings = settings_without_partners(point.scenario, given, own_clauses)
+        recipe, first = _recipe(study, resolve, UKRAINE_ACTS, settings), study.first_replication(point.index)
+        shared = {key: value for key, value in point.values.items() if settings.get(key) == value}
+        group = groups.get((recipe.digest, first)) or Group(
+            place + len(groups),
+            UKRAINE_ACTS,
+            point.index,
+            point.baseline,
+            shared,
+            UKRAINE_ACTS,
+            settings,
+            recipe,
+            first,
+        )
+        groups[recipe.digest, first] = replace(group, points=(*group.points, point.index))
+    return [*groups.values()]
+
+
+def from_files(study: Study, resolve: Resolver) -> Resolver:
+    """Wrap `resolve` so that it uses the study's embedded copies of framework and scenario files."""
+    if not study.files:
+        return resolve
+
+    def resolved(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Scenario:
+        source, patch = (study.files.get(name, name) for name in (framework, scenario))
+        return resolve(framework=source, scenario=patch, settings=settings, days=days)
+
+    return resolved
+
+
+def typed_arm(arm: str, violator: str) -> str:
+    """Return the name of an arm that is run with another incentive to attack, such as ``full-strongly``."""
+    return f"{arm}-{violator}"
+
+
+def _incentive_groups(
+    study: Study, violator: str, points: list[Point], controls: _Baselines, resolve: Resolver, place: int
+) -> Iterator[Group]:
+    """Yield the monitoring-only and full-framework groups of all points for another incentive to attack.
+
+    A shared baseline is assigned to the first point that uses it, so that every run has a point and a baseline.
+    """
+    shared: set[str] = set()
+    for point in if_long(points, f"checking design points (violator={violator})", "point"):
+        framework, settings = study.settings_at(point.values)
+        own = {**settings, "violator": violator}
+        control, own_settings = controls.for_framework(framework, own)
+        arms = [(typed_arm("full", violator), framework, own, _recipe(study, resolve, framework, own))]
+        if control.digest not in shared:
+            shared.add(control.digest)
+            arms.insert(0, (typed_arm(OBSERVE_ONLY, violator), OBSERVE_ONLY, own_settings, control))
+        for arm, name, set_to, scenario in arms:
+            yield Group(place, arm, point.index, point.baseline, point.values, name, set_to, scenario)
+            place += 1
+
+
+class _Baselines:
+    """Builds and caches monitoring-only baselines, each expressed as settings of the framework observe-only."""
+
+    def __init__(self, study: Study, resolve: Resolver, strip: Stripper | None) -> None:
+        self._study, self._resolve, self._strip = study, resolve, strip
+        self._known: dict[str, tuple[Recipe, dict[str, Any]]] = {}
+        self._clauses: dict[str, dict[str, Any]] = {}
+
+    def for_framework(self, framework: str, settings: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
+        """Return the monitoring-only baseline of a framework with these settings, and the baseline's settings."""
+        shared = {
+            key: value for key, value in what_ifs.for_baseline(settings).items() if not self._dropped(key)
+        }
+        name = repr((framework if self._strip else "", shared))
+        if name not in self._known:
+            self._known[name] = self._make(framework, shared)
+        return self._known[name]
+
+    def _make(self, framework: str, shared: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
+        plain = {key: value for key, value in shared.items() if not key.startswith(FRAMEWORK)}
+        if self._strip is None:
+            return self._control(plain)
+        name = repr((framework, [pair for pair in shared.items() if pair[0] not in plain]))
+        if name in self._clauses:  # the clauses depend only on the framework.* settings
+            clauses = self._clauses[name]
+            return self._control(plain | clauses)
+        control = self._at(OBSERVE_ONLY, plain)
+        expected = self._strip(self._at(framework, shared))
+        here, target = control.canonical()["framework"], expected.canonical()["framework"]
+        clauses = {
+            FRAMEWORK + key: target[key] for key in target if key != "name" and target[key] != here.get(key)
+        }
+        control = self._at(OBSERVE_ONLY, {**plain, **clauses})
+        if control.digest() != expected.digest():
+            raise CeasefireError(
+                f"the monitoring-only baseline of {framework!r} cannot be expressed as settings"
+            )
+        if getattr(expected, "ranged", None):
+            from experiments.settings.scenario import inherited_ranges
+
+            clauses |= inherited_ranges(expected)
+        self._clauses[name] = clauses
+        return self._control(plain | clauses)
+
+    def _control(self, settings: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
+        return _recipe(self._study, self._resolve, OBSERVE_ONLY, settings), settings
+
+    def _at(self, framework: str, settings: dict[str, Any]) -> Scenario:
+        study = self._study
+        return self._resolve(framework=framework, scenario=study.scenario, settings=settings, days=study.days)
+
+    def _dropped(self, key: str) -> bool:
+        names = (name.rstrip(".") for name in self._study.framework_settings)
+        return any(key == name or key.startswith(name + ".") for name in names)
+
+
+def replay(study: Study, group: Group, seed: int) -> str:
+    """Return the shell command that reproduces a run of a group, without the final ``--replication K``."""
+    return run_again(study, group.framework, group.settings, seed)
+
+
+def run_again(study: Study, framework: str, settings: Mapping[str, Any], seed: int) -> str:
+    """Return the shell command that reproduces runs of a framework with these settings, without validating them."""
+    if study.kind == "talks":
+        parts = ["ceasefire", "talks", "--scenario", study.scenario]
+        parts += ["--without-guarantees"] if framework == OBSERVE_ONLY else []
+    else:
+        parts = ["ceasefire", "run", "--framework", framework, "--scenario", study.scenario]
+    if study.days is not None:
+        parts += ["--days", repr(study.days).removesuffix(".0")]
+    for key, value in settings.items():
+        parts += ["--set", f"{key}={option_value(value)}"]
+    if study.fixed_parameters and study.kind != "talks":
+        parts.append("--fixed-parameters")
+    return shell_join([*parts, "--seed", str(seed)])
+
+
+def _nested_arms(study: Study) -> list[str]:
+    """Return the study's nested arms in order, ending with the full framework."""
+    return [arm for arm in NESTED if arm in study.arms]
+
+
+def option_value(value: Any) -> str:
+    """Return the value of a setting as ``--set`` reads it."""
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if isinstance(value, list | tuple):
+        return "[" + ",".join(option_value(item) for item in value) + "]"
+    return value if isinstance(value, str) else repr(value)

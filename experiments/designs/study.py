@@ -1,0 +1,330 @@
+"""Read and validate studies. A study is a TOML file with a question, a design and the outcomes to measure.
+
+`load_study` reads a built-in study or a user's file, and `parse_study` validates a mapping.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from types import MappingProxyType
+from typing import Any
+
+from pydantic import ValidationError
+from pydantic_core import ErrorDetails
+
+from environment.errors import BadInput, nearest, notice
+from environment.plain_values import plain_arguments, plain_settings
+from environment.sourced import NOTHING
+from environment.spellings import as_kind, as_name, meant, one_value_each, same_value
+from environment.toml_files import is_toml, read_toml
+from environment.user_files import user_path
+from experiments.designs.sampling import Sample, read_sample, with_ranges_of
+from experiments.designs.study_checks import check_names, check_study, horizon_key
+from experiments.designs.study_files import (
+    with_files,
+)
+from experiments.designs.study_model import (
+    DEFAULT_SEED,
+    FRAMEWORK_SETTINGS,
+    LITERALS,
+    NESTED,
+    NUMBERS,
+    PATTERNS,
+    Figure,
+    Mark,
+    Study,
+    Value,
+    Violator,
+)
+from experiments.designs.study_toml import ALLOWED, commas_noticed, read_study_toml
+from experiments.settings.keys import overridden, unquote_number
+from experiments.settings.plain_names import stored_fields
+from experiments.versioning.earlier_versions import selected_version
+
+__all__ = [
+    "DEFAULT_SEED",
+    "FRAMEWORK_SETTINGS",
+    "NESTED",
+    "Study",
+    "Value",
+    "Violator",
+    "load_study",
+    "override",
+    "parse_study",
+]
+
+SHIPPED = Path(__file__).parents[1] / "studies"
+SPELLED_OUT = {
+    "kind",
+    "scenario",
+    "runs",
+    "seed",
+    "arms",
+    "outcomes",
+    "comparison",
+    "framework_settings",
+    "settings",
+}
+"""Keys by which the study.toml of a results folder is recognised: it spells out every default."""
+
+
+def shipped_studies() -> list[str]:
+    """Return the names of the built-in studies."""
+    return sorted(path.stem for path in SHIPPED.glob("*.toml"))
+
+
+def load_study(source: str | Path) -> Study:
+    """Load a built-in study by name or a study from a TOML file, embedding the files that it refers to.
+
+    Raises
+    ------
+    BadInput
+        If the name is unknown, or the file is unreadable or invalid.
+    """
+    if str(source) in shipped_studies():
+        return parse_study(read_toml(SHIPPED / f"{source}.toml"), str(source))
+    path = user_path(source, "study")
+    if not is_toml(path):
+        allowed = f"a TOML file or one of {', '.join(shipped_studies())}"
+        raise BadInput("study", str(source), allowed, nearest=nearest(str(source), shipped_studies()))
+    raw = {"name": name_of(path), **read_study_toml(path, str(source))}
+    if raw.keys() >= SPELLED_OUT and "fixed_parameters" not in raw:
+        notice(
+            f"{source} was stored by model version 7 or earlier, so it is run with fixed_parameters = true"
+        )
+        raw["fixed_parameters"] = True
+    with commas_noticed(path, str(source)):
+        study = parse_study(raw, str(source))
+    check_names(study, str(source))
+    return with_files(study, path.parent)
+
+
+def stored_study(folder: Path) -> Study:
+    """Read the study of a results folder, without opening the files that it names."""
+    earlier = {"fixed_parameters": True}  # model version 7 and earlier had no other kind of run
+    return parse_study(earlier | read_toml(folder / "study.toml", "study.toml"), "study.toml")
+
+
+def name_of(path: Path) -> str:
+    """Derive a valid study name from a file name."""
+    return re.sub("[^a-z0-9]+", "-", path.stem.lower()).strip("-")[:64] or "study"
+
+
+@plain_arguments
+def parse_study(raw: Mapping[str, Any], where: str) -> Study:
+    """Validate the fields of a study and return it with all defaults filled in.
+
+    Parameters
+    ----------
+    raw
+        The content of the file. ``frameworks = [...]`` is short for a parameter ``framework``. Every key but
+        the design (`parameters`, `points`, `named` or `sample`) may be left out. Arrays and Series may stand for
+        lists, and a DataFrame for `points`.
+    where
+        File or option that the values came from, for the message.
+
+    Raises
+    ------
+    BadInput
+        If a field is invalid. Its attribute ``others`` lists any further errors.
+    """
+    _check_keys(raw, (), where)
+    plain = dict(raw)
+    for key in ("settings", "parameters"):
+        if isinstance(plain.get(key), Mapping):
+            plain[key] = flatten(plain[key])
+    if isinstance(plain.get("named"), Mapping):
+        _expand_named(plain)
+    if isinstance(plain.get("together"), Mapping):
+        _expand_together(plain)
+    if isinstance(plain.get("sample"), Mapping):
+        table = dict(plain["sample"])
+        if isinstance(table.get("keys"), Mapping):
+            table["keys"] = flatten(table["keys"])
+        settings = plain["settings"] if isinstance(plain.get("settings"), Mapping) else {}
+        plain["sample"] = read_sample(table, where, selected_version(settings, where))
+    if isinstance(plain.get("points"), list):
+        plain["points"] = [flatten(p) if isinstance(p, Mapping) else p for p in plain["points"]]
+    if "frameworks" in plain:
+        if "framework" in plain:
+            raise BadInput("frameworks", plain["frameworks"], "not together with 'framework'", where=where)
+        others = plain.get("parameters", {})
+        if isinstance(others, Mapping):
+            plain["parameters"] = {"framework": plain.pop("frameworks"), **others}
+    plain = stored_fields(_without_quotes(plain), where)
+    plain.setdefault("title", plain.get("name", "study"))
+    plain.setdefault("question", default_question(plain))
+    try:
+        study = Study.model_validate(plain)
+    except ValidationError as error:
+        raise _faults(error, where) from None
+    check_study(study, where)
+    if study.sample or study.kind == "talks":
+        return study.model_copy(update={"fixed_parameters": True})
+    return study
+
+
+def override(study: Study, where: str, **changes: Any) -> Study:
+    """Return a validated copy of a study with some fields replaced. Settings are merged with the existing ones.
+
+    Parameters
+    ----------
+    where
+        Where the changes came from, for the message, e.g. ``command line``.
+    changes
+        New values by field name; None keeps a field. Giving ``runs`` or ``sample`` removes the target precision.
+    """
+    fields = {key: value for key, value in changes.items() if value is not None}
+    given, horizon = flatten(plain_settings(fields.get("settings"))), horizon_key(study)
+    fields["settings"] = settings = overridden(study.settings, given)
+    own = study.model_dump(exclude_none=True, mode="json")
+    if horizon in settings and "days" in fields and not same_value(settings[horizon], fields["days"]):
+        del settings[horizon]
+    elif horizon in given and not same_value(given[horizon], study.days):
+        own.pop("days", None)
+    if study.sample and not study.model_version() and (version := selected_version(given, where)):
+        own["sample"]["keys"] = with_ranges_of(version, study.sample.keys)
+    if {"runs", "sample"} & fields.keys():
+        own.pop("precision", None)
+    return parse_study({**own, **fields}, where)
+
+
+def flatten(table: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
+    """Flatten nested tables into one dictionary with dotted keys. TOML nests dotted keys unless they are quoted."""
+    pairs: list[tuple[str, Any]] = []
+    for key, value in table.items():
+        name = f"{prefix}{key}"
+        pairs += flatten(value, f"{name}.").items() if isinstance(value, Mapping) else [(name, value)]
+    return one_value_each(pairs)
+
+
+def _check_keys(values: Any, path: tuple[str, ...], where: str) -> None:
+    """Raise `BadInput` if a key contains a line break, which would garble later error messages."""
+    listed = enumerate(values) if isinstance(values, list) else ()
+    for key, inner in values.items() if isinstance(values, Mapping) else listed:
+        if {"\n", "\r"} & {*str(key)}:
+            raise BadInput(".".join(path) or "study", key, "a key without a line break", where=where)
+        _check_keys(inner, (*path, str(key)), where)
+
+
+def _expand_named(plain: dict[str, Any]) -> None:
+    """Flatten the ``[named]`` tables in place, and vary all their values unless ``parameters`` selects some."""
+    named = {
+        key: {name: flatten(kept) if isinstance(kept, Mapping) else kept for name, kept in names.items()}
+        if isinstance(names, Mapping)
+        else names
+        for key, names in plain["named"].items()
+    }
+    listed = plain.get("parameters", {})
+    if isinstance(listed, Mapping) and not plain.get("points"):
+        every = {k: list(names) for k, names in named.items() if isinstance(names, Mapping) and names}
+        plain["parameters"] = {**listed, **{k: names for k, names in every.items() if k not in listed}}
+    plain["named"] = named
+
+
+def _expand_together(plain: dict[str, Any]) -> None:
+    """Flatten the ``[together]`` tables in place, and vary all their values unless ``parameters`` selects some."""
+    plain["together"] = together = {
+        name: flatten(lists) if isinstance(lists, Mapping) else lists
+        for name, lists in plain["together"].items()
+    }
+    listed = plain.get("parameters", {})
+    if isinstance(listed, Mapping) and not plain.get("points"):
+        every = {k: next(iter(v.values())) for k, v in together.items() if isinstance(v, Mapping) and v}
+        plain["parameters"] = {
+            **listed,
+            **{key: values for key, values in every.items() if key not in listed},
+        }
+
+
+def _without_quotes(plain: dict[str, Any]) -> dict[str, Any]:
+    """Return a study's fields with quoted numbers, as from a command line or spreadsheet, converted to numbers."""
+    fields = {key: as_kind(NUMBERS[key], value) if key in NUMBERS else value for key, value in plain.items()}
+    if isinstance(plain.get("settings"), Mapping):
+        fields["settings"] = {key: unquote_number(key, value) for key, value in plain["settings"].items()}
+    if isinstance(plain.get("parameters"), Mapping):
+        first = {
+            name: next(iter(lists), name)
+            for name, lists in (plain.get("together") or {}).items()
+            if isinstance(lists, Mapping)
+        }
+        fields["parameters"] = _numbers(plain["parameters"], first)
+    if isinstance(plain.get("together"), Mapping):
+        fields["together"] = {
+            name: _numbers(lists) if isinstance(lists, Mapping) else lists
+            for name, lists in plain["together"].items()
+        }
+    if isinstance(plain.get("points"), list | tuple):
+        fields["points"] = [
+            {key: unquote_number(key, value) for key, value in point.items()}
+            if isinstance(point, Mapping)
+            else point
+            for point in plain["points"]
+        ]
+    return fields
+
+
+def _numbers(lists: Mapping[str, Any], known: Mapping[str, str] = MappingProxyType({})) -> dict[str, Any]:
+    """Convert quoted numbers in lists of values. `known` maps group names to the key that gives their type."""
+    return {
+        key: [unquote_number(known.get(key, key), value) for value in values]
+        if isinstance(values, list | tuple)
+        else values
+        for key, values in lists.items()
+    }
+
+
+def default_question(plain: Mapping[str, Any]) -> str:
+    """Generate a default question from the parameters that a study varies."""
+    listed, points = plain.get("parameters"), plain.get("points")
+    varied = listed or (points[0] if isinstance(points, list) and points else None)
+    names = ", ".join(map(str, varied)) if isinstance(varied, Mapping) else "the sampled parameters"
+    what = (
+        "the deterrence effect"
+        if plain.get("sample") or plain.get("kind") == "talks"
+        else "cease-fire survival"
+    )
+    return f"How does {what} depend on {names}?"[:4000]
+
+
+def _faults(error: ValidationError, where: str) -> BadInput:
+    """Convert a pydantic validation error into one `BadInput` that lists all the problems."""
+    first, *others = [_fault(each, where) for each in error.errors(include_url=False)]
+    return BadInput(
+        first.field, first.received, first.allowed, where=where, nearest=first.nearest, others=others
+    )
+
+
+def _fault(fault: ErrorDetails, where: str) -> BadInput:
+    field = ".".join(str(part) for part in fault["loc"] if part != "[key]") or "study"
+    received = fault["input"]
+    allowed = ALLOWED.get(field) or fault["msg"].removeprefix("Input should be ")
+    guess = None
+    if fault["type"] == "extra_forbidden":
+        names = _names(fault)
+        received, allowed = fault["loc"][-1], "a key among " + ", ".join(names)
+        guess = nearest(str(received), names)
+    elif fault["type"] == "missing":
+        received, allowed = NOTHING, "a value (the field is required)"
+    elif fault["type"] == "tuple_type":
+        allowed = "a list in square brackets, such as [0.22, 0.5]"
+    elif field in NUMBERS:
+        guess = meant(received, "d" if field == "days" else "")
+    elif fault["type"] == "literal_error":
+        guess = nearest(str(received), LITERALS)
+    elif fault["type"] == "string_pattern_mismatch":
+        pattern = fault["ctx"]["pattern"]
+        allowed = next(text for begin, text in PATTERNS.items() if pattern.startswith(begin))
+        guess = as_name(received) if field == "name" else None
+    return BadInput(field, received, allowed, where=where, nearest=guess)
+
+
+def _names(fault: ErrorDetails) -> list[str]:
+    inner = fault["loc"][0] if len(fault["loc"]) > 1 else ""
+    if inner == "sample":
+        return list(Sample.model_fields)
+    if inner == "figure":
+        return list(Mark.model_fields if "marks" in fault["loc"][:-1] else Figure.model_fields)
+    return [*Study.model_fields, "frameworks"]

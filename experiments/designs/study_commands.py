@@ -1,0 +1,70 @@
+"""Derive the shell command that repeats a study."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from environment.platforms import shell_join
+from experiments.designs.design import option_value
+from experiments.designs.study import NESTED, Study, load_study, override, shipped_studies
+from experiments.designs.study_files import files_of
+from experiments.sweep import compare_study
+
+FROM_FILE = "ceasefire sweep study.toml --out DIR"
+"""The command that repeats a user's own study from its stored file."""
+
+
+def sweep_again(study: Study) -> str:
+    """Return the command that repeats a study: by name if it is built in, otherwise from its ``study.toml``."""
+    if study.name not in shipped_studies():
+        return FROM_FILE
+    shipped = load_study(study.name)
+    changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "runs": study.runs}
+    changes["violators"] = study.violators  # additional incentives do not affect the other runs
+    changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
+    more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}
+    if override(shipped, "shipped study", **changes, settings=more) != study:
+        return FROM_FILE
+    words = ["ceasefire", "sweep", study.name, "--runs", str(study.runs), "--seed", str(study.seed)]
+    words += ["--precision", f"{study.precision:g}"] if study.precision else []
+    words += ["--days", repr(study.days).removesuffix(".0")] if study.days != shipped.days else []
+    words += ["--fixed-parameters"] if study.fixed_parameters != shipped.fixed_parameters else []
+    return shell_join([*words, *as_options("--set", more)])
+
+
+def compare_again(study: Study, *more: str) -> str:
+    """Return the command ``compare`` that repeats a study, followed by `more`; `sweep_again` if there is none."""
+    if tuple(study.parameters) != ("framework",):
+        return sweep_again(study)
+    names = study.parameters["framework"]
+    free = {"runs", "seed", "days", "precision", "fixed_parameters", "arms", "files", "violators"}
+    if compare_study(names, study.settings, study.scenario).model_dump(exclude=free) != study.model_dump(
+        exclude=free
+    ):
+        return sweep_again(study)
+    words = ["ceasefire", "compare", *names, "--runs", str(study.runs), "--seed", str(study.seed)]
+    if study.scenario != "baseline":
+        words += ["--scenario", study.scenario]
+    if study.precision:
+        words += ["--precision", f"{study.precision:g}"]
+    if study.days:
+        words += ["--days", repr(study.days).removesuffix(".0")]
+    if study.fixed_parameters:
+        words.append("--fixed-parameters")
+    if study.arms == NESTED:
+        words.append("--split")
+    return shell_join([*words, *as_options("--set", study.settings), *more])
+
+
+def without_folders(command: str, study: Study) -> str:
+    """Return a command in which the study's absolute paths are mere file names, for a document that others read."""
+    for file in files_of(study):
+        if file.is_absolute():
+            command = command.replace(str(file), file.name)
+    return command
+
+
+def as_options(option: str, settings: Mapping[str, Any]) -> list[str]:
+    """Return the words that give each setting to a repeated option."""
+    return [word for key, value in settings.items() for word in (option, f"{key}={option_value(value)}")]

@@ -1,0 +1,274 @@
+"""The data model of a study: its fields, their defaults, and its design points."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from itertools import product
+from typing import Annotated, Any, Literal
+
+from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
+from pydantic_core import PydanticCustomError
+
+from environment.framework_names import PLAN
+from environment.frameworks import caveats
+from environment.parameters import BESIDE, VIOLATORS, expanded
+from environment.spellings import NAME
+from experiments.designs.sampling import ASSUMPTIONS, OVER_SETS, Sample, draw, within
+from experiments.designs.study_toml import MOST_RUNS
+from experiments.settings.plain_names import INCENTIVE, INCENTIVE_KEYS, stored_settings
+from experiments.settings.ranges import ranges_in
+from experiments.settings.violators import LOSS
+from experiments.versioning.earlier_versions import selected_version
+
+DEFAULT_SEED = 1
+DEFAULT_RUNS = 400
+"""Runs per design point and arm of a study that names no number: 100 parameter sets."""
+LARGEST_SEED = 2**64 - 1
+NESTED = ("opportunities", "reviews", "full")
+"""The nested arms: the response deters starting a violation, also deters continuing it, or has its full effect."""
+# Settings that have no effect under monitoring only, so that design points can share that baseline.
+FRAMEWORK_SETTINGS = ("reliability", "cohesion", "response")
+
+LITERALS = (
+    "opportunities", "reviews", "full", "same-monitoring", "shared", "observe-only", "ceasefire", "talks",
+    "latin-hypercube", "sobol", "morris", "posterior", "gains", "losses", ASSUMPTIONS, *VIOLATORS,
+)  # fmt: skip
+
+NUMBERS: dict[str, type] = {"days": float, "runs": int, "seed": int, "precision": float}
+
+type Value = bool | int | float | str
+type Comparison = Literal["same-monitoring", "shared", "observe-only"]
+type Arm = Literal["opportunities", "reviews", "full"]
+type Kind = Literal["ceasefire", "talks"]
+type Violator = Literal["hardly", "marginally", "strongly"]
+
+
+def _scalar(value: Any) -> Any:
+    finite = not isinstance(value, float) or math.isfinite(value)
+    if isinstance(value, bool | int | float | str) and finite:
+        return value
+    raise PydanticCustomError("scalar", "Input should be a finite number, true, false or a text")
+
+
+def _setting(value: Any) -> Any:
+    return [_scalar(item) for item in value] if isinstance(value, list) else _scalar(value)
+
+
+Scalar = Annotated[Any, BeforeValidator(_scalar)]
+Setting = Annotated[Any, BeforeValidator(_setting)]
+Values = Annotated[tuple[Scalar, ...], Field(min_length=1)]
+Name = Annotated[str, StringConstraints(pattern=r"^[a-z0-9][a-z0-9-]{0,63}$")]
+Label = Annotated[str, StringConstraints(pattern=r"^[a-z][a-z_]{0,31}$")]
+ValueName = Annotated[str, StringConstraints(pattern=r"^[^\s;\"][^;\"\x00-\x1f]{0,63}$")]
+PATTERNS = {
+    "^[a-z0-9": f"{NAME}, at most 64",
+    "^[a-z]": "lower-case letters and underscores, at most 32",
+    "^[^": "a text without semicolons and quotes, at most 64 characters",
+}
+"""Descriptions of the allowed texts, by the beginning of their pattern."""
+Text = Annotated[str, StringConstraints(strict=True, min_length=1, max_length=4000)]
+
+
+class _Strict(BaseModel):
+    model_config = ConfigDict(extra="forbid", frozen=True)
+
+
+class Mark(_Strict):
+    """A labelled reference line on a figure's horizontal axis, such as a historical reliability."""
+
+    value: Annotated[float, Field(strict=True, allow_inf_nan=False)]
+    label: Text
+
+
+class Figure(_Strict):
+    """Options for a study's figure: the label of the horizontal axis and its reference lines.
+
+    With ``ranking``, the figure and the answer rank the design points against the first (`analysis.answers.ranking`).
+    """
+
+    x_label: str = ""
+    marks: tuple[Mark, ...] = ()
+    ranking: Literal["gains", "losses"] | None = None
+
+
+class Study(_Strict):
+    """A validated study with all defaults filled in, as returned by `parse_study`.
+
+    Parameters
+    ----------
+    kind
+        Whether a run is one cease-fire, or a sequence of talks and the cease-fires that follow.
+    parameters, points
+        The design: a grid (every combination of the values listed per dotted key) or a list of
+        points. The key ``framework`` varies the framework itself.
+    named
+        Parameters whose values are labels for bundles of settings, as ``{parameter: {label: settings}}``. A bundle may
+        set the framework. All labels are varied unless `parameters` selects some.
+    together
+        Groups of parameters that vary in step, as ``{group: {key: values}}`` with lists of equal length. The values of
+        the first key label the group.
+    sample
+        A sample of parameter values. Each sampled point is crossed with the grid, if there is one.
+    runs
+        Paired replications per design point; an upper limit if `precision` is given.
+    fixed_parameters
+        Whether all runs use the default values of the calibrated parameters. Otherwise each block of four replications
+        draws a parameter set (`experiments.uncertainty.parameter_sets`). Always true for talks and for sampled studies,
+        whose design points state their parameters.
+    precision
+        Target width of the 95% interval of the primary effect, at which a design point stops.
+    arms
+        Nested arms of the framework. All three, `NESTED`, split the effect into general and immediate deterrence and
+        denial, at three times the runs.
+    comparison
+        Which monitoring the baselines have. ``same-monitoring``: that of each point's framework, so that the effect is
+        that of the response. ``shared``: one for all frameworks, which is their own if they agree and otherwise the
+        plan's. ``observe-only``: that of the built-in framework of this name.
+    framework_settings
+        Keys, or groups of keys, that are not applied to the monitoring-only baseline.
+    files
+        Embedded contents of the framework and scenario files that the study refers to.
+    violators
+        Additional incentives to attack at which the full framework and monitoring only are run. Their results appear in
+        `headline.csv`; all other effects use the scenario's own incentive.
+    """
+
+    name: Name = "study"
+    title: Text
+    question: Text
+    kind: Kind = "ceasefire"
+    framework: Text = PLAN
+    scenario: Text = "baseline"
+    days: Annotated[float, Field(strict=True, gt=0, le=36525, allow_inf_nan=False)] | None = None
+    runs: Annotated[int, Field(strict=True, ge=1, le=MOST_RUNS)] = DEFAULT_RUNS
+    fixed_parameters: Annotated[bool, Field(strict=True)] = False
+    seed: Annotated[int, Field(strict=True, ge=0, le=LARGEST_SEED)] | None = None
+    precision: Annotated[float, Field(strict=True, gt=0, le=10, allow_inf_nan=False)] | None = None
+    arms: Annotated[tuple[Arm, ...], Field(min_length=1)] = ("full",)
+    outcomes: Annotated[tuple[Text, ...], Field(min_length=1)] = ("violence", "days_survived")
+    comparison: Comparison = "same-monitoring"
+    framework_settings: tuple[Text, ...] = FRAMEWORK_SETTINGS
+    violators: tuple[Violator, ...] = ()
+    settings: dict[str, Setting] = {}
+    parameters: dict[str, Values] = {}
+    points: tuple[dict[str, Scalar], ...] = ()
+    named: dict[Label, Annotated[dict[ValueName, dict[str, Setting]], Field(min_length=1)]] = {}
+    together: dict[Label, Annotated[dict[str, Values], Field(min_length=1)]] = {}
+    sample: Sample | None = None
+    figure: Figure = Figure()
+    files: dict[str, dict[str, Any]] = {}
+
+    def model_version(self) -> int | None:
+        """Return the earlier model version that the study's settings select, if any."""
+        return selected_version(self.settings)
+
+    def varied(self) -> tuple[str, ...]:
+        """Return the names of the varied parameters: the sampled ones, then those of the grid."""
+        if self.points:
+            return tuple(self.points[0])
+        return (*self._sampled()[0], *self.parameters) if self.sample else tuple(self.parameters)
+
+    def grid(self) -> list[dict[str, Value]]:
+        """Return all combinations of the listed values; one empty combination if the study only has a sample."""
+        if self.points:
+            return [dict(point) for point in self.points]
+        return [dict(zip(self.parameters, row, strict=True)) for row in product(*self.parameters.values())]
+
+    def rows(self) -> list[dict[str, Value]]:
+        """Return the parameter values of every design point, with the last parameter varying fastest.
+
+        Each sampled point is combined with every point of the grid.
+        """
+        if self.sample is None:
+            return self.grid()
+        return [{**point, **values} for point in self._sampled() for values in self.grid()]
+
+    def settings_at(self, values: Mapping[str, Value]) -> tuple[str, dict[str, Any]]:
+        """Return the framework and settings of a design point, with named bundles expanded."""
+        settings: dict[str, Any] = {"framework": self.framework, **self.settings}
+        for key, value in values.items():
+            settings |= self.meant(key, value)
+        return str(settings.pop("framework")), stored_settings(settings)
+
+    def ranges(self) -> dict[int, dict[str, str]]:
+        """Return the settings that are 90% ranges, for each design point that has some."""
+        from_file = self.files.get(self.scenario, {}).get("set", {})
+        given = (from_file, self.settings, self.parameters, self.points, self.named, self.together)
+        if self.fixed_parameters or ".." not in repr(given):  # spares expanding a large grid
+            return {}
+        found = (ranges_in(self.settings_at(row)[1], from_file) for row in self.grid())
+        return {point: ranges for point, ranges in enumerate(found) if ranges}
+
+    def caveats(self) -> list[str]:
+        """Return the notes that outputs must carry about the frameworks of the design points."""
+        return caveats({self.settings_at(row)[0] for row in self.rows()})
+
+    def meant(self, key: str, value: Value) -> dict[str, Any]:
+        """Expand one value of a varied parameter into the settings that it represents."""
+        if key in self.named:
+            return dict(self.named[key][str(value)])
+        if key in self.together:
+            lists = self.together[key]
+            place = next(iter(lists.values())).index(value)
+            return {own: each[place] for own, each in lists.items()}
+        return {key: value}
+
+    def columns(self) -> list[tuple[dict[str, Value], dict[str, Value]]]:
+        """Return two dictionaries per grid point: its values, and these plus the expanded ``together`` groups."""
+        return [
+            (
+                row,
+                row
+                | {
+                    own: v
+                    for key in self.together
+                    if key in row
+                    for own, v in self.meant(key, row[key]).items()
+                },
+            )
+            for row in self.grid()
+        ]
+
+    def loss(self) -> float | None:
+        """Return Russia's hourly cost of a major attack if the study fixes it for all points, otherwise None."""
+        usual = {key: value for key, value in self.settings.items() if key != BESIDE}
+        loss = expanded(usual).get(LOSS)
+        return float(loss) if isinstance(loss, int | float) else None
+
+    def sets_violator(self) -> bool:
+        """Return whether the study sets or varies Russia's incentive to attack."""
+        chosen = (
+            *self.settings,
+            *(key for key in self.varied() if key != INCENTIVE or key not in (*self.named, *self.together)),
+            *(key for names in self.named.values() for own in names.values() for key in own),
+            *(key for lists in self.together.values() for key in lists),
+        )
+        return any(key in INCENTIVE_KEYS or within(LOSS, [key]) for key in chosen)
+
+    def further_violators(self) -> tuple[str, ...]:
+        """Return the additional incentives to run; none if the study samples, sets the incentive or has ranges."""
+        return () if self.sample or self.sets_violator() or self.ranges() else self.violators
+
+    def size(self) -> int:
+        """Return the number of design points."""
+        grid = len(self.points) or math.prod(len(values) for values in self.parameters.values())
+        return grid if self.sample is None else grid * self.sample.points()
+
+    def first_replication(self, point: int) -> int:
+        """Return a design point's first replication number. Each sample row has its own range of numbers."""
+        if self.sample is None:
+            return 0
+        return point // (len(self.grid()) * self.sample.row_length()) * self.runs
+
+    def _sampled(self) -> list[dict[str, Value]]:
+        """Return the sampled points. Keys that the study sets itself are removed from complete parameter sets."""
+        assert self.sample is not None
+        points = draw(self.sample, self.model_version()).points
+        if self.sample.method not in OVER_SETS:
+            return points
+        names = (*self.settings, *expanded(self.settings), *self.parameters)
+        free = [key for key in points[0] if not within(key, names)]
+        return (
+            points if len(free) == len(points[0]) else [{key: point[key] for key in free} for point in points]
+        )

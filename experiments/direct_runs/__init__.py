@@ -1,0 +1,1 @@
+"""Simulate outside the runner, for analyses that need more than the stored outcomes."""

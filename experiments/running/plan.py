@@ -1,0 +1,238 @@
+"""Turn a design into tasks for workers, and record the provenance of a sweep."""
+
+from __future__ import annotations
+
+import json
+import os
+import pickle
+import platform
+import subprocess
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from functools import cache, lru_cache
+from importlib import metadata
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from environment.sources import ROOT
+from experiments.designs.design import Design, Group, Shard, replay
+from experiments.designs.study import Study
+from experiments.designs.toml_text import study_toml
+from experiments.engines import ENGINES
+from experiments.running.shards import RUN_MEMORY, Fixed, Task
+from experiments.storage.points import points_csv
+from experiments.versioning.identity import LIBRARIES, SHARD_FORMAT, SHORT, shard_metadata, version_provenance
+from packaging_support.names import FOLDERS
+
+PACKAGES = ("ceasefire", "mesa", "numba", "numpy", "pandas", "pyarrow", "pydantic", "scipy")
+STUDY_FILE, PROVENANCE, POINTS_FILE = "study.toml", "provenance.json", "points.csv"
+
+
+@dataclass(frozen=True, eq=False)
+class SweepPlan:
+    """Everything needed to run a sweep: its design, seed, engine and memory limit.
+
+    Parameters
+    ----------
+    engine
+        The engine's ``module:function`` path. It does not affect the stored rows.
+    rules
+        Digest of the rules, where the engine states one.
+    shard_format
+        See `experiments.versioning.identity.SHARD_FORMAT`.
+    """
+
+    design: Design
+    seed: int
+    engine: str
+    rules: str | None
+    memory: int = RUN_MEMORY
+    shard_format: int = field(default=SHARD_FORMAT, kw_only=True)
+
+    @property
+    def study(self) -> Study:
+        """The study, with all defaults filled in."""
+        return self.design.study
+
+    @property
+    def model_version(self) -> int | None:
+        """The earlier model version that the study selects, if any."""
+        return self.design.points[0].recipe.model_version
+
+    def task(self, folder: Path, shard: Shard) -> Task:
+        """Return a self-contained task from which any worker can simulate a shard."""
+        shared = _shared(self, shard.group)
+        return Task(
+            str(folder),
+            shard.name,
+            self.engine,
+            self.seed,
+            shard.first,
+            shard.count,
+            shared.pickled_scenario,
+            shared.digest,
+            self.rules,
+            shared.constant_columns,
+            shared.replay_command,
+            self.memory,
+            shard_format=self.shard_format,
+            calibrated=shard.group.recipe.calibrated,
+        )
+
+    def files(self) -> dict[str, bytes]:
+        """Return the contents of study.toml, provenance.json and, for a sampled study, points.csv."""
+        points = {POINTS_FILE: points_csv(self.study).encode()} if self.study.sample else {}
+        return {
+            STUDY_FILE: study_toml(self.study).encode(),
+            PROVENANCE: (json.dumps(self.describe(), indent=2) + "\n").encode(),
+            **points,
+        }
+
+    def describe(self) -> dict[str, Any]:
+        """Return the sweep's provenance: versions, commit, seed, machine, and digests of rules and scenarios."""
+        cores = os.cpu_count()
+        return {
+            "created": datetime.now(UTC).isoformat(timespec="seconds"),
+            "engine": self.engine,
+            **self.identity(),
+            "runs": self.design.size(),
+            "shard_format": self.shard_format,
+            "loop": self.loop(),
+            "versions": {"python": platform.python_version(), **{name: _version(name) for name in PACKAGES}},
+            "git": _git(),
+            "machine": {"system": platform.platform(), "processor": platform.machine(), "cores": cores},
+            "first_scenario": self.design.points[0].scenario.canonical(),
+        }
+
+    def identity(self) -> dict[str, Any]:
+        """Return the values that determine all runs: model version, seed, and digests of rules and scenarios."""
+        groups = [
+            {"group": g.index, "arm": g.arm, "point": g.point, "digest": g.recipe.digest}
+            | ({"first": g.first} if self.study.sample else {})
+            | ({"points": [*g.points]} if g.points else {})
+            for g in self.design.groups
+        ]
+        return version_provenance(self.model_version) | {
+            "rules": self.rules,
+            "seed": self.seed,
+            "scenarios": groups,
+        }
+
+    def loop(self) -> str | None:
+        """Return the digest of the event loop's sources, or None for a custom engine."""
+        if self.engine not in ENGINES.values():
+            return None
+        from environment.compiler.kernel import loop_digest
+
+        return loop_digest()
+
+    def libraries(self) -> dict[str, str | None]:
+        """Return the versions of the libraries that affect the bytes of a shard."""
+        return library_versions()
+
+    def metadata(self) -> dict[str, dict[str, str]]:
+        """Return the expected Parquet metadata of each shard, by shard name."""
+        version = self.model_version
+        shared = {
+            group.index: shard_metadata(
+                group.recipe.digest, self.rules, self.seed, self.shard_format, version
+            )
+            for group in self.design.groups
+        }
+        return {shard.name: shared[shard.group.index] for shard in self.design.shards()}
+
+
+class _Shared(NamedTuple):
+    """What all tasks of a group have in common."""
+
+    pickled_scenario: bytes
+    digest: str
+    constant_columns: Fixed
+    replay_command: str
+
+
+@lru_cache(maxsize=64)
+def _shared(plan: SweepPlan, group: Group) -> _Shared:
+    scenario, digest = group.scenario, group.recipe.digest
+    fixed: Fixed = (
+        ("framework", "string", str(scenario.framework.name)),
+        ("scenario", "string", digest[:SHORT]),
+        ("arm", "string", group.arm),
+        ("point", "int64", group.point),
+        ("baseline", "int64", group.baseline),
+        *((key, kind, _converted(group.values.get(key), kind)) for key, kind in kinds(plan.study).items()),
+    )
+    return _Shared(pickle.dumps(scenario), digest, fixed, replay(plan.study, group, plan.seed))
+
+
+def kinds(study: Study) -> dict[str, str]:
+    """Return the Arrow type of each varied parameter, inferred from all its values so that shards agree."""
+    types = {}
+    sampled = study.sample.keys if study.sample else {}
+    for key in study.varied():
+        values = study.parameters.get(key) or sampled.get(key) or [p[key] for p in study.points] or [0.0]
+        if all(isinstance(value, bool) for value in values):
+            types[key] = "bool"
+        else:
+            types[key] = "string" if any(isinstance(value, bool | str) for value in values) else "double"
+    types.pop("framework", None)  # has a column of its own
+    return types
+
+
+def _converted(value: Any, kind: str) -> Any:
+    convert = {"bool": bool, "string": str, "double": float}[kind]
+    return None if value is None else convert(value)
+
+
+def library_versions() -> dict[str, str | None]:
+    """Return the installed versions of the libraries that the bytes of a shard depend on."""
+    return {name: _version(name) for name in LIBRARIES}
+
+
+@cache  # each call parses a package's whole description
+def _version(package: str) -> str | None:
+    try:
+        return metadata.version(package)
+    except metadata.PackageNotFoundError:
+        return None
+
+
+def _git() -> dict[str, Any]:
+    """Return the Git commit and whether the working tree is modified; unknown values are None.
+
+    Git runs without optional locks, because killing the sweep would otherwise leave a lock in the repository.
+    """
+
+    def ask(*words: str) -> str | None:
+        try:
+            done = subprocess.run(
+                ["git", "--no-optional-locks", *words],
+                cwd=ROOT,
+                capture_output=True,
+                encoding="utf-8",
+                errors="surrogateescape",
+                timeout=10,
+                check=True,
+            )
+        except (OSError, subprocess.SubprocessError):
+            return None
+        return done.stdout.strip()
+
+    top = ask("rev-parse", "--show-toplevel")
+    if top is None or Path(top).resolve() != ROOT:
+        return {"commit": _installed_commit(), "dirty": None}
+    # Untracked files count only inside the source folders, because users keep their own files in a clone.
+    status = ask("status", "--porcelain", "--untracked-files=no") or ask(
+        "status", "--porcelain", "--", *FOLDERS
+    )
+    return {"commit": ask("rev-parse", "HEAD"), "dirty": None if status is None else bool(status)}
+
+
+def _installed_commit() -> str | None:
+    """Return the commit of a package that was installed from a Git URL (PEP 610), or None."""
+    try:
+        origin = json.loads(metadata.distribution("ceasefire").read_text("direct_url.json") or "{}")
+    except (metadata.PackageNotFoundError, ValueError):
+        return None
+    commit = origin.get("vcs_info", {}).get("commit_id")
+    return None if commit is None else str(commit)

@@ -1,0 +1,1 @@
+"""Check a user's settings, and resolve them into a scenario."""

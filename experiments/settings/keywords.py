@@ -1,0 +1,38 @@
+"""Read the settings that a Python caller passes as keywords."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Mapping
+from typing import Any
+
+from agents.cast import CAST
+from environment.parameters import schema
+from experiments.settings.keys import refuse_two_names
+from experiments.settings.own_party import field_of
+
+RULES = {role: field_of(role) for role in CAST if field_of(role) in schema()}
+"""Maps keywords that name a party, such as ``russia``, to their settings, such as ``rules.russia``."""
+
+
+def split_keywords(
+    keywords: Mapping[str, Any], days: object = None
+) -> tuple[dict[str, Any], dict[int | str, type]]:
+    """Return the settings for `experiments.settings.scenario.resolve`, and the agent classes by role.
+
+    Raises
+    ------
+    BadInput
+        If the keywords, together with the caller's argument `days`, give one setting two values.
+
+    Examples
+    --------
+    >>> split_keywords({"russia": "prospect", "reliability": 0.9})
+    ({'rules.russia': 'prospect', 'reliability': 0.9}, {})
+    """
+    refuse_two_names(keywords, days)
+    settings = {RULES.get(key, key): value for key, value in keywords.items()}
+    classes: dict[int | str, type] = {
+        role: settings.pop(key) for role, key in RULES.items() if inspect.isclass(settings.get(key))
+    }
+    return settings, classes

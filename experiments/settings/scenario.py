@@ -1,0 +1,539 @@
+"""Resolve a framework, a named scenario and the user's settings into a complete set of parameter values.
+
+`resolve` returns a `Scenario`, which is immutable, can be pickled, and is identified by a digest of its values.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cache, cached_property, lru_cache
+from itertools import product
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+from unicodedata import normalize
+
+from agents import cast  # noqa: F401 - the parties, which may bring parameters
+from environment import frameworks, tables
+from environment.compiled_scenario import World
+from environment.errors import BadInput, nearest
+from environment.framework_names import PLAN
+from environment.framework_names import UKRAINE_ACTS as UKRAINE_ACTS
+from environment.framework_text import describe_key
+from environment.frameworks import Framework
+from environment.parameters import ATTACK_LOSS, BESIDE, COMBINED, PARTNERS, Value, defaults, expanded, schema
+from environment.plain_values import plain, plain_settings
+from environment.spellings import one_value_each
+from environment.toml_files import is_toml, read_toml
+from environment.user_files import user_path
+from experiments.settings import what_ifs
+from experiments.settings.keys import nearest_key, patched, refuse_two_names
+from experiments.settings.plain_names import INCENTIVE, VIOLATOR, stored_framework, stored_settings
+from experiments.settings.ranges import SCORES, ranges_in, refuse_misspelt_ranges, refuse_ranges, with_values
+from experiments.versioning import earlier_versions
+from experiments.versioning.earlier_versions import earlier_version, selected_version, version_defaults
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+SHIPPED = Path(__file__).parents[1] / "scenarios"
+KEYS = ("name", "title", "summary", "set")
+"""The top-level keys that a scenario file may have."""
+KEPT_IN_COMPARISON = ("monitoring", "attribution", "breach", "clock", "case")
+"""Parts of a framework that stay the same in the observe-only arm it is compared with."""
+OF_UKRAINE = ("binds", "entry", "ukraine", "tier_1")
+"""Clauses that the Ukraine-alone baseline also inherits from a framework whose first tier asks only Ukraine."""
+CHANCES = (*PARTNERS, "reliability.tier_2", "reliability.tier_3", "reliability.tier_4")
+"""Keys of the partners' reliability. A tier's value is negative if it is not set."""
+OF_PARTNERS = (*CHANCES, "cohesion.", "doctrine.", "conduct.")
+"""Key prefixes of the parameters that have no effect if no partner is bound to respond."""
+OF_RESPONSES = (
+    "response.preagreed_", "response.adhoc_", "response.fights", "response.war_fear", "response.backing",
+    "response.without_us", "response.unpromised", "war.per_exchange",
+)  # fmt: skip
+"""Key prefixes of further such parameters. Ukraine alone drops only their ranges, since stored digests cover values."""
+
+
+@dataclass(frozen=True)
+class Scenario:
+    """Everything that a run depends on, apart from seed and replication.
+
+    Parameters
+    ----------
+    settings, values
+        The settings that were asked for, and the value of every parameter.
+    file_keys
+        The parameters that the scenario's file sets.
+    parameter_set
+        Index of the calibrated parameter set in `values` (`experiments.uncertainty.parameter_sets`); None if none was
+        drawn.
+    model_version
+        The earlier version of the model that the setting ``model_version`` selects; None for the current one.
+    ranged
+        The settings of the scenario's file and of the caller as given, if there is a range among them. All other fields
+        then have the ranges' medians.
+    """
+
+    name: str
+    framework: Framework
+    settings: Mapping[str, Any] = field(hash=False)
+    values: Mapping[str, Value] = field(hash=False)
+    file_keys: tuple[str, ...] = ()
+    parameter_set: int | None = None
+    model_version: int | None = None
+    ranged: tuple[Mapping[str, Any], Mapping[str, Any]] | None = field(default=None, hash=False)
+
+    @property
+    def ranges(self) -> dict[str, str]:
+        """The settings that are ranges (`experiments.settings.ranges`)."""
+        return ranges_in(self.ranged[1], self.ranged[0]) if self.ranged else {}
+
+    def at_scores(self, scores: Mapping[str, float]) -> Scenario:
+        """Return the scenario with each range fixed at a normal score, or at its median if it has none."""
+        patch, settings = (with_values(each, "--set", scores) for each in self.ranged or ())
+        return resolve(self.framework, {"name": self.name, "set": patch}, settings)
+
+    @cached_property
+    def world(self) -> World:
+        """The scenario compiled for the engines."""
+        return World(self.framework, self.values)
+
+    @cached_property
+    def cached_results(self) -> dict[str, Any]:
+        """Results computed from this scenario, for reuse; neither compared nor pickled."""
+        return {}
+
+    def canonical(self) -> dict[str, Any]:
+        """Return all framework and parameter values as JSON-compatible data, sorted by key."""
+        leaves = {k: v.value for k, v in frameworks.leaves(self.framework).items()}
+        version = self.model_version
+        values = earlier_version(version).without_later(self.values) if version else self.values
+        return {
+            "framework": {"name": self.framework.name} | dict(sorted(leaves.items())),
+            "parameters": dict(sorted(values.items())),
+        }
+
+    def digest(self) -> str:
+        """Return the SHA-256 digest of all values. It does not depend on the framework's name."""
+        form = self.canonical()
+        del form["framework"]["name"]
+        text = json.dumps(form, sort_keys=True, separators=(",", ":"))
+        return hashlib.sha256(text.encode()).hexdigest()
+
+    def __getstate__(self) -> dict[str, Any]:
+        # Generic pydantic models cannot be pickled by name; their plain mapping can.
+        clauses = frameworks.to_mapping(self.framework)
+        plain: dict[str, Any] = {
+            "name": self.name,
+            "file_keys": self.file_keys,
+            "parameter_set": self.parameter_set,
+        }
+        plain["model_version"] = self.model_version
+        if self.ranged:
+            plain["ranged"] = self.ranged
+        return plain | {"settings": dict(self.settings), "values": dict(self.values), "law": clauses}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        framework = frameworks.from_mapping(state.pop("law"), "a pickled scenario")
+        self.__dict__.update(state, framework=framework)
+
+
+def shipped() -> tuple[str, ...]:
+    """Return the names of the built-in scenarios."""
+    return tuple(sorted(path.stem for path in SHIPPED.glob("*.toml")))
+
+
+@cache
+def _builtin_table(path: Path) -> Mapping[str, Any]:
+    """Read the TOML file of a built-in scenario (cached)."""
+    return read_toml(path, path.name)
+
+
+def title_and_summary(name: str) -> tuple[str, str]:
+    """Return the title and summary of a built-in scenario."""
+    table = _builtin_table(SHIPPED / f"{name}.toml")
+    return str(table.get("title", name)), str(table.get("summary", ""))
+
+
+def resolve(
+    framework: str | Path | Framework | Mapping[str, Any] = PLAN,
+    scenario: str | Path | Mapping[str, Any] = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
+    days: float | None = None,
+) -> Scenario:
+    """Combine a framework, a named scenario and settings into a validated `Scenario`.
+
+    Parameters
+    ----------
+    framework
+        The name of a built-in framework, the path of a framework file, or a `Framework`.
+    scenario
+        The name of a built-in scenario, the path of a scenario file, or a mapping with ``name`` and ``set``.
+    settings
+        Values by dotted key. Keys that start with ``framework.`` change the framework, and ``model_version``
+        selects an earlier version of the model.
+    days
+        Horizon in days; as the setting ``scenario.days``.
+
+    Raises
+    ------
+    BadInput
+        If a name or key is unknown, or a value is not allowed. Ranges need `resolve_with_ranges`.
+    """
+    name, patch, where = read_patch(scenario)
+    changes, days = stored_settings(plain_settings(settings), "--set"), plain(days)
+    version = (
+        selected_version(changes, "--set")
+        if earlier_versions.KEY in changes
+        else selected_version(patch, where)
+    )
+    if version and isinstance(scenario, str):
+        patch = dict(earlier_version(version).scenarios.get(scenario, patch))
+    refuse_ranges(patch, where)
+    refuse_ranges(changes, "--set")
+    own = _split(patch)
+    requested = _split(changes)
+    values = _patched(version_defaults(version, defaults()), own[1], where, version)
+    values = _patched(values, requested[1], "--set", version)
+    if days is not None:
+        values = patched(values, {"scenario.days": days}, "--days")
+        changes["scenario.days"] = days
+    clauses = _read_framework(stored_framework(plain(framework)), own[0] | requested[0])
+    _check_hours(clauses, values)
+    what_ifs.check_together(values)
+    return Scenario(name, clauses, changes, values, tuple(expanded(own[1])), model_version=version)
+
+
+def resolve_with_ranges(
+    framework: str | Path | Framework | Mapping[str, Any] = PLAN,
+    scenario: str | Path | Mapping[str, Any] = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
+    days: float | None = None,
+) -> Scenario:
+    """Resolve a scenario as `resolve` does, but accept ranges.
+
+    Run the result only through `experiments.uncertainty.parameter_sets.replication_scenario`. An engine would use the
+    medians.
+    """
+    (name, patch, where), changes = read_patch(scenario), plain_settings(settings)
+    refuse_misspelt_ranges(patch, where)
+    refuse_misspelt_ranges(changes, "--set")
+    if not (ranges_in(patch) or ranges_in(changes)):
+        return resolve(framework, scenario, changes, days)
+    source = {"name": name, "set": with_values(patch, where, {})} if ranges_in(patch) else scenario
+    medians = with_values(changes, "--set", {})
+    try:
+        median = resolve(framework, source, medians, days)
+    except BadInput as fault:
+        raise _range_fault(fault, ranges_in(changes, patch)) from None
+    if median.model_version and isinstance(scenario, str):
+        patch = dict(earlier_version(median.model_version).scenarios.get(scenario, patch))
+    ranged = replace(median, ranged=(patch, {**median.settings, **ranges_in(changes)}))
+    _check_extremes(ranged)
+    return ranged if ranged.ranges else median
+
+
+def _check_extremes(scenario: Scenario) -> None:
+    """Raise `BadInput` if the extreme values of one or two ranges conflict with other clauses or scheduled changes."""
+    linked = {
+        key: x for key, x in scenario.ranges.items() if key.startswith("framework.") or key.endswith("day")
+    }
+    for key, sign in product(linked, (-1, 1)):
+        try:
+            scenario.at_scores(dict.fromkeys(linked, -sign * SCORES[-1]) | {key: sign * SCORES[-1]})
+        except BadInput as fault:
+            raise _range_fault(fault, linked, key) from None
+
+
+def _range_fault(fault: BadInput, ranges: Mapping[str, str], suspect: str = "") -> BadInput:
+    """Return an error about a drawn value as an error about its range; any other error is unchanged."""
+    key = next((each for each in ranges if each in (fault.field, f"framework.{fault.field}")), suspect)
+    allowed = (
+        f"a range whose values are all valid, also those drawn beyond its ends: {fault.field} would be "
+        f"{fault.received}, but must be {fault.allowed}"
+    )
+    return BadInput(key, ranges[key], allowed) if key else fault
+
+
+def inherited_ranges(scenario: Scenario, parts: Sequence[str] = KEPT_IN_COMPARISON) -> dict[str, str]:
+    """Return the ranges on those parts of a scenario's framework that a baseline inherits."""
+    prefixes = tuple(f"framework.{part}." for part in parts)
+    return {key: text for key, text in scenario.ranges.items() if key.startswith(prefixes)}
+
+
+def may_affect_ukraine_alone(key: str) -> bool:
+    """Return whether a range on a setting may change the runs of Ukraine alone."""
+    if key.startswith("framework."):
+        return key.split(".")[1] in (*KEPT_IN_COMPARISON, *OF_UKRAINE)
+    of_partners = key == "reliability" or key.startswith((*OF_PARTNERS, *OF_RESPONSES))
+    return not of_partners and bool(what_ifs.for_baseline({key: 0}))
+
+
+def _patched(
+    base: Mapping[str, Value], changes: Mapping[str, Any], where: str, version: int | None
+) -> dict[str, Value]:
+    """Return parameter values with changes applied, using the levels of incentive of a model version."""
+    values = patched(base, changes, where)
+    if version and ATTACK_LOSS not in changes and changes.keys() & {"violator", BESIDE}:
+        values[ATTACK_LOSS] = earlier_version(version).attack_loss(base, changes, float(values[BESIDE]))
+    return values
+
+
+def _read_framework(framework: object, changes: Mapping[str, Any]) -> Framework:
+    """Return a framework, given as for `resolve`, with changes applied."""
+    if isinstance(framework, Framework):
+        framework = frameworks.to_mapping(framework)
+    if isinstance(framework, Mapping):
+        return frameworks.from_mapping(
+            framework, f"framework {framework.get('name', '')}", changes, _states()
+        )
+    if not isinstance(framework, str):
+        allowed = f"one of {', '.join(frameworks.shipped())}, or the path of a .toml file"
+        raise BadInput("framework", framework, allowed)
+    if framework in frameworks.shipped():
+        return _builtin_framework(framework, _Patch.from_changes(changes))
+    return frameworks.load(framework, changes, known_states=_states())
+
+
+@dataclass(frozen=True)
+class _Patch:
+    """Hashable changes to a framework. They are compared by ``repr``, so that 1, 1.0 and True differ."""
+
+    text: str
+    changes: Mapping[str, Any] = field(compare=False)
+
+    @classmethod
+    def from_changes(cls, changes: Mapping[str, Any]) -> _Patch:
+        """Wrap a mapping of changes so that it can be a cache key."""
+        return cls(repr(changes), changes)
+
+
+@lru_cache(maxsize=256)
+def _builtin_framework(framework: str, patch: _Patch) -> Framework:
+    """Load a built-in framework with changes. It is cached, because a sampled study needs it thousands of times."""
+    return frameworks.load(framework, patch.changes, known_states=_states())
+
+
+@cache
+def _states() -> tuple[str, ...]:
+    """Return the ISO codes of all states that a tier can ask to respond."""
+    return tuple(state.iso3 for state in tables.states())
+
+
+def without_response(scenario: Scenario) -> Scenario:
+    """Return a scenario's monitoring-only baseline (arm A0), against which its framework's effect is measured.
+
+    The tiers are removed. The clauses on monitoring, attribution, breaches, clocks and cases are kept.
+    """
+    clauses = frameworks.leaves(scenario.framework)
+    shared = {k: v.value for k, v in clauses.items() if k.partition(".")[0] in KEPT_IN_COMPARISON}
+    return replace(
+        scenario, framework=frameworks.load("observe-only", shared), values=_without_arm(scenario.values)
+    )
+
+
+def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
+    """Return a scenario's Ukraine-alone baseline, in which Ukraine halts violations and no partner is bound.
+
+    The partners' parameters are reset, so scenarios that differ only in these share one baseline.
+
+    Parameters
+    ----------
+    own_clauses
+        Whether to keep the framework's clauses on monitoring and on Ukraine's action. Otherwise the plan's clauses are
+        used, except for those that the scenario's settings change.
+    """
+    parts = (*KEPT_IN_COMPARISON, *(OF_UKRAINE if ukraine_acts_first(scenario.framework) else ()))
+    clauses = {
+        key: leaf.value
+        for key, leaf in frameworks.leaves(scenario.framework).items()
+        if key.partition(".")[0] in parts
+    }
+    kept = {
+        key: value for key, value in clauses.items() if own_clauses or f"framework.{key}" in scenario.settings
+    }
+    every = version_defaults(scenario.model_version, defaults())
+    usual = {key: value for key, value in every.items() if key.startswith(OF_PARTNERS)}
+    framework = _builtin_framework(UKRAINE_ACTS, _Patch.from_changes(kept))
+    return replace(
+        scenario, framework=framework, values=what_ifs.for_baseline(_without_arm(scenario.values)) | usual
+    )
+
+
+def settings_without_partners(
+    scenario: Scenario, settings: Mapping[str, Any], own_clauses: bool = True
+) -> dict[str, Any]:
+    """Return the settings with which the framework `UKRAINE_ACTS` gives the runs of `without_partners`.
+
+    Parameters
+    ----------
+    settings
+        The settings from which `scenario` was resolved.
+    """
+    unused = ("framework.", "ladder.arm", *OF_PARTNERS)
+    dropped = {"reliability", *(key for key in scenario.ranges if key.startswith(OF_RESPONSES))}
+    kept = {
+        key: value
+        for key, value in what_ifs.for_baseline(settings).items()
+        if key not in dropped and not key.startswith(unused)
+    }
+    usual = frameworks.leaves(_builtin_framework(UKRAINE_ACTS, _Patch.from_changes({})))
+    wanted = frameworks.leaves(without_partners(scenario, own_clauses).framework)
+    clauses = {
+        f"framework.{key}": leaf.value
+        for key, leaf in wanted.items()
+        if key not in usual or usual[key].value != leaf.value
+    }
+    parts = (*KEPT_IN_COMPARISON, *(OF_UKRAINE if ukraine_acts_first(scenario.framework) else ()))
+    return kept | clauses | inherited_ranges(scenario, parts)
+
+
+def has_same_baselines(scenarios: Sequence[Scenario]) -> bool:
+    """Return whether the scenarios' frameworks all have tiers, and the same monitoring and action by Ukraine."""
+    clauses = [without_partners(each).canonical()["framework"] for each in scenarios]
+    return all(each.framework.tiers for each in scenarios) and all(each == clauses[0] for each in clauses)
+
+
+def partner_tiers(framework: Framework) -> list[int]:
+    """Return the numbers (from 1) of the tiers that ask any state other than Ukraine to respond."""
+    return [number for number, tier in enumerate(framework.tiers, 1) if asks_partners(tier.called.value)]
+
+
+def asks_partners(called: Iterable[str]) -> bool:
+    """Return whether the states that a tier asks include any but Ukraine."""
+    return not set(called) <= {"ukraine", "UKR"}
+
+
+def ukraine_acts_first(framework: Framework) -> bool:
+    """Return whether the framework's first tier asks only Ukraine to act."""
+    return bool(framework.tiers) and 1 not in partner_tiers(framework)
+
+
+def is_left_to_ukraine(scenario: Scenario) -> bool:
+    """Return whether a scenario is equivalent to Ukraine alone, because no partner is bound or ever responds."""
+    clauses = scenario.framework
+    if (
+        not ukraine_acts_first(clauses)
+        or clauses.deployment.on_line.value
+        or scenario.values["ladder.arm"] != "full"
+    ):
+        return False
+    later = {state for tier in clauses.tiers[1:] for state in tier.called.value}
+    absent = all(float(scenario.values[key]) <= 0 for key in CHANCES) and not later & {"ukraine", "UKR"}
+    return not later or (absent and not what_ifs.sets_reliability(scenario.values))
+
+
+def _without_arm(values: Mapping[str, Value]) -> dict[str, Value]:
+    return dict(values) | {"ladder.arm": "full"}
+
+
+def _split(changes: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Split settings into changes to the framework and changes to the parameters."""
+    prefix = "framework."
+    framework = {k.removeprefix(prefix): v for k, v in changes.items() if k.startswith(prefix)}
+    return framework, {
+        k: v for k, v in changes.items() if not k.startswith(prefix) and k != earlier_versions.KEY
+    }
+
+
+def _check_hours(clauses: Framework, values: Mapping[str, Value]) -> None:
+    planned = float(values["planning.last_review_hours"])
+    for number, tier in enumerate(clauses.tiers, 1):
+        if tier.expected_hours.value > 30 * 24.0:
+            raise BadInput(
+                f"tier_{number}.expected_hours",
+                tier.expected_hours.value,
+                f"at most 720 h, because a violator plans ahead day by day (currently up to {planned:g} h)",
+            )
+
+
+def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str, Any], str]:
+    """Read a scenario and return its name, its settings by dotted key, and its origin for error messages."""
+    scenario = plain(scenario)
+    if isinstance(scenario, Mapping) and {"name", "set"} <= scenario.keys():
+        return (
+            scenario["name"],
+            stored_settings(plain_settings(scenario["set"])),
+            f"scenario {scenario['name']}",
+        )
+    if not isinstance(scenario, str):
+        allowed = (
+            f"one of {', '.join(shipped())}, or the path of a TOML file; pass parameter values as settings"
+        )
+        raise BadInput("scenario", scenario, allowed)
+    path = SHIPPED / f"{scenario}.toml"
+    if not os.path.isfile(path):  # noqa: PTH113 - unlike Path.is_file, it accepts a name that is too long
+        path = user_path(scenario, "scenario")
+        if not is_toml(scenario) or not path.is_file():
+            names = shipped()
+            raise BadInput(
+                "scenario",
+                scenario,
+                f"one of {', '.join(names)}, or the path of a TOML file",
+                nearest=nearest(normalize("NFKC", scenario).lower(), names),
+            )
+    where = scenario if path.parent != SHIPPED else path.name
+    table = _builtin_table(path) if path.parent == SHIPPED else read_toml(path, where)
+    if not table:  # an empty file is more likely a failed export than a request for the baseline
+        raise BadInput("file", "nothing", f"at least one of {', '.join(KEYS)}", where=where)
+    for key, value in table.items():
+        if key not in KEYS:
+            raise BadInput(key, value, ", ".join(KEYS), where=where, nearest=nearest(key, KEYS))
+        if key != "set" and not isinstance(value, str):
+            raise BadInput(key, value, f'a text in quotes: {key} = "{value}"', where=where)
+    flat = one_value_each(_dotted(table.get("set", {}), where), where=where)
+    refuse_two_names(flat, where=where)
+    return table.get("name", path.stem), stored_settings(flat, where), where
+
+
+def _dotted(table: Any, where: str) -> Iterator[tuple[str, Any]]:
+    """Yield the dotted key and the value of every setting in a scenario's nested tables."""
+    if not isinstance(table, dict):
+        raise BadInput("set", table, "a table of dotted keys and values", where=where)
+    stack = [("", table)]
+    while stack:
+        before, inner = stack.pop()
+        for key, value in inner.items():
+            name = f"{before}.{key}" if before else key
+            if isinstance(value, dict):
+                stack.append((name, value))
+            else:
+                yield name, value
+
+
+def explain(key: str) -> str:
+    """Return a description of a parameter or group of parameters, with value, unit, range, source and status.
+
+    Raises
+    ------
+    BadInput
+        If there is no such key.
+    """
+    specs = schema()
+    if key in specs:
+        return specs[key].sentence()
+    if key == INCENTIVE:
+        return (
+            f"{key}\n  low, medium, high or calibrated (the default); the plain name of\n{explain(VIOLATOR)}"
+        )
+    if key == earlier_versions.KEY:
+        return earlier_versions.explain()
+    if what_ifs.is_what_if(f"{key}."):
+        return what_ifs.explain(key)
+    under = [k for k in specs if k.startswith(f"{key}.")]
+    if under or key in COMBINED:
+        head = [f"{key}\n  {COMBINED[key]}"] if key in COMBINED else []
+        return "\n".join(head + [specs[k].sentence() for k in under])
+    name = key.removeprefix("framework.")
+    if leaf := frameworks.schema().get(name):
+        return f"{key} ({leaf.unit})\n  {describe_key(name)}\n  allowed: {leaf.words()}"
+    raise BadInput(
+        "key",
+        key,
+        "a parameter key, such as verification.success",
+        where="--explain",
+        nearest=nearest_key(key),
+    )

@@ -1,0 +1,1 @@
+"""Identify model versions, select earlier ones, and detect outdated results."""

@@ -1,0 +1,92 @@
+"""The model version, which identifies a run together with its scenario digest, seed and replication.
+
+Increment `SEMANTICS` whenever the same scenario, seed and replication can give different outcomes, for example after a
+change to a rule, the order of events, a random stream or the meaning of an outcome. Changes to speed, wording or
+storage do not count. Every shard records the version, and ``--resume`` rejects a folder from another version.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+SEMANTICS = 10
+SELECTABLE = (9,)
+"""The versions that the setting ``model_version`` can select (`experiments.versioning.earlier_versions`)."""
+SELECTED = "model_version_selected"
+"""The key of provenance.json that says that the study selected an earlier version."""
+ESTIMATOR = 1
+"""The version of the estimators. Increment it whenever the same runs can give other published estimates."""
+UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
+LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
+SHORT = 16  # hexadecimal digits of a scenario's digest in a row
+SHARD_FORMAT = 2
+"""Layout of the shards of a new results folder. A resumed folder keeps the format that it started with.
+
+In format 2, every shard has all the outcomes that the engine declares, and the seed is signed where it fits. In
+format 1, a shard has only the outcomes of its own runs, and the seed is unsigned.
+"""
+
+
+def shard_metadata(
+    scenario: str,
+    rules: str | None,
+    seed: int,
+    shard_format: int = SHARD_FORMAT,
+    model_version: int | None = None,
+) -> dict[str, str]:
+    """Return the Parquet metadata that identifies a shard's scenario, rules, model version and seed.
+
+    Parameters
+    ----------
+    scenario, rules
+        SHA-256 of the scenario, and of the rule sources (None where the simulation states none).
+    model_version
+        The earlier version that the scenario selects, if any.
+    """
+    version = str(model_version or SEMANTICS)
+    metadata = {"scenario": scenario, "rules": rules or "", "semantics": version, "seed": str(seed)}
+    return metadata if shard_format == 1 else metadata | {"shard_format": str(shard_format)}
+
+
+def version_of(scenario: object) -> int | None:
+    """Return the earlier model version that a scenario selects, or None. A custom engine's scenarios select none."""
+    return getattr(scenario, "model_version", None)
+
+
+def version_provenance(model_version: int | None) -> dict[str, Any]:
+    """Return the entries of provenance.json that state the model version; None stands for the current one."""
+    return {"semantics": model_version, SELECTED: True} if model_version else {"semantics": SEMANTICS}
+
+
+def is_reproducible(provenance: Mapping[str, Any]) -> bool:
+    """Return whether this release reproduces the runs of a results folder from its study.
+
+    Parameters
+    ----------
+    provenance
+        Content of the folder's provenance.json.
+    """
+    version = provenance.get("semantics")
+    return bool(version == SEMANTICS or (provenance.get(SELECTED) and version in SELECTABLE))
+
+
+def describe_other_version(provenance: Mapping[str, Any]) -> str:
+    """Describe the model version of a results folder unless it is the current one; otherwise empty."""
+    return "" if provenance.get("semantics") == SEMANTICS else describe_model_version(provenance)
+
+
+def describe_model_version(provenance: Mapping[str, Any]) -> str:
+    """Describe the model version of a results folder, and whether this version reproduces its runs."""
+    version = provenance.get("semantics", "unknown")
+    package = (provenance.get("versions") or {}).get("ceasefire")
+    commit = (provenance.get("git") or {}).get("commit")
+    details = [f"ceasefire {package}"] if package else []
+    details += [f"commit {str(commit)[:12]}"] if commit else []
+    text = f"Made by model version {version}" + (f" ({', '.join(details)})" if details else "")
+    if version == SEMANTICS:
+        return f"{text}, the current one."
+    if is_reproducible(provenance):
+        return f"{text}, which the study selects. The current model version is {SEMANTICS}."
+    option = f" (select it with --set model_version={version})" if version in SELECTABLE else ""
+    return f"{text}. Only that version reproduces these runs{option}; this is model version {SEMANTICS}."

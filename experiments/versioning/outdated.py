@@ -1,0 +1,113 @@
+"""The one rule that says whether a published result is outdated: it is, if its key differs from the current key.
+
+A key describes what the model does, and never its source text. The findings, the briefings, the web app's answers, the
+package values and the exercise each store their key.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from environment.parameters import DATA
+from environment.talks.parameters import is_drawn
+from environment.talks.parameters import schema as talks_schema
+from environment.toml_files import read_toml
+from experiments.designs.design import build_design
+from experiments.designs.study import DEFAULT_SEED, Study
+from experiments.settings.scenario import Scenario, resolve, without_response
+from experiments.talks.run_cache import simulated
+from experiments.talks.setting import Setting, resolve_talks
+from experiments.talks.worth import PackageValues
+from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
+from experiments.versioning import identity
+from experiments.versioning.model_record import departures, digest_of
+from experiments.versioning.probe import probe_digest
+
+WORDING = {"title", "question", "figure"}
+"""The fields of a study that affect no number."""
+PROSE = {"disputed", "label", "meaning", "note", "reason", "said", "source", "status", "title", "what"}
+"""The fields of data files that affect no number."""
+REASONS = {
+    "model": "the model version has changed",
+    "probe": "the model behaves differently",
+    "estimator": "the estimators have changed",
+    "scenarios": "its scenarios have changed",
+    "runs": "it has another number of runs",
+    "seed": "it has another seed",
+}
+
+
+class Key(NamedTuple):
+    """Everything on which a published result depends.
+
+    Attributes
+    ----------
+    model, estimator
+        The versions in `experiments.versioning.identity`.
+    probe
+        The digest of `experiments.versioning.probe`.
+    scenarios
+        A digest of what is simulated, and of the calibrated parameter sets.
+    """
+
+    model: int
+    probe: str
+    estimator: int
+    scenarios: str
+    runs: int
+    seed: int
+
+    def why_outdated(self, stored: Any) -> str:
+        """Return why a result with a stored key, as read from JSON, is outdated; an empty string if it is current."""
+        if not isinstance(stored, Mapping):
+            return "it has no key"
+        return next((REASONS[name] for name, now in self._asdict().items() if stored.get(name) != now), "")
+
+
+def current_key(scenarios: Any, runs: int, seed: int = DEFAULT_SEED, probe: str | None = None) -> Key:
+    """Return the key that a result would have if it were simulated now.
+
+    Parameters
+    ----------
+    scenarios
+        A JSON-compatible description of what is simulated, built with `describe` or `describe_study`.
+    probe
+        A digest to use instead of simulating the probe, for callers that must work without the engine.
+    """
+    probe = probe_digest() if probe is None else probe
+    scenarios = digest_of([scenarios, ordered_draws()])
+    return Key(identity.SEMANTICS, probe, identity.ESTIMATOR, scenarios, runs, seed)
+
+
+def describe(scenario: Scenario | Setting) -> list[Any]:
+    """Describe a scenario, or talks and the cease-fires of their packages, by departures from the defaults."""
+    if isinstance(scenario, Scenario):
+        return [departures(scenario), fixed_keys(scenario)]
+    worth = PackageValues(scenario, simulated(0, 0, 1))
+    packages = [departures(worth.scenario(code)) for code in worth.codes]
+    return [departures(scenario), sorted(scenario.fixed), scenario.guarantees, packages, _describe_stakes()]
+
+
+def _describe_stakes() -> list[Any]:
+    """Describe the issues and red lines of the talks, and the ranges from which their parameters are drawn."""
+    ranges = {key: [spec.low, spec.high] for key, spec in talks_schema().items() if is_drawn(key)}
+    return [ranges, *(without_prose(read_toml(DATA / name)) for name in ("issues.toml", "red_lines.toml"))]
+
+
+def without_prose(data: Any) -> Any:
+    """Return the contents of a data file without its `PROSE`, keeping the order of its entries."""
+    if isinstance(data, Mapping):
+        return [[key, without_prose(value)] for key, value in data.items() if key not in PROSE]
+    return [*map(without_prose, data)] if isinstance(data, list) else data
+
+
+def describe_study(study: Study) -> list[Any]:
+    """Describe a study's design and scenarios, without its wording, size and seed.
+
+    A sample is described by its ranges, because resolving thousands of sampled points would take a minute.
+    """
+    resolvers: Any = (resolve_talks,) if study.kind == "talks" else (resolve, without_response)
+    grid = build_design(study.model_copy(update={"sample": None}), *resolvers)
+    fields = study.model_dump(mode="json", exclude={*WORDING, "runs", "seed"}, exclude_defaults=True)
+    return [fields, [[group.arm, describe(group.scenario)] for group in grid.groups], study.grid()]

@@ -1,0 +1,134 @@
+"""Simulate a fixed set of runs, whose digest shows whether the model's behaviour has changed.
+
+The digest depends on outcomes alone, so comments, new names and faster code leave it unchanged. Changing the runs below
+changes the digest of every model version. A probe misses rare branches: the golden logs cover more of them.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import cache
+from typing import Any
+
+import numpy as np
+
+from environment.compiler.kernel import loop_store
+from experiments import compiled
+from experiments.running.versions import CODE
+from experiments.settings.scenario import Scenario, resolve
+from experiments.talks.run_cache import simulate_runs
+from experiments.talks.setting import resolve_talks
+from experiments.talks.worth import PackageValues
+from experiments.uncertainty.parameter_sets import BLOCK, over_sets
+from experiments.versioning.model_record import digest_of, recorded
+
+SEED = 1
+DIGITS = 6
+"""The significant digits, and the most decimals, that count. Later digits differ between processors."""
+BUSY = {
+    "reliability": 0.7,
+    "opportunities.russia_per_day": 0.02,
+    "opportunities.ukraine_per_day": 0.015,
+    "ladder.expanded_attack.gain": 2.5,
+    "ladder.expanded_attack.loss": 1.0,
+    "us.changes_per_year": 12.0,
+    "false_alarm.per_year": 1.0,
+    "scenario.days": 90.0,
+}
+"""Settings under which major attacks, responses and changes of stance are frequent."""
+FRAMEWORKS = (
+    "none", "observe-only", "ukraine-acts", "ad-hoc", "multi-tier", "multi-tier-europe", "two-sided",
+    "delegated-command", "forward-tripwire", "collective-defence", "article-5",
+)  # fmt: skip
+RULES = ("rational", "prospect", "cautious", "hawkish", "types", "persist")
+VARIANTS: Sequence[Mapping[str, Any]] = (
+    {},
+    {"violator": "hardly"},
+    {"violator": "strongly", "scenario.days": 1825.0},
+    {"truce.unmeant": 1.0},
+    {"abrogation.war_value": 60.0},
+    BUSY | {"war.per_exchange": 0.5},
+    BUSY | {"opportunities.ukraine_top_level": 5, "choice.precision_ukraine": 0.02},
+    BUSY | {"state.USA.withdrawal_day": 20},
+    *(BUSY | {"rules.russia": rule, "rules.ukraine": rule} for rule in RULES),
+)
+"""Settings that are run under the plan."""
+TALKS = {
+    "talks.on_the_table": "line deployment army reconstruction sanctions sequence",
+    "talks.hypotheses": 8,
+    "talks.truces": 1,
+    "talks.horizon_days": 365.0,
+    "worth.runs": 2,
+    "worth.years": 1.5,
+}
+"""Settings of negotiations that are small enough to simulate in a moment."""
+FLEXIBLE = {"talks.red_lines": "cost", "weight.russia.aims": 0.0, "worth.years": 5.0}
+
+
+def probe_outcomes(model_version: int | None = None) -> list[dict[str, Any]]:
+    """Simulate the probe, and return each scenario's outcomes with one value per run."""
+    version = {"model_version": model_version} if model_version else {}
+    scenarios = [resolve(name, settings=BUSY | version) for name in FRAMEWORKS]
+    scenarios += [resolve(settings={**settings, **version}) for settings in VARIANTS]
+    scenarios.append(resolve(scenario="minsk", settings=version))
+    ceasefires = (
+        over_sets(compiled.simulate_many, scenario, SEED, range(BLOCK * number, BLOCK * (number + 1)))
+        for number, scenario in enumerate(scenarios)
+    )
+    return [*ceasefires, *_negotiations(version)]
+
+
+def _negotiations(version: Mapping[str, int]) -> Iterator[dict[str, Any]]:
+    from experiments.talks.course import unfold  # imports Mesa, which takes a second
+    from experiments.talks.outcomes import course_outcomes
+
+    def ceasefire(scenario: Scenario, seed: int, replication: int, keep_log: bool) -> Any:
+        return compiled.run(scenario, seed, replication)
+
+    for settings in ({}, FLEXIBLE, FLEXIBLE | {"talks.protocol": "alternating"}):
+        setting = resolve_talks(settings={**TALKS, **settings, **version})
+        worth = PackageValues(setting, lambda scenario: simulate_runs(scenario, SEED, range(2)))
+        for replication in range(2):
+            course = unfold(setting, worth, ceasefire, SEED, replication, keep_log=False)
+            yield {name: [value] for name, value in course_outcomes(setting, worth, course).items()}
+
+
+def outcomes_digest(scenarios: Sequence[Mapping[str, Any]], model_version: int | None = None) -> str:
+    """Return the digest of the probe's rounded outcomes. Outcomes added since the version's record do not count."""
+    counted = recorded(model_version).outcomes or {name for outcomes in scenarios for name in outcomes}
+    return digest_of(
+        [
+            {
+                name: [*map(_rounded, np.asarray(outcomes[name]).tolist())]
+                for name in counted
+                if name in outcomes
+            }
+            for outcomes in scenarios
+        ]
+    )
+
+
+def _rounded(value: object) -> str:
+    if isinstance(value, int | float) and math.isfinite(value):
+        return format(round(value, DIGITS) + 0.0, f".{DIGITS}g")
+    return str(value)
+
+
+@cache
+def probe_digest() -> str:
+    """Return the digest of the probe, which takes a few seconds to simulate.
+
+    Once this source code has reproduced the recorded digest, a marker beside the compiled model saves later commands
+    from simulating it again.
+    """
+    expected = recorded().probe
+    marker = loop_store().folder / f"probe-{digest_of([CODE, expected])}"
+    if marker.exists():
+        return expected
+    digest = outcomes_digest(probe_outcomes())
+    if digest == expected:
+        with suppress(OSError):
+            marker.touch()
+    return digest

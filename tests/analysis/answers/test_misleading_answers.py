@@ -1,0 +1,89 @@
+"""An answer says what a reader would otherwise get wrong."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from docx import Document
+
+import ceasefire
+from analysis.answers.changes import ChangeResults, open_answer
+from analysis.answers.study_answer import early_period_notes
+from analysis.estimation.quantities import UNMEANT
+from tests.support.command_line import printed
+
+pytestmark = pytest.mark.usefixtures("unrendered")
+SMALL = {"runs": 4, "days": 10, "workers": 1, "progress": False}
+RULED_OUT = "rules out a renunciation until day 30"
+
+
+def test_every_route_to_a_reopened_what_if_shows_it_or_says_how_to_open_it(tmp_path, capsys):
+    folder = tmp_path / "exit"
+    changed = ceasefire.compare(changes={"state.USA.withdrawal_day": 3}, out=folder, **SMALL)
+    assert str(open_answer(folder)) == str(ChangeResults.load(folder)) == str(changed)
+    assert "what-if" not in capsys.readouterr().err
+    reopened = ceasefire.Results(folder)
+    memo = Document(str(reopened.memo(tmp_path / "memo.docx")))
+    for text in (
+        capsys.readouterr().err,
+        str(reopened),
+        " ".join(each.text for each in memo.paragraphs),
+        printed("effects", str(folder)),
+    ):
+        assert "before the change of a what-if" in " ".join(text.split()) and "ChangeResults.load" in text
+    assert RULED_OUT in str(changed) and RULED_OUT in str(reopened)
+
+
+@pytest.mark.slow
+def test_the_json_of_effects_names_a_what_if(tmp_path):
+    ceasefire.compare(changes={"reliability": 0.9}, out=tmp_path / "more", **SMALL)
+    assert (
+        "ChangeResults.load"
+        in json.loads(printed("effects", str(tmp_path / "more"), "--format", "json"))["what_if"]
+    )
+
+
+def test_a_change_after_the_last_day_is_explained(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    changed = ceasefire.compare(changes={"state.USA.withdrawal_day": 540}, **SMALL)
+    assert "beyond the simulated period of 10 days" in changed.answer().notes[0]
+
+
+def test_variants_with_one_title_are_told_apart(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    plan = ceasefire.Framework.load("plan")
+    variants = (
+        plan.replace(name="no-tier-3", tier_3=None),
+        plan.replace(name="fast", tier_3={"opens_hours": 48}),
+    )
+    results = ceasefire.compare(*variants, **SMALL)
+    for text in (results.answer().sentences[0], results.wording.finding()):
+        assert "(no-tier-3)" in text and "(fast)" in text
+
+
+@pytest.mark.parametrize(
+    ("last_day", "bad_faith", "is_noted"),
+    [(30, 0.0, True), (31, 0.0, False), (30, 0.2, False), (30, "0.1..0.3", False)],
+)
+def test_a_period_without_renunciations_is_noted(last_day, bad_faith, is_noted):
+    notes = early_period_notes(last_day, {"endings.review_days": 30.0, UNMEANT: bad_faith})
+    assert (RULED_OUT in "".join(notes)) == is_noted
+
+
+def test_a_short_outlook_is_noted_and_selects_quantities():
+    odds = ceasefire.outlook(day=2, days=3, runs=120, workers=1)
+    assert RULED_OUT in str(odds)
+    assert odds.tidy("survival")["quantity"].tolist() == ["survival", "survival"]
+    with pytest.raises(ceasefire.BadInput, match="survival, war_risk"):
+        odds.tidy("cost")
+
+
+@pytest.mark.slow
+def test_a_comparison_with_ranges_gives_its_ranking_once(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    ranges = ["--set", "reliability=0.3..0.4", "--set", "verification.delay_hours=5..7"]
+    text = " ".join(
+        printed("compare", "plan", *ranges, "--runs", "400", "--days", "3", "--workers", "1").split()
+    )
+    assert text.count("which range matters most") == 1

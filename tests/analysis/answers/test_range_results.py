@@ -1,0 +1,106 @@
+"""Which range matters most: on runs with known effects, and through a results folder."""
+
+import json
+
+import numpy as np
+import pandas as pd
+import pytest
+from docx import Document
+
+import ceasefire
+from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
+from analysis.estimation.quantities import HOLDS, Arm
+from analysis.estimation.range_effects import range_effects
+from api.in_memory import results_in_memory
+from api.running import configured
+from api.sweeps import comparison
+from experiments.settings.ranges import END_SCORE, draw_scores
+from experiments.uncertainty.parameter_sets import range_draw, set_index
+from tests.support.command_line import printed
+
+KEYS = ["reliability", "verification.delay_hours"]
+
+
+def planted(own, shared, seed=1, runs=2000, **options):
+    """Estimate known changes in survival. That of the second range also applies to Ukraine alone."""
+    random, draws = np.random.default_rng(seed), [*map(range_draw, range(runs))]
+    first, second = (np.array(draw_scores(key, seed))[draws] / (2 * END_SCORE) for key in KEYS)
+    alone = 0.5 + shared * second + random.normal(0, 0.2, runs)
+    survival = {OWN: alone + 0.1 + own * first + random.normal(0, 0.05, runs), UKRAINE_ALONE: alone}
+    frame = pd.DataFrame({"replication": range(runs), "ending": "survived", "days_survived": 365.0})
+    frame["parameter_set"] = [set_index(seed, k) for k in range(runs)]
+    arms = {name: Arm(frame.assign(year_residual=1 - values)) for name, values in survival.items()}
+    return range_effects(arms, HOLDS, KEYS, KEYS[1:], seed, **options)
+
+
+def test_known_effects_are_recovered_and_the_baseline_removes_noise():
+    """Tolerances are four standard errors."""
+    shared, own = planted(0.1, -0.3)
+    assert (shared.at_low, shared.at_high) == pytest.approx((0.75, 0.45), abs=0.045)
+    assert own.change.value == pytest.approx(0.1, abs=0.016)
+    assert own.change.error < shared.change.error / 2
+    contribution = planted(0.1, -0.3, over_ukraine_alone=True)
+    assert [each.change.value for each in contribution] == pytest.approx([0.1, 0], abs=0.016)
+
+
+@pytest.mark.slow
+def test_ranges_without_an_effect_are_rarely_called_clear():
+    """Ten of 200 are expected. Standard errors that are a quarter too small would give 35."""
+    alarms = sum(any(each.is_clear for each in planted(0, 0, seed, runs=400)) for seed in range(200))
+    assert 1 <= alarms <= 22
+
+
+@pytest.fixture(scope="module")
+def small():
+    settings = dict(zip(KEYS, ("0.15..0.6", "6..48"), strict=True))
+    return results_in_memory(configured(comparison((), settings), runs=4, days=5))
+
+
+@pytest.mark.parametrize(
+    ("own", "shared", "finding"),
+    [
+        (0.3, 0.1, "depends most on partners' reliability"),
+        (0.2, -0.2, "no clear difference between the two effects"),
+        (0, 0, "cannot tell which range matters most"),
+    ],
+)
+def test_the_finding_claims_only_what_the_runs_show(small, own, shared, finding):
+    ranking, found = small.what_matters(), []
+    for seed in (1, 2, 3):
+        ranking.effects = planted(own, shared, seed)
+        found.append(finding in ranking.answer().sentences[0])
+    assert sum(found) >= 2
+
+
+def test_results_name_the_ranges_and_refuse_what_they_cannot_answer(small):
+    assert (
+        "between 15% and 60%" in small.answer().settings
+        and "between 6 and 48 hours" in small.answer().settings
+    )
+    assert small.what_matters().summary().empty
+    with pytest.raises(ceasefire.BadInput, match="did you mean 'war_risk'"):
+        small.what_matters("war risk")
+    with pytest.raises(ceasefire.BadInput, match="a design point with a range"):
+        small.what_matters(point=1)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
+def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkeypatch):
+    folder, settings = tmp_path / "out", {"truce.unmeant": "0.05..0.9", "reliability": "0.3..0.5"}
+    words = ["compare", "plan", "--days", "25", "--workers", "1", "--out", str(folder)]
+    words += [word for key, text in settings.items() for word in ("--set", f"{key}={text}")]
+    assert "At least 400 runs" in printed(*words, "--runs", "6")
+    said = json.loads(printed(*words, "--runs", "400", "--resume", "--format", "json"))["ranges"][0]
+    assert said["setting"] == "truce.unmeant" and said["clear"] and said["change"] < -0.3
+    assert pd.read_csv(folder / "ranges.csv")["change"][0] == pytest.approx(said["change"])
+    results = ceasefire.Results(folder)
+    stored = results.runs.query("arm == 'full'").set_index("replication")["violence"]
+    for k in (5, 6, 399):
+        assert ceasefire.run(settings=settings, days=25, replication=k).outcomes["violence"] == stored[k]
+    printed("report", str(folder))
+    printed("verify", str(folder))
+    finding = "depends most on the chance that Russia signs in bad faith"
+    assert finding in (folder / "report/figures/ranges.svg").read_text("utf-8")
+    monkeypatch.undo()  # a memo needs a real PNG
+    assert finding in Document(results.what_matters().memo(tmp_path / "memo.docx")).paragraphs[1].text

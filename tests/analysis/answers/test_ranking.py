@@ -1,0 +1,101 @@
+"""Rankings order their cases, mark noise and name the cheapest worthwhile change."""
+
+import numpy as np
+import pandas as pd
+import pytest
+from matplotlib.figure import Figure
+
+from analysis.documents.briefing.cases import CHANGES
+from analysis.estimation.estimates import Estimate
+from analysis.results import Results
+from environment import tables
+from experiments.designs.study import load_study, parse_study
+from tests.support.command_line import ROOT, printed
+
+RUNS = 400
+
+
+def ranked(order: str, cases: dict[str, tuple[int, int, float]]) -> Results:
+    """Return invented results. A case gives the runs that it saves, the runs that it loses and its yearly cost."""
+    cases = {"as agreed": (0, 0, 30.0), **cases}
+    named = {"option": {label: {"reliability": k / 100} for k, label in enumerate(cases)}}
+    study = parse_study({"named": named, "figure": {"ranking": order}, "seed": 1}, "test")
+    number, frames = np.arange(RUNS), []
+    for point, (label, (saved, lost, cost)) in enumerate(cases.items()):
+        lasts = (lost <= number) & (number < RUNS // 2 + saved)
+        days = np.where(lasts, 365.0, 100.0)
+        columns = {
+            "point": point, "option": label, "arm": "full", "framework": "multi-tier", "baseline": 0,
+            "replication": number, "status": "done", "ending": np.where(lasts, "survived", "collapse"),
+            "days_survived": days, "war_risk": 0.01, "responder_cost": cost * days / 365 + (-1) ** number,
+        }  # fmt: skip
+        frames.append(pd.DataFrame(columns))
+    return Results.from_runs(study, pd.concat([frames[0].assign(arm="observe-only"), *frames]))
+
+
+def test_the_cheapest_change_must_be_clear_and_gain_five_points():
+    cases = {"small": (16, 0, 1.0), "dear": (80, 0, 50.0), "noisy": (150, 126, 2.0), "cheap": (40, 0, 35.0)}
+    results = ranked("gains", cases)
+    table, (first, _, cheapest) = results.summary(), results.wording.sentences()
+    assert [*table.index] == ["as agreed", "dear", "cheap", "noisy", "small"]
+    assert [*table["change"]] == pytest.approx([0, 0.2, 0.1, 0.06, 0.04])
+    assert [*table["clear"]] == [False, True, True, False, True]
+    assert [row[0] for row in results.answer().rows if row[2].endswith("*")] == ["noisy"]
+    assert "rises most if dear: from 50% to 70%" in first
+    assert "cheapest comes if cheap; responses then cost as much as 35" in cheapest
+    drawn = {line.get_label(): line.get_xdata()[0] for line in results.plot(Figure().subplots()).lines}
+    assert [drawn[case] for case in cases] == [*table["change"][[*cases]]]
+
+
+def test_a_loss_that_is_clear_alone_is_noise_among_many_cases():
+    loss = {"Netherlands": (38, 62, 30.0)}  # 2.4 standard errors
+    assert ranked("losses", loss).wording.finding().endswith("falls without the Netherlands: from 50% to 44%")
+    many = ranked("losses", {f"state {k}": (20, 20, 30.0) for k in range(20)} | loss)
+    assert "no case clearly lowers" in many.wording.finding() and many.summary().index[1] == "Netherlands"
+    assert "7 further cases, none with" in many.answer().notes[0]
+
+
+def test_the_study_and_the_reference_page_list_every_partner():
+    partners = [state for state in tables.states() if state.group != "ukraine"]
+    absent = {state.name: {f"state.{state.iso3}.takes_part": 0} for state in partners}
+    assert load_study("states").named["without"] == {"nobody": {}} | absent
+    page = (ROOT / "docs" / "reference" / "states.md").read_text("utf-8")
+    for state in partners:
+        fights = "no" if state.neutral or state.rules_out_troops else "yes"
+        assert (
+            f"{state.name} | {state.iso3} | {state.weight} | {state.will:.2f} | {fights} | {state.pledge}"
+            in page
+        )
+
+
+def test_levers_that_the_briefing_simulates_have_its_settings():
+    shared = (
+        "United States committed",
+        "slow response",
+        "verification 9 in 10",
+        "repeated breaches",
+        "forces in place",
+    )
+    assert all(CHANGES[name].settings in load_study("levers").named["change"].values() for name in shared)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_the_numbers_of_a_ranking_are_reported_and_traced(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("analysis.documents.report.report_files.has_typst", lambda: False)
+    study = 'figure.ranking = "gains"\nparameters.reliability = [0.1, 0.5, 1.0]\n'
+    (tmp_path / "own.toml").write_text(study, "utf-8")
+    printed("sweep", "own.toml", "--runs", "40", "--days", "90", "--workers", "1", "--out", "out")
+    printed("report", "out")
+    for name in ("holds_over_the_first_case", "cost"):
+        assert printed("trace", f"own.estimate-{name}.1", "--report", "out/report").endswith(": equal\n")
+
+
+def test_a_change_of_less_than_three_runs_is_noise_whatever_its_interval(monkeypatch):
+    ranking = ranked("gains", {"tiny": (0, 0, 30.0)}).wording
+    for runs, clear in ((400, False), (4000, True)):
+        monkeypatch.setattr(
+            ranking.table, "get", lambda *_, runs=runs: Estimate(0.002, 0.001, 0.003, runs=runs)
+        )
+        assert ranking.is_clear(1) is clear

@@ -1,0 +1,84 @@
+"""No sentence claims a rise, a fall or a difference between two numbers that read the same."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+
+import numpy as np
+import pandas as pd
+import pytest
+
+from analysis.answers.changes import ChangeResults
+from analysis.documents.effect_summary import _effect_sentence
+from analysis.one_run.shortfall import share_below
+from analysis.results import Results
+from experiments.designs.study import parse_study
+from page import texts
+from solvers.design.wording import gains
+
+
+def sweep(*chances, runs=10_000):
+    """Return a 30-day sweep of reliability whose runs all last, each with the given chance of doing so."""
+
+    def arm(name, point, chance):
+        residual = 1 - chance + np.resize([1e-9, -1e-9], runs)
+        return pd.DataFrame({
+            "framework": "multi-tier", "arm": name, "point": point, "baseline": 0, "replication": np.arange(runs),
+            "status": "done", "ending": "survived", "days_survived": 30.0, "held_residual": residual,
+            "year_residual": residual, "violence_residual": 0.0, "days_residual": 0.0, "attacks_residual": 0.0,
+            "violence": 1.0, "war_risk": 0.0,
+        })  # fmt: skip
+
+    values = np.linspace(0, 1, len(chances)).tolist()
+    arms = [arm("full", k, chance).assign(reliability=values[k]) for k, chance in enumerate(chances)]
+    study = parse_study({"parameters": {"reliability": values}, "seed": 1, "days": 30}, "test")
+    return Results.from_runs(study, pd.concat([arm("observe-only", np.nan, 0.9), *arms], ignore_index=True))
+
+
+@pytest.mark.parametrize(
+    ("chances", "words"),
+    [
+        ((0.96, 0.98), "rises from 96% to 98% as"),
+        ((0.996, 0.998), "changes by only +0.2 percentage points (from 99.6% to 99.8%) as"),
+        ((0.9712, 0.9708), "changes by only -0.04 percentage points (from 97.12% to 97.08%) as"),
+        (
+            (0.997, 0.999, 0.996),
+            "is >99%, and the difference between the settings is only +0.3 percentage points",
+        ),
+        ((0.999991, 0.999999), "is >99%, and the settings are level"),
+    ],
+)
+def test_a_sweep_shows_the_decimals_in_which_survival_differs(chances, words):
+    assert f"30-day survival {words}" in sweep(*chances).answer().sentences[0]
+
+
+def test_an_effect_that_rounds_to_zero_is_neither_a_rise_nor_a_fall():
+    table = pd.DataFrame({"effect": [0.002], "low": [0.001], "high": [0.003]})
+    assert "changes by about 0%" in _effect_sentence(sweep(0.9, 0.95), table, "violence")
+    assert "falls by 20%" in _effect_sentence(sweep(0.9, 0.95), 100 * table, "violence")
+
+
+def test_a_shortfall_reads_as_less_than_what_is_required():
+    assert [share_below(share, 0.5) for share in (0.42, 0.497, 0.4996)] == ["42%", "49.7%", "49.96%"]
+
+
+def test_an_objective_is_said_to_change_only_if_its_printed_value_does():
+    before, same, lower = (SimpleNamespace(exploitability=value) for value in (20.0, 19.99999, 10.0))
+    assert "from" not in gains(["exploitability"], before, same, {"exploitability": "gain"})
+    assert "(-50%)" in gains(["exploitability"], before, lower, {"exploitability": "gain"})
+
+
+def test_the_web_app_claims_no_invisible_difference():
+    assert [texts.more([value, None, None]) for value in (-0.0002, -0.002)] == ["0.0 more", "0.2 fewer"]
+    answer, usual = ({"plan": {"holds": [share], "more": [1e-6, 1e-7, 2e-6]}} for share in (0.900001, 0.9))
+    assert "no clear difference" in texts.moved("plan", answer, usual)
+
+
+@pytest.mark.slow
+def test_a_change_without_any_effect_leaves_survival_as_it_is():
+    from api.sweeps import compare
+
+    changed = compare(changes={"state.USA.withdrawal_day": 300}, runs=8, days=30, workers=1, progress=False)
+    assert isinstance(changed, ChangeResults)
+    first, _, second = changed.answer().sentences
+    assert "30-day survival under the plan stays at" in first and "stays at about" in second

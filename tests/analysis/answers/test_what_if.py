@@ -1,0 +1,92 @@
+"""A what-if is stored, and its answer, chart, tidy table, report and memo show the same before and after."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import shutil
+
+import pandas as pd
+import pytest
+from docx import Document
+from matplotlib.figure import Figure
+
+from analysis.answers.changes import ChangeResults
+from analysis.results import Results
+from api.sweeps import compare
+from environment.errors import BadInput, CeasefireError
+from tests.support.command_line import ceasefire, printed
+
+pytestmark = pytest.mark.slow
+CHANGES = {"state.Germany.takes_part": 0, "reliability": 0.1}
+SIZE = {"runs": 80, "days": 40, "incentive": "high", "workers": 1, "progress": False}
+
+
+@pytest.fixture(scope="module")
+def what_if(tmp_path_factory):
+    return compare("plan", changes=CHANGES, out=tmp_path_factory.mktemp("what-if") / "out", **SIZE)
+
+
+@pytest.fixture
+def folder(what_if, tmp_path):
+    return shutil.copytree(what_if.results.folder, tmp_path / "out")
+
+
+def test_the_answer_names_changes_and_settings_and_can_be_reopened(what_if, folder):
+    answer = what_if.answer()
+    assert answer.sentences[0].endswith("if Germany stays out and partners' reliability is 10%.")
+    assert answer.paragraph.endswith("This assumes that Russia's incentive to attack is high.")
+    assert ChangeResults.load(folder).answer() == answer
+    before, after, difference = what_if.tidy("cost")["estimate"]
+    assert before > after and difference == pytest.approx(after - before)
+    stored = [Results(each).tidy("cost")["estimate"].item() for each in (folder, folder / "changed")]
+    assert stored == [before, after]
+
+
+def test_the_chart_has_the_printed_intervals(what_if):
+    axes = what_if.plot(Figure().subplots())
+    rows = what_if.tidy("survival")[["p05", "p95"]].to_numpy()[:2]
+    for bar, (low, high), cells in zip(axes.collections, rows, what_if.answer().rows[:2], strict=True):
+        assert bar.get_segments()[0][:, 0] == pytest.approx([low, high])
+        assert cells[1].endswith(f"({100 * low:.0f} to {100 * high:.0f})")
+
+
+@pytest.mark.usefixtures("svg_only")
+def test_report_trace_and_verify_read_the_changed_runs(what_if, folder, tmp_path):
+    report = json.loads(printed("report", "out", "--format", "json", cwd=tmp_path))
+    assert report["answer"] == what_if.answer().paragraph
+    assert report["figures"][:2] == report["tables"][:2] == ["change", "estimates"]
+    traced = printed("trace", "compare.change-survival.multi-tier.after", "--report", "out", cwd=tmp_path)
+    assert "changed/runs/" in traced and "the file agrees" in traced and ": equal" in traced
+    assert "480 runs" in printed("verify", "out", cwd=tmp_path)
+    next((folder / "changed" / "runs").iterdir()).write_bytes(b"damaged")
+    done = ceasefire("verify", "out", cwd=tmp_path)
+    assert done.exit_code == 1 and "changed/runs/" in done.output
+    with pytest.raises(CeasefireError, match="damaged"):
+        ChangeResults.load(folder)
+    shutil.rmtree(folder / "changed")
+    assert "describes different runs" in ceasefire("verify", "out", cwd=tmp_path).output
+
+
+def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
+    printed("report", "out", "--memo", "--tidy", cwd=tmp_path)
+    pd.testing.assert_frame_equal(pd.read_csv(tmp_path / "tidy.csv"), what_if.tidy())
+    texts = [
+        each.text.replace("\N{MINUS SIGN}", "-") for each in Document(str(tmp_path / "memo.docx")).paragraphs
+    ]
+    assert texts[1] == what_if.answer().paragraph
+    words = shlex.split(texts[-1].removeprefix("To reproduce: ceasefire"))
+    again = printed(*words, "--out", "out", "--resume", "--workers", "1", cwd=tmp_path)
+    assert texts[1] in " ".join(again.split()) and not (folder / "quarantine").exists()
+    assert "changed/figures/change.png" in again and (folder / "changed/figures/change.png").is_file()
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_another_what_if_replaces_the_first_and_more_runs_outdate_it(folder):
+    other = compare(changes={"incentive": "calibrated"}, out=folder, resume=True, **SIZE)
+    assert other.answer().paragraph.endswith("is high before the change.")
+    assert ChangeResults.load(folder).answer() == other.answer()
+    assert Results(folder / "quarantine" / "changed").study.settings["reliability"] == 0.1
+    compare(out=folder, resume=True, **SIZE | {"runs": 84})
+    with pytest.raises(BadInput, match="a comparison with changes"):
+        ChangeResults.load(folder)

@@ -1,0 +1,126 @@
+"""A setting that cannot have an effect is named, with the reason."""
+
+import pytest
+
+import ceasefire
+from analysis.answers.without_effect import scenario_notes, study_notes
+from environment.errors import notice
+from experiments.designs.study import load_study, parse_study, shipped_studies
+from experiments.settings.scenario import resolve, resolve_with_ranges
+from experiments.sweep import compare_study
+
+TWO_POWERS = ceasefire.Framework(
+    "two-powers",
+    tiers=[
+        {
+            "trigger": "breach",
+            "opens_hours": 0,
+            "expected_hours": 24,
+            "deadline_hours": 48,
+            "called": ["GBR", "FRA"],
+            "decision": "each",
+            "preparation": "pre-agreed",
+            "required_strength": 0.5,
+            "measures": ["military_support"],
+        }
+    ],
+)
+UNUSED = [
+    ("multi-tier", {"state.USA.withdrawal_day": 60}, "beyond the simulated period of 60 days"),
+    ("multi-tier", {"schedule.vote.day": 90, "schedule.vote.reliability": 0}, "beyond the simulated"),
+    ("multi-tier", {"schedule.vote.day": 9}, "no change is scheduled"),
+    ("multi-tier", {"reliability.tier_4": 0.9}, "there is no tier 4"),
+    ("multi-tier", {"attribution.parties.dispute": 0.1}, "another body"),
+    ("multi-tier", {"tripwire.cost": 20}, "no force is stationed"),
+    ("multi-tier", {"entry.signature_day": 30}, "does not wait for a signature"),
+    ("observe-only", {"reliability": 0.9}, "no tier asks a partner"),
+    ("ukraine-acts", {"cohesion.solidarity": 0}, "no tier asks a partner"),
+    ("ukraine-acts", {"schedule.vote.day": 9, "schedule.vote.reliability": 0}, "no tier asks a partner"),
+    (TWO_POWERS, {"state.Germany.takes_part": 0}, "no tier asks Germany"),
+    (TWO_POWERS, {"state.POL.strength": 200}, "no tier asks Poland"),
+    (TWO_POWERS, {"reliability.usa": 1}, "no tier asks the United States"),
+    (TWO_POWERS, {"state.USA.strength": 1}, "no tier asks the United States"),
+    (TWO_POWERS, {"measures.direct_intervention.denial": 0}, "no tier takes that measure"),
+]
+
+
+@pytest.mark.parametrize(("framework", "settings", "reason"), UNUSED)
+def test_a_setting_without_effect_gets_one_sentence(framework, settings, reason):
+    (note,) = scenario_notes(resolve(framework, settings=settings, days=60))
+    assert reason in note
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("framework", "settings", "reason"), UNUSED)
+def test_a_setting_that_is_said_to_have_no_effect_changes_no_run(framework, settings, reason):
+    from experiments import compiled
+
+    scenarios = [resolve(framework, settings={"incentive": "high", **own}, days=60) for own in ({}, settings)]
+    for replication in range(6):
+        before, after = (compiled.run(scenario, 1, replication)[1] for scenario in scenarios)
+        assert repr(before) == repr(after)
+
+
+@pytest.mark.parametrize(
+    ("framework", "settings"),
+    [
+        ("multi-tier", {"state.USA.withdrawal_day": 59, "reliability.tier_3": 0.9, "state.DEU.strength": 9}),
+        ("multi-tier", {"state.USA.withdrawal_day": "30..400"}),
+        ("observe-only", {"state.USA.takes_part": 0, "attribution.parties.dispute": 0.1}),
+        (TWO_POWERS, {"state.UK.strength": 9, "measures.military_support.denial": 0}),
+    ],
+)
+def test_settings_that_can_have_an_effect_get_no_note(framework, settings):
+    assert scenario_notes(resolve_with_ranges(framework, settings=settings, days=60)) == []
+
+
+def test_other_causes_are_named():
+    def note(**settings):
+        return " ".join(scenario_notes(resolve_with_ranges(settings=settings, days=60)))
+
+    assert "between day 300 and day 400" in note(**{"state.USA.withdrawal_day": "300..400"})
+    assert "because Germany stays out" in note(**{"state.DEU.takes_part": 0, "state.DEU.strength": 50})
+    late = {"framework.entry.condition": "signature", "framework.entry.days": 40, "entry.signature_day": 20}
+    assert "enters into force only after the end" in note(**late)
+
+
+def test_a_scenario_file_is_checked_like_other_settings(tmp_path):
+    (tmp_path / "mine.toml").write_bytes(b"set.state.Germany.withdrawal_day = 540\n")
+    assert "Germany withdraws on day 540" in scenario_notes(resolve(scenario=tmp_path / "mine.toml"))[0]
+
+
+def test_a_sweep_names_only_the_values_without_effect():
+    study = parse_study({"parameters": {"state.USA.withdrawal_day": [90, 400, 540]}}, "test")
+    assert study_notes(study) == [
+        "It makes no difference whether the withdrawal day of the United States is day 400 or day 540, "
+        "because that day lies beyond the simulated period of 365 days."
+    ]
+
+
+def test_a_setting_that_matters_to_one_of_the_compared_frameworks_gets_no_note():
+    assert study_notes(compare_study(["multi-tier", "observe-only"], {"reliability": 0.9})) == []
+
+
+def test_a_change_to_the_present_value_is_named():
+    study = compare_study(["multi-tier"], {"reliability": 0.6})
+    changes = {"reliability": "0.6", "state.DEU.takes_part": 1, "verification.delay_hours": 6}
+    (note,) = study_notes(study, changes)
+    assert note.startswith("The comparison already assumes") and "60%" in note and "Germany" in note
+    assert "verify" not in note and study_notes(study, {"reliability": 0.41}) == []
+
+
+def test_fixing_a_calibrated_parameter_at_its_default_is_a_change_unless_parameters_are_fixed():
+    study, change = compare_study(["multi-tier"]), {"truce.restraint": resolve().values["truce.restraint"]}
+    assert study_notes(study, change) == []
+    assert study_notes(study.model_copy(update={"fixed_parameters": True}), change)
+
+
+@pytest.mark.slow
+def test_no_built_in_study_has_a_setting_without_effect():
+    assert {name: notes for name in shipped_studies() if (notes := study_notes(load_study(name)))} == {}
+
+
+def test_a_single_run_says_so_on_standard_error(capsys):
+    notice.cache_clear()
+    ceasefire.run(days=1, settings={"state.USA.withdrawal_day": 540})
+    assert "withdraws on day 540 has no effect" in capsys.readouterr().err
