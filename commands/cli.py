@@ -34,7 +34,6 @@ COMMANDS = {
     "Everyday commands": ("compare", "run", "sweep", "outlook", "play", "talks", "app", "list", "frameworks"),
     "Analyse and report": ("effects", "report", "brief", "trace", "verify"),
     "Solve and test the model": ("solve", "learn", "design", "validate", "predict"),
-    "For maintainers": ("calibrate", "findings", "paper", "compile"),
 }
 YOUNG_OBJECTS = 200_000
 """Number of allocations that triggers a garbage collection while a command runs."""
@@ -54,7 +53,9 @@ class Sections(click.Group):
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the list of commands in the help text, section by section."""
         listed = {name for names in COMMANDS.values() for name in names}
-        others = tuple(name for name in self.commands if name not in listed)
+        others = tuple(
+            name for name, command in self.commands.items() if name not in listed and not command.hidden
+        )
         width = formatter.width - 6 - max(map(len, self.commands))
         for head, names in {**COMMANDS, "Other": others}.items():
             rows = [(name, self.commands[name].get_short_help_str(width)) for name in names]
@@ -228,7 +229,7 @@ def list_built_ins(**options: Any) -> None:
     list_command(**options)
 
 
-@main.command("compile")
+@main.command("compile", hidden=True)
 @guarded
 def compile_model() -> None:
     """Compile the model ahead of its first use."""
@@ -490,7 +491,7 @@ def effects(**options: Any) -> None:
     effects_command(**options)
 
 
-@main.command()
+@main.command(hidden=True)
 @option(
     "--out",
     help="Write the page to FILE and its figure, reliability.png, beside it. [default: print]",
@@ -634,7 +635,7 @@ def trace(**options: Any) -> None:
     trace_command(**options)
 
 
-@main.command()
+@main.command(hidden=True)
 @option(
     "--out",
     help="Write the posterior draws, diagnostics, tables (CSV, Excel, Stata) and figures into this folder.",
@@ -956,7 +957,7 @@ def design(**options: Any) -> None:
     design_command(**options)
 
 
-@main.command()
+@main.command(hidden=True)
 @option(
     "--results",
     help="Parent of the results folders. [default: results/paper, or results/paper-N with --runs N]",

@@ -97,13 +97,12 @@ def test_no_help_loads_a_heavy_library():
     assert python("-c", HELP).stdout.count("Usage:") == 2 + len(main.commands)
 
 
-def test_help_lists_every_command_in_a_section_with_a_whole_sentence():
+def test_help_lists_every_command_for_users_in_a_section_with_a_whole_sentence():
     listed = ceasefire("--help").output.partition("Everyday commands:")[2]
     rows = [line for line in listed.splitlines() if line.startswith("  ")]
     names = [row.split()[0] for row in rows]
-    assert sorted(names) == sorted(main.commands)
+    assert sorted([*names, "calibrate", "findings", "paper", "compile"]) == sorted(main.commands)
     assert names[:3] == ["compare", "run", "sweep"]
-    assert set(names[-4:]) == {"calibrate", "findings", "paper", "compile"}
     assert "Other:" not in listed
     assert [row for row in rows if not row.endswith(".") or row.endswith("..")] == []
 
