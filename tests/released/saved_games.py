@@ -74,7 +74,7 @@ EXERCISES = {
     "exercise-simulated": (2**40 + 1, False),
     "exercise-simulated-firm": (2, True),
 }
-"""The seed of each exercise, and whether Russia is firm. Each is saved after two choices, after four, and at its end."""
+"""The seed of each exercise, and whether Russia is firm. Each is saved after two and four choices, and at its end."""
 RESPONSES = ("decline", "support", "force")
 DEBRIEF_RUNS = 8
 
