@@ -1,0 +1,91 @@
+"""Add a kind of answer: the framework under which a cease-fire most often lasts without a major attack.
+
+The class supplies its rows, its answer and its plot. `Result` derives every export from them.
+"""
+
+from collections.abc import Iterator
+from functools import cached_property, partial
+
+from matplotlib.axes import Axes
+
+import ceasefire
+from ceasefire.analysis.answers import phrases
+from ceasefire.analysis.answers.answer import Answer
+from ceasefire.analysis.answers.cases import Case, Cases
+from ceasefire.analysis.answers.reproduction import Reproduction
+from ceasefire.analysis.answers.result import EstimateRow, Result
+from ceasefire.analysis.estimation.quantities import NO_ATTACK, WAR
+from ceasefire.analysis.figures.case_chart import plot_cases
+from ceasefire.environment.formatting import format_percent
+
+
+class NoAttackResults(Result):
+    """The share of cease-fires that last without a major attack, under each framework of a comparison."""
+
+    file_stem = "no-attack"
+
+    def __init__(self, results: ceasefire.Results) -> None:
+        self.results, self.table, self.wording = results, results.table, results.wording
+
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """The frameworks by design point, with their paired differences."""
+        cases = {
+            point: Case(
+                self.wording.subject(point),
+                self.table.row(NO_ATTACK, point),
+                self.table.row(WAR, point),
+                phrase=self.wording.at(point),
+            )
+            for point in self.table.points
+        }
+        return Cases(cases, partial(self.table.between, NO_ATTACK), partial(self.table.between, WAR))
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the share and the risk of direct war under each framework."""
+        for point, case in self.cases.cases.items():
+            factors = {"framework": self.table.points[point].framework}
+            yield EstimateRow(factors, "no_attack", case.estimate)
+            yield EstimateRow(factors, "war_risk", case.war_risk)
+
+    def answer(self) -> Answer:
+        """Return the finding, a table of the frameworks, and the usual notes."""
+        sentences = [f"In the model, {self._finding()}."]
+        if war := self.cases.war_clause():
+            sentences.append(f"However, {war}.")
+        rows = [
+            [case.label, format_percent(case.estimate.value) + self.wording.brackets(case.estimate)]
+            for case in self.cases.cases.values()
+        ]
+        return Answer(
+            "Under which framework does a cease-fire most often last without a major attack?",
+            sentences,
+            ["framework", "lasts without\na major attack"],
+            rows,
+            [self.wording.basis_note(), self.wording.assumption_note()],
+            self.wording.settings,
+        )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot one row for each framework."""
+        cases, notes = [*self.cases.cases.values()], [self.wording.basis_note("Bars")]
+        return plot_cases(ax, cases, self._finding(), "lasts without a major attack", notes)
+
+    def _finding(self) -> str:
+        first, second, *_ = self.cases.ranked
+        leader, rival = self.cases.cases[first], self.cases.cases[second]
+        if self.cases.best is None:
+            return phrases.tie(self.cases.lead(first, second), leader.label, rival.label)
+        share = format_percent(leader.estimate.value)
+        return f"most cease-fires last without a major attack {leader.phrase}: {share}"
+
+    def _reproduction(self) -> Reproduction:
+        reproduction = Reproduction.of_folder(self.results.source)
+        reproduction.remark = f"The command repeats the runs; this table is their quantity {NO_ATTACK}."
+        return reproduction
+
+
+if __name__ == "__main__":
+    result = NoAttackResults(ceasefire.compare("plan", "ad-hoc", runs=80, workers=1))
+    print(result)
+    print(f"Wrote {result.memo()}.")
