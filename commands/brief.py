@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -15,11 +14,11 @@ from api.briefings import briefing_studies
 from api.briefings import folder_of as folder_of
 from api.briefings import simulated as simulated
 from commands.options import check_out
+from commands.output import print_json
 from commands.report import announce_missing_pdf
 from commands.workers import announce
 from environment.errors import BadInput
 from environment.framework_names import PLAN
-from environment.platforms import prints_unicode
 from experiments.running.warmup import warm
 from experiments.sweep import design_of
 
@@ -57,9 +56,7 @@ def brief_command(
     if target:
         places = [result.save(target / name) for result, name in zip(results, own, strict=True)]
     if form == "json":
-        print(
-            json.dumps([result.as_json() for result in results], indent=2, ensure_ascii=not prints_unicode())
-        )
+        print_json([result.as_json() for result in results], escaped=False)
         return
     for result, place in zip(results, places, strict=True):
         print(result, *([result.details()] if everything else []), sep="\n\n", end="\n\n")

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import json
 from functools import partial
 
-from commands.options import check_installed, check_out
+from commands.options import check_installed
+from commands.output import Output
 from commands.workers import shared
 from environment.formatting import for_terminal
-from environment.user_files import write_files
 
 
 def calibrate_command(
@@ -22,7 +21,7 @@ def calibrate_command(
     everything: bool = False,
 ) -> None:
     """Calibrate and print the result. The parameters are the options of ``ceasefire calibrate``."""
-    folder = check_out(out)
+    output = Output(form, out)
     check_installed("calibration needs emcee and scikit-learn", "calibration", "emcee", "sklearn")
     from analysis.formats.table_files import with_copies
     from api.calibration import SETS_AT_ONCE, fit_parameters
@@ -32,17 +31,19 @@ def calibrate_command(
 
     with shared("calibrate", workers) as pool:
         fit = fit_parameters(sets, unseen, draws, seed, partial(pool.map, chunksize=SETS_AT_ONCE))
-    if folder is not None:
+    place = f" Files in {out}." if out else ""
+
+    def files() -> dict[str, str | bytes]:
         figures = {f"figures/{name}": content for name, content in report_figures(fit).items()}
-        write_files(folder, with_copies(report_tables(fit)) | figures, "--out")
-    files = f" Files in {out}." if out else ""
-    if form == "json":
-        print(json.dumps(report_json(fit), indent=2))
-    elif everything:
-        print(f"{report_text(fit)}\n\n{sets} training and {unseen} test parameter sets, seed {seed}.{files}")
-    else:
-        print(
-            for_terminal(
-                f"{calibration_answer(fit).text()}\n\nAdd --all for the fitted patterns and the diagnostics.{files}"
+        return {**with_copies(report_tables(fit)), **figures}
+
+    def text() -> str:
+        if everything:
+            return (
+                f"{report_text(fit)}\n\n{sets} training and {unseen} test parameter sets, seed {seed}.{place}"
             )
-        )
+        hint = f"Add --all for the fitted patterns and the diagnostics.{place}"
+        return for_terminal(f"{calibration_answer(fit).text()}\n\n{hint}")
+
+    output.write(files)
+    output.show(lambda: report_json(fit), text)

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 
 from api.design import SearchInterrupted, design
-from commands.options import check_installed, check_out, figure_names, table_names
+from commands.options import check_installed, figure_names, table_names
+from commands.output import Output
 from commands.workers import shared
 from environment.formatting import for_terminal
-from environment.platforms import prints_unicode
 
 
 def design_command(
@@ -31,7 +30,7 @@ def design_command(
     """Search and print the result. The parameters are the options of ``ceasefire design``."""
     check_installed("the search for frameworks needs pymoo", "design", "pymoo")
     written = [*table_names("front", "changes"), *figure_names("figures/front"), "design.json", "best.toml"]
-    folder = check_out(out, names=written)
+    output = Output(form, out, written, escaped=False)
     with shared("design", workers) as pool:
         try:
             result = design(
@@ -48,18 +47,15 @@ def design_command(
                 settings=settings,
             )
         except SearchInterrupted as stopped:
-            if folder is not None:
-                stopped.result.save(folder)
+            output.save(stopped.result.save)
             there = f", with the partial results in {out}" if out else ""
             raise KeyboardInterrupt(f"{stopped} and are kept{there}; the same command resumes") from None
-        if folder is not None:
-            result.save(folder)
+        output.save(result.save)
     files = f" Files in {out}." if out else ""
-    if form == "json":
-        print(json.dumps(result.as_json(), indent=2, ensure_ascii=not prints_unicode()))
-    elif everything:
-        print(
-            f"{result.details()}\n\n{len(result.search.everyone)} frameworks evaluated, seed {seed}.{files}"
-        )
-    else:
-        print(for_terminal(f"{result}\n\nAdd --all for the Pareto front and the proposed clauses.{files}"))
+
+    def text() -> str:
+        if everything:
+            return f"{result.details()}\n\n{len(result.search.everyone)} frameworks evaluated, seed {seed}.{files}"
+        return for_terminal(f"{result}\n\nAdd --all for the Pareto front and the proposed clauses.{files}")
+
+    output.show(result.as_json, text)

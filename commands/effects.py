@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,6 +13,7 @@ from analysis.formats.table_files import exported, workbook
 from analysis.formats.tables import json_rows
 from analysis.results import FIGURES, Results
 from commands.options import SECTIONS, check_out, figure_names, table_names
+from commands.output import print_json
 from environment.formatting import for_terminal
 from environment.platforms import shell_quote
 from environment.user_files import write_files
@@ -83,7 +83,7 @@ def effects_command(
         if results.what_if_note:
             about["what_if"] = results.what_if_note
         tables = {section.name: section.records() for section in sections}
-        print(json.dumps(study | about | tables, indent=2))
+        print_json(study | about | tables)
     elif not printed:
         again = f"ceasefire effects {shell_quote(folder)}"
         print(*summary_lines(results, outcome, precision), "", sep="\n")

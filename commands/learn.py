@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 
 from api.learn import NEEDS, learn
-from commands.options import check_installed, check_out
+from commands.options import check_installed
+from commands.output import Output
 from commands.workers import shared
-from environment.platforms import prints_unicode
 
 
 def learn_command(
@@ -24,7 +23,7 @@ def learn_command(
 ) -> None:
     """Search and print the result. The parameters are the options of ``ceasefire learn``."""
     check_installed(*NEEDS)
-    folder = check_out(out, names=("learning.csv", "policies.csv"))
+    output = Output(form, out, ("learning.csv", "policies.csv"), escaped=False)
     with shared("learn", workers) as pool:
         result = learn(
             framework,
@@ -35,9 +34,5 @@ def learn_command(
             workers=pool.map,
             settings=settings,
         )
-        if folder is not None:
-            result.save(folder)
-    if form == "json":
-        print(json.dumps(result.as_json(), indent=2, ensure_ascii=not prints_unicode()))
-    else:
-        print(f"{result}\n\nEstimates and policies in {out}." if out else result)
+        output.save(result.save)
+    output.show(result.as_json, lambda: f"{result}\n\nEstimates and policies in {out}." if out else result)

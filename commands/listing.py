@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import json
 import textwrap
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from commands.output import print_json
 from environment import frameworks
 from environment.platforms import text_width
 from environment.toml_files import read_toml
@@ -47,7 +47,7 @@ def list_command(kind: str | None, form: str) -> None:
     listed = {each: built_ins(each) for each in KINDS if kind in (None, each)}
     if form == "json":
         records = {each: [entry._asdict() for entry in entries] for each, entries in listed.items()}
-        print(json.dumps(records, indent=2))
+        print_json(records)
         return
     sections = ["\n".join(_lines(each, entries, kind is not None)) for each, entries in listed.items()]
     if kind is None:

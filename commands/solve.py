@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 
 from api.solve import solve
-from commands.options import check_out, figure_names, table_names
+from commands.options import figure_names, table_names
+from commands.output import Output, print_json
 from commands.stopping import stoppable
 from environment import frameworks
 from environment.framework_names import PLAN
-from environment.platforms import prints_unicode
 from experiments.settings.plain_names import stored_framework
 from solvers.exact.result import write_comparison, write_framework
 from solvers.exact.solution_text import SolvedFramework, as_text
@@ -31,21 +30,20 @@ def solve_command(
 ) -> None:
     """Solve frameworks and print the result. The parameters are the options of ``ceasefire solve``."""
     chosen = list(frameworks.shipped()) if everything else [*map(stored_framework, names)] or [PLAN]
-    folder = check_out(out, names=_file_names(chosen) if out else ())
+    output = Output(form, out, _file_names(chosen) if out else ())
     details = details or game or elsewhere  # only the full report shows these two
     done: list[str] = []
 
     def describe_kept() -> str:
         left = " ".join(f"--framework {name}" for name in chosen[len(done) :])
-        if not done or not (folder or (details and form == "text")):
+        if not done or not (output.folder or (details and form == "text")):
             return "Nothing was kept; the same command starts again"
         return f"Solved: {', '.join(done)}." + (
             f" For the rest, run the same command with {left}" if left else ""
         )
 
     def keep(solved: SolvedFramework) -> None:
-        if folder is not None:
-            write_framework(folder, solved)
+        output.save(lambda folder: write_framework(folder, solved))
         if details and form == "text":
             print(as_text(solved), end="\n\n", flush=True)
         done.append(chosen[len(done)])
@@ -61,10 +59,9 @@ def solve_command(
             callback=keep,
             settings=settings,
         )
-    if folder is not None:
-        write_comparison(folder, result.solved)
+    output.save(lambda folder: write_comparison(folder, result.solved))
     if form == "json":
-        print(json.dumps(result.as_json(), indent=2, ensure_ascii=not prints_unicode()))
+        print_json(result.as_json(), escaped=False)
         return
     if not details:
         print(f"{result}\n\nAdd --details for the policy, its loopholes and all checks.")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import math
 from collections.abc import Mapping
 from pathlib import Path
@@ -13,6 +12,7 @@ from analysis.documents.printed_sweep import effect_table
 from analysis.formats.tables import json_rows
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
+from commands.output import print_json
 
 if TYPE_CHECKING:
     from analysis.sensitivity.sampled_results import SampledResults
@@ -75,7 +75,7 @@ def print_sampled(
     """Print every table of a sampled study, as text or as JSON. `guesser` and `everything` are not used."""
     study = concluded.study
     if form == "json":
-        print(json.dumps(sampled_json(concluded, folder), indent=2))
+        print_json(sampled_json(concluded, folder))
         return
     print(study.title, "", "\n".join(concluded.lines), sep="\n")
     print(

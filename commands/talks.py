@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -23,13 +22,13 @@ with deferred(*DEFERRED_MODULES):
     from analysis.talks.answer import assumption_notes
     from analysis.talks.negotiation import about
     from api.talks import Negotiation, TalksResults, sweep_talks, talks
-    from commands.options import Options, check_out, figure_names
+    from commands.options import Options, figure_names
+    from commands.output import Output, print_json
     from commands.stopping import resumable, stoppable
     from environment.errors import BadInput
     from environment.frameworks import caveats
     from environment.log import write
     from environment.talks.parameters import schema
-    from environment.user_files import write_files
     from experiments.designs.study import Study
     from experiments.settings.explaining import explain_parameters, meanings_of
     from experiments.talks.setting import explained, guarantees_of
@@ -74,7 +73,7 @@ def talks_command(
         raise BadInput(
             "--runs", runs, "--runs only with --package; for many negotiations, use ceasefire sweep"
         )
-    folder = check_out(out, names=figure_names("space"))
+    output = Output(form, out, figure_names("space"))
     with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
         result = talks(
             scenario,
@@ -87,15 +86,12 @@ def talks_command(
         )
     if log_file:
         write(result.course.rows, log_file)
-    if folder is not None:
-        _write_figure(result, folder)
-    if form == "json":
-        print(json.dumps(result.to_dict(), indent=2))
-    elif rounds or everything:
-        print(result.rounds(everything))
-    else:
-        place = "" if folder is None else f"The figure is in {folder}. "
-        print(f"{result}\n\n{place}Add --rounds to print every round, or --all to print every event.")
+    output.write(lambda: _figure_files(result))
+    place = "" if output.folder is None else f"The figure is in {output.folder}. "
+    hint = f"{place}Add --rounds to print every round, or --all to print every event."
+    output.show(
+        result.as_json, lambda: result.rounds(everything) if rounds or everything else f"{result}\n\n{hint}"
+    )
 
 
 def _print_package(
@@ -103,26 +99,21 @@ def _print_package(
 ) -> None:
     from api.packages import evaluate_package
 
-    folder = check_out(out, names=figure_names("package"))
+    output = Output(form, out, figure_names("package"))
     with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
         result = evaluate_package(package, scenario, settings, **sample)
-    if folder is not None:
-        write_files(folder, result.figure_files(), "--out")
-    if form == "json":
-        print(json.dumps(result.as_json(), indent=2))
-    else:
-        print(
-            f"{result}\n\n{f'The figure is in {folder}.' if folder else 'Add --out DIR to write a figure.'}"
-        )
+    output.write(result.figure_files)
+    place = f"The figure is in {output.folder}." if output.folder else "Add --out DIR to write a figure."
+    output.show(result.as_json, lambda: f"{result}\n\n{place}")
 
 
-def _write_figure(result: Negotiation, folder: Path) -> None:
+def _figure_files(result: Negotiation) -> dict[str, bytes]:
     from analysis.figures.talks_space import draw_talks_space, talks_space
 
     caption = " ".join(
         [f"First talks of {result.identity}. {about(result.setting)}.", *assumption_notes(result.setting)]
     )
-    write_files(folder, draw_talks_space(talks_space(result.setting, result.course), caption), "--out")
+    return draw_talks_space(talks_space(result.setting, result.course), caption)
 
 
 def _explained(word: str) -> str:
@@ -160,7 +151,7 @@ def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> Non
             "notes": caveats(guarantees_of(study)),
             "rows": json_rows(results.table),
         }
-        print(json.dumps(head | rest, indent=2))
+        print_json(head | rest)
     elif form == "text":
         if results.failed:
             print(first_failure(folder), end="\n\n")

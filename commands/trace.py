@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from commands.output import Output
 from environment.errors import BadInput, CeasefireError
 
 if TYPE_CHECKING:
@@ -33,13 +33,13 @@ def trace_command(number: str, report: str | None, form: str) -> None:
     """
     from publishing.trace import as_json, as_text, full, trace
 
-    matches = _find(number, report)
+    matches, output = _find(number, report), Output(form)
     if len(matches) > 1:
-        print(_as_json(matches) if form == "json" else _as_list(number, matches))
+        output.show(lambda: _as_json(matches), lambda: _as_list(number, matches))
         return
     ((place, each),) = matches
     traced = trace(place, each)
-    print(json.dumps(as_json(traced), indent=2) if form == "json" else "\n".join(as_text(traced)))
+    output.show(lambda: as_json(traced), lambda: "\n".join(as_text(traced)))
     bad = [shard.name for shard in traced.shards if shard.fault]
     if bad:
         raise UnconfirmedNumber(
@@ -50,8 +50,8 @@ def trace_command(number: str, report: str | None, form: str) -> None:
         raise UnconfirmedNumber(f"{each.name} is reported as {full(each)}, and the stored runs give {now}")
 
 
-def _as_json(matches: Sequence[tuple[Path, NamedEstimate]]) -> str:
-    return json.dumps([{"report": str(place), **each.as_json()} for place, each in matches], indent=2)
+def _as_json(matches: Sequence[tuple[Path, NamedEstimate]]) -> list[dict[str, object]]:
+    return [{"report": str(place), **each.as_json()} for place, each in matches]
 
 
 def _as_list(number: str, matches: Sequence[tuple[Path, NamedEstimate]]) -> str:

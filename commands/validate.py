@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
-from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS
+from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, Comparison
 from analysis.evidence.direction_result import FILE, INCENTIVES, DirectionValidation
 from analysis.evidence.pattern_result import PatternValidation
 from api.events import compare_events
 from api.validate import ARMS_AT_ONCE, validate
-from commands.options import check_out, figure_names, table_names
+from commands.options import figure_names, table_names
+from commands.output import Output
 from commands.workers import shared
 from environment.errors import BadInput, RunFailed
 
@@ -27,11 +27,11 @@ def patterns_command(
     everything: bool = False,
 ) -> None:
     """Compare the model with the patterns. The parameters are the options of ``ceasefire validate``."""
-    folder = check_out(out, names=[*table_names("patterns", "other-ceasefires"), "provenance.json"])
+    output = Output(form, out, [*table_names("patterns", "other-ceasefires"), "provenance.json"])
     with shared("validate", workers) as pool:
         result = validate(runs=runs, draws=draws, seed=seed, workers=pool.map)
     rest = "the posterior intervals and the other cease-fires"
-    _report(result, folder, form, everything, rest, f"Tables: {folder}")
+    _report(result, output, everything, rest, f"Tables: {output.folder}" if output.folder else "")
 
 
 def signs_command(
@@ -44,13 +44,12 @@ def signs_command(
     everything: bool = False,
 ) -> None:
     """Run the directional tests of a file, or the built-in ones; fail if an effect has the wrong direction."""
-    folder = check_out(out, names=table_names(Path(FILE).stem))
+    output = Output(form, out, table_names(Path(FILE).stem))
     with shared("signs", workers) as pool:
         mapped = partial(pool.map, chunksize=ARMS_AT_ONCE)
         result = validate("directions", file, runs=runs, seed=seed, workers=mapped)
-    _report(
-        result, folder, form, everything, "every test with its outcome", f"Table: {Path(out or '') / FILE}"
-    )
+    files = f"Table: {output.folder / FILE}" if output.folder else ""
+    _report(result, output, everything, "every test with its outcome", files)
     wrong = result.failures.to_dict("records")
     if names := [f"{row['name']} (incentive: {INCENTIVES[row['violator']]})" for row in wrong]:
         effects = "1 effect is" if len(names) == 1 else f"{len(names)} effects are"
@@ -58,22 +57,20 @@ def signs_command(
 
 
 def _report(
-    result: PatternValidation | DirectionValidation,
-    folder: Path | None,
-    form: str,
+    result: PatternValidation | DirectionValidation | Comparison,
+    output: Output,
     everything: bool,
     rest: str,
     files: str,
 ) -> None:
     """Save and print a result. `rest` says what ``--all`` adds, and `files` says where the files are."""
-    if folder is not None:
-        result.save(folder)
-    if form == "json":
-        print(json.dumps(result.as_json(), indent=2))
-        return
-    print(result.details() if everything else f"{result}\n\nAdd --all for {rest}.")
-    if folder is not None:
-        print(files)
+
+    def text() -> str:
+        answer = result.details() if everything else f"{result}\n\nAdd --all for {rest}."
+        return f"{answer}\n{files}" if files else answer
+
+    output.save(result.save)
+    output.show(result.as_json, text)
 
 
 def events_command(
@@ -101,8 +98,8 @@ def events_command(
         raise BadInput("--from", "nothing", "the first day of the cease-fire, e.g. --from 2025-06-12")
     if signs:
         raise BadInput("--signs", "--signs with --events", "one of them at a time")
-    folder = check_out(
-        out, names=[*table_names("measures", "course"), *figure_names("course"), "comparison.json"]
+    output = Output(
+        form, out, [*table_names("measures", "course"), *figure_names("course"), "comparison.json"]
     )
     with shared("events", workers) as pool:
         comparison = compare_events(
@@ -118,14 +115,5 @@ def events_command(
             seed=seed,
             workers=pool.map,
         )
-    if folder:
-        comparison.save(folder)
-    if form == "json":
-        print(json.dumps(comparison.as_json(), indent=2))
-    else:
-        print(
-            comparison.details()
-            if everything
-            else f"{comparison}\n\nAdd --all for every measure and all notes."
-        )
-        print(f"Figure and tables: {folder or 'add --out DIR'}")
+    files = f"Figure and tables: {output.folder or 'add --out DIR'}"
+    _report(comparison, output, everything, "every measure and all notes", files)

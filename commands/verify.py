@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import json
 from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from commands.output import print_json
 from environment.errors import CeasefireError
 from environment.formatting import for_terminal
 from experiments.storage.folder import read_provenance
@@ -29,7 +29,7 @@ def verify_command(folder: str, form: str = "text") -> None:
     origin = describe_model_version(provenance) if provenance else None
     if form == "json":
         values = {"folder": folder, "verdict": _verdict(report), **asdict(report), "made_by": origin}
-        print(json.dumps(values, indent=2))
+        print_json(values)
     else:
         for fault in report.faults:
             print(for_terminal(f"{fault.file}: {fault.what}. What to do: {fault.do}."))

@@ -124,7 +124,7 @@ class Negotiation(Result):
         heading = f"Talks, {self.identity}\n{self.basis}"
         return "\n".join(course_lines(self.setting, self.worth, self.course, everything, heading))
 
-    def to_dict(self) -> dict[str, Any]:
+    def as_json(self) -> dict[str, Any]:
         """Return the plain values that ``ceasefire talks --format json`` prints."""
         values = course_json(self.setting, self.worth, self.course, self.seed, self.replication)
         return values | {"package_values": self.package_values}

@@ -30,7 +30,8 @@ def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
     assert rounds == f"{agreed.rounds()}\n" and "round 1" in rounds and len(everything) > len(rounds)
     for text in (short, rounds, everything):
         assert "package values are simulated. All cease-fires use fixed parameters" in text
-    assert json.loads(talks("--format", "json").stdout) == agreed.to_dict()
+    said = json.loads(talks("--format", "json").stdout)
+    assert said == agreed.as_json() and said.items() <= agreed.to_dict().items()
 
 
 def test_a_negotiation_tabulates_and_plots(agreed):
