@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-from analysis.estimation.estimates import Estimate
+from analysis.estimation.reported import Estimate
 from environment.formatting import format_percent, format_points, told_apart
 
 NO_CLEAR_DIFFERENCE = "no clear difference"
@@ -67,15 +67,39 @@ def change(noun: str, before: float, after: float, difference: Estimate) -> str:
     """
     if difference.is_substantial:
         old, new = told_apart(before, after)
-        return f"{noun} {direction(difference)} from {old} to {new}"
+        return f"{noun} {trend(difference)} from {old} to {new}"
     if difference.is_clear:
         old, new = told_apart(before, after, 1)
-        return f"{noun} changes by only {signed_points(difference)} (from {old} to {new})"
+        return f"{noun} {trend(difference)} (from {old} to {new})"
     old, new = format_percent(before), format_percent(after)
     levels = f"{old} either way" if old == new else f"{old} before, {new} after"
-    if difference.is_level:
-        return f"{noun} stays {LEVEL} ({levels})"
-    return f"{noun} shows {NO_CLEAR_DIFFERENCE} ({levels})"
+    return f"{noun} {trend(difference)} ({levels})"
+
+
+def trend(difference: Estimate, size: str = "") -> str:
+    """Return what a share does, to follow its name. `size` replaces the signed points of a small clear difference.
+
+    Examples
+    --------
+    >>> trend(Estimate(-0.05, -0.07, -0.03)), trend(Estimate(0.005, 0.002, 0.008))
+    ('falls', 'changes by only +0.5 percentage points')
+    """
+    if difference.is_clear and not difference.is_substantial:
+        return f"changes by only {size or signed_points(difference)}"
+    if difference.is_level and not difference.is_clear:
+        return f"stays {LEVEL}"
+    return amount_trend(difference)
+
+
+def amount_trend(difference: Estimate) -> str:
+    """Return what a rate, a cost or the risk of direct war does. One percentage point is no threshold for these.
+
+    Examples
+    --------
+    >>> amount_trend(Estimate(0.005, 0.002, 0.008)), amount_trend(Estimate(0.001, -0.002, 0.004))
+    ('rises', 'shows no clear difference')
+    """
+    return direction(difference) if difference.is_clear else f"shows {NO_CLEAR_DIFFERENCE}"
 
 
 def higher_risk(riskier: str, risk: float, safer: str, other_risk: float) -> str:

@@ -1,0 +1,164 @@
+"""An estimate as it is reported, and the one rule that says whether a difference is clear.
+
+Importing this module loads neither NumPy nor SciPy, because the web app words its first page before they are loaded.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from dataclasses import KW_ONLY, dataclass, fields, replace
+from operator import attrgetter
+from statistics import NormalDist
+from typing import Any
+
+CONFIDENCE = 0.95
+NORMAL_95 = 1.96
+"""The margin of a 95% interval in standard errors, for data that keep only a standard error."""
+FEWEST_CHANGED_RUNS = 3
+"""A clear difference amounts to more than this many runs, since a sample can miss rarer events (the rule of three)."""
+ONE_POINT = 0.01
+"""The smallest difference of shares that makes a case the best, and the bound within which two cases are level."""
+
+
+@dataclass(frozen=True, eq=False)
+class Estimate:
+    """A number with its uncertainty, as it is reported. Parts that are unknown are NaN, and compare as equal.
+
+    Attributes
+    ----------
+    value : float
+        The point estimate. For a quantity it is the mean over all runs, which is the posterior mean if they are
+        calibrated.
+    low, high : float
+        The confidence interval; for a quantity, the 95% Monte Carlo interval.
+    error : float
+        The standard error.
+    p05, p95 : float
+        The 90% interval over calibrated parameter sets.
+    runs : int
+        The number of replications behind the estimate; 0 if it is not recorded.
+    """
+
+    value: float = math.nan
+    low: float = math.nan
+    high: float = math.nan
+    error: float = math.nan
+    _: KW_ONLY
+    p05: float = math.nan
+    p95: float = math.nan
+    runs: int = 0
+
+    def _compared(self) -> tuple[object, ...]:
+        parts = (getattr(self, each.name) for each in fields(self) if each.compare)
+        return tuple(None if isinstance(part, float) and math.isnan(part) else part for part in parts)
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Estimate) and self._compared() == other._compared()
+
+    def __hash__(self) -> int:
+        return hash(self._compared())
+
+    @property
+    def is_known(self) -> bool:
+        """Whether there is a value."""
+        return not math.isnan(self.value)
+
+    @property
+    def monte_carlo(self) -> Estimate:
+        """The value with only its Monte Carlo interval and error."""
+        return Estimate(self.value, self.low, self.high, self.error)
+
+    @property
+    def is_clear(self) -> bool:
+        """Whether a paired difference is clear: its interval excludes zero, and it amounts to more than three runs.
+
+        The second condition is for shares of runs. It is left out if `runs` is 0, as in `monte_carlo`.
+        """
+        is_enough = not self.runs or round(abs(self.value) * self.runs, 6) > FEWEST_CHANGED_RUNS
+        return bool((self.low > 0 or self.high < 0) and is_enough)
+
+    @property
+    def is_substantial(self) -> bool:
+        """Whether a paired difference of shares is clear and at least one percentage point."""
+        return self.is_clear and round(abs(self.value), 10) >= ONE_POINT
+
+    @property
+    def is_level(self) -> bool:
+        """Whether the whole interval of a paired difference of shares lies within one percentage point of zero."""
+        return bool(self.low >= -ONE_POINT and self.high <= ONE_POINT)
+
+    def corrected(self, comparisons: int) -> Estimate:
+        """Return the estimate with its 95% interval widened to hold for several comparisons at once (Bonferroni)."""
+        if comparisons <= 1:
+            return self
+        tail = (1 - CONFIDENCE) / 2
+        factor = NormalDist().inv_cdf(tail / comparisons) / NormalDist().inv_cdf(tail)
+        low, high = (self.value + factor * (end - self.value) for end in (self.low, self.high))
+        return replace(self, low=low, high=high)
+
+    def minus(self, other: Estimate) -> Estimate:
+        """Return the difference from another estimate, where the paired runs are not at hand.
+
+        The interval is conservative: it adds the two margins, which allows for any correlation.
+        """
+        return Estimate(self.value - other.value, self.low - other.high, self.high - other.low)
+
+    @staticmethod
+    def around(value: float, margin: float, runs: int = 0) -> Estimate:
+        """Return an estimate from its value and its 95% margin.
+
+        For a share of `runs`, the margin is at least three runs. A few runs that happen to agree are then not level.
+        """
+        if runs:
+            margin = max(margin, FEWEST_CHANGED_RUNS / runs)
+        return Estimate(value, value - margin, value + margin, runs=runs)
+
+    def within(self, least: float, most: float) -> Estimate:
+        """Return the estimate with its value and intervals clipped to the range from `least` to `most`."""
+        import numpy as np
+
+        ends = np.clip((self.value, self.low, self.high, self.p05, self.p95), least, most)
+        value, low, high, p05, p95 = ends.tolist()
+        return Estimate(value, low, high, self.error, p05=p05, p95=p95, runs=self.runs)
+
+    def times(self, factor: float) -> Estimate:
+        """Return the estimate multiplied by a factor, which may be negative."""
+        order = 1 if factor >= 0 else -1
+        low, high = (factor * end for end in (self.low, self.high)[::order])
+        p05, p95 = (factor * end for end in (self.p05, self.p95)[::order])
+        error = abs(factor) * self.error
+        return Estimate(factor * self.value, low, high, error, p05=p05, p95=p95, runs=self.runs)
+
+    def columns(self, name: str) -> dict[str, float]:
+        """Return the value and interval under the keys ``name``, ``name_low`` and ``name_high``."""
+        return {name: self.value, f"{name}_low": self.low, f"{name}_high": self.high}
+
+    def as_row(self) -> dict[str, float]:
+        """Return all parts under the names of their columns in a table of estimates (`ROW_COLUMNS`)."""
+        return {column: getattr(self, part) for column, part in ROW_COLUMNS.items()}
+
+    @staticmethod
+    def from_row(row: Mapping[Any, Any]) -> Estimate:
+        """Read an estimate from a row such as `as_row` returns. Parts that are missing or None are unknown."""
+        known = {part: row[column] for column, part in ROW_COLUMNS.items() if row.get(column) is not None}
+        return Estimate(**known)
+
+    estimate, mc_error = (
+        property(attrgetter("value")),
+        property(attrgetter("error")),
+    )  # as the columns are named
+    _asdict = as_row  # the name in release 0.4.0
+
+
+ROW_COLUMNS = {
+    "estimate": "value",
+    "p05": "p05",
+    "p95": "p95",
+    "mc_error": "error",
+    "low": "low",
+    "high": "high",
+    "runs": "runs",
+}
+"""The columns of a table of estimates, each with the part of an `Estimate` that it holds."""
+NOTHING = Estimate()
