@@ -12,6 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from analysis.answers.answer import Answer
+from analysis.estimation.reported import NORMAL_95
 from environment import questions
 from environment.compiled_scenario import RUSSIA
 from environment.events.endings import SURVIVED
@@ -32,7 +33,6 @@ MONTH = 30 * DAY
 QUANTITIES = ("survival", "month", "war", "cost")
 """Lasting to the horizon, lasting 30 more days (or to the horizon), direct war, and the cost of all later responses."""
 OUTCOMES = ("ending", "days_survived", "abrogated_by", "war_after", "violations_5", "violence")
-Z = 1.96
 COST = (
     "Cost is the effort of all responding states, including Ukraine, from the decision on, in deliveries of military "
     "support. It leaves out the cost of a renewed war, so an early ending can look cheap."
@@ -149,18 +149,17 @@ def _rows(decision: Mapping[str, Any], with_cost: bool) -> list[list[str]]:
     rows = []
     for line, row in enumerate(decision["options"]):
         option = row["option"]
-        difference = (
-            f"{100 * row['survival_difference']:+.1f} ±{100 * Z * row['survival_difference_error']:.1f}"
-        )
+        margin = NORMAL_95 * row["survival_difference_error"]
+        difference = f"{100 * row['survival_difference']:+.1f} ±{100 * margin:.1f}"
         cells = [
             title[line] if line < len(title) else "",
             f"{option}*" if option == decision["built_in"] else option,
-            f"{row['survival']:.0%} ±{100 * Z * row['survival_error']:.0f}",
+            f"{row['survival']:.0%} ±{100 * NORMAL_95 * row['survival_error']:.0f}",
             "your choice" if option == decision["chosen"] else difference,
-            f"{row['war']:.1%} ±{100 * Z * row['war_error']:.1f}",
+            f"{row['war']:.1%} ±{100 * NORMAL_95 * row['war_error']:.1f}",
         ]
         if with_cost:
-            cells.append(f"{row['cost']:.1f} ±{Z * row['cost_error']:.1f}")
+            cells.append(f"{row['cost']:.1f} ±{NORMAL_95 * row['cost_error']:.1f}")
         rows.append(cells)
     return rows
 

@@ -4,6 +4,7 @@ Every estimate is that of ``ceasefire compare`` with the same settings and its d
 `page.deterrence` add the data of the charts.
 
 ``python -m page.answers [RUNS]`` regenerates the precomputed answers; it is part of ``ceasefire findings --all``.
+``python -m page.answers texts`` rewrites only their sentences, without simulating.
 """
 
 from __future__ import annotations
@@ -302,8 +303,17 @@ def renew(folder: Path = DATA, runs: int = RUNS) -> None:
         place_whole(folder, files, folder.absolute().parent, ".answers-")
 
 
-if __name__ == "__main__":
-    from experiments.running.warmup import warm
+def renew_texts(folder: Path = DATA) -> None:
+    """Rewrite the sentences of the precomputed answers from their stored numbers."""
+    path = folder / "answers.json"
+    write_json(path, with_texts(json.loads(path.read_text("utf-8"))))
 
-    warm()
-    renew(runs=int(sys.argv[1]) if len(sys.argv) > 1 else RUNS)
+
+if __name__ == "__main__":
+    if sys.argv[1:] == ["texts"]:
+        renew_texts()
+    else:
+        from experiments.running.warmup import warm
+
+        warm()
+        renew(runs=int(sys.argv[1]) if len(sys.argv) > 1 else RUNS)

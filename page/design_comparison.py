@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
+from analysis.answers import phrases
 from analysis.estimation.estimate_table import WAR, EstimateTable
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
@@ -44,7 +45,8 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
     request.study()  # rejects an invalid framework before anything is simulated
     plan, known = _reference(json.dumps(replace(request, text="").as_json()), runs)
     own = compared(request, runs, dict(known))
-    survival, war = (difference(key, arms_of(own)["plan"], arms_of(plan)["plan"]) for key in (HOLDS, WAR))
+    arms = arms_of(own)["plan"], arms_of(plan)["plan"]
+    survival, war = difference(HOLDS, *arms), difference(WAR, *arms).monte_carlo
     return {
         "title": verdict(survival, war),
         "note": f"Your plan changes one-year survival by {_change(survival, 1)} and the risk of direct war by "
@@ -57,20 +59,13 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
 
 
 def verdict(survival: Estimate, war: Estimate) -> str:
-    """Return a title that names each paired difference only if it exceeds the Monte Carlo error."""
-
-    def direction(row: Estimate, up: str, down: str, unclear: str) -> str:
-        return up if row.low > 0 else down if row.high < 0 else unclear
-
-    lasts = direction(survival, "higher", "lower", "not clearly different")
-    risky = direction(war, "higher", "lower", "not clearly different")
-    if lasts == risky:
-        return f"With your plan, survival and the risk of direct war are {lasts}"
-    return f"With your plan, survival is {lasts} and the risk of direct war is {risky}"
+    """Return a title on the paired differences in survival and in the risk of direct war."""
+    lasts, risky = phrases.trend(survival), phrases.amount_trend(war)
+    return f"With your plan, survival {lasts}, and the risk of direct war {risky}"
 
 
 def _change(row: Estimate, digits: int) -> str:
-    if row.low > 0 or row.high < 0:  # the title names this difference, so it must not read as zero
+    if row.is_clear:  # the title names this difference, so it must not read as zero
         digits = percent_digits(abs(row.value), least=digits, most=digits + 2)
     value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
     return f"{value} percentage points" + (

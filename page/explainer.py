@@ -10,6 +10,8 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any
 
+from analysis.answers import phrases
+from analysis.estimation.reported import NORMAL_95, Estimate
 from environment import frameworks
 from environment.formatting import PARENTHESES, between, fixed, format_points, told_apart
 from environment.framework_names import PLAN
@@ -17,8 +19,6 @@ from page import labels
 from page.first_section import ARM_LABELS, DAYS, SQUARES, YEAR, Stored
 from page.texts import in_hundred, more, risk
 
-Z = 1.96
-"""Half-width of a 95% interval, in standard errors."""
 FEW = 30
 """Number of tempting opportunities below which they are not drawn as 100."""
 OPTIONS = (
@@ -58,6 +58,7 @@ def options_chart(values: Stored) -> dict[str, Any]:
     counts = {arm: _hundred([share for share, _ in shares[arm]]) for arm in ARM_LABELS}
     left = counts["plan"]["attack"]
     change, error = values["added"][-1]
+    added = Estimate(change) if error is None else Estimate.around(change, NORMAL_95 * error)
     best = f"still Russia’s best option at {left}" if left else "Russia’s best option at none"
     columns = {
         "value_monitoring_only": values["monitors"],
@@ -72,7 +73,8 @@ def options_chart(values: Stored) -> dict[str, Any]:
         "title": f"With the plan, a major attack is {best} of 100 tempting moments",
         "counts": counts,
         "verdict": {0: "complete", SQUARES: "absent"}.get(left, "partial"),
-        "significant": error is not None and abs(change) > Z * error,
+        "substantial": added.is_substantial,
+        "trend": phrases.trend(added),
         "intervals": {
             "added": _interval(abs(change), error),
             **{arm: _interval(*shares[arm][-1]) for arm in ("acts", "plan")},
@@ -94,7 +96,7 @@ def _interval(share: float, error: float | None) -> str:
     """Format the 95% interval of a share as counts out of 100, such as ``28 to 45``."""
     if error is None:
         return "not known"
-    ends = (max(0, share - Z * error), min(1, share + Z * error))
+    ends = (max(0, share - NORMAL_95 * error), min(1, share + NORMAL_95 * error))
     return " to ".join(format_points(end, 0) for end in ends)
 
 
@@ -102,13 +104,9 @@ def survival_chart(position: Stored) -> dict[str, Any]:
     """Describe the survival curves over five years, for one set of assumptions."""
     shares, year = position["shares"], DAYS.index(YEAR)
     last = {arm: shares[arm][-1] for arm in ARM_LABELS}
-    lead = 100 * (last["plan"] - max(last["acts"], last["monitors"]))
-    ended = f"{100 - round(100 * last['plan'])} of 100 cease-fires end within five years"
     heights = {arm: [round(BOTTOM - (BOTTOM - TOP) * each, 1) for each in (1, *shares[arm])] for arm in last}
     return {
-        "title": f"The plan keeps its lead, but {ended}"
-        if lead > position["chance_added"][-1]
-        else f"The plan has no clear lead in the long run: {ended}",
+        "title": _survival_title(position),
         "x": [round(100 * day / DAYS[-1], 2) for day in (0, *DAYS)],
         "y": heights,
         "marks": [
@@ -132,16 +130,27 @@ def survival_chart(position: Stored) -> dict[str, Any]:
     }
 
 
+def _survival_title(position: Stored) -> str:
+    """Compare the plan with Ukraine alone after five years. Only this difference is stored with a paired margin."""
+    plan, alone = (position["shares"][arm][-1] for arm in ("plan", "acts"))
+    lead = Estimate.around(plan - alone, position["chance_added"][-1] / 100, position["runs"])
+    ended = f"{100 - round(100 * plan)} of 100 cease-fires end within five years"
+    if not lead.is_substantial:
+        return f"In the long run, {phrases.tie(lead, 'the plan', 'Ukraine alone')}: {ended}"
+    if lead.value > 0:
+        return f"The plan keeps its lead over Ukraine alone, but {ended}"
+    return f"The plan falls behind Ukraine alone, and {ended}"
+
+
 def frameworks_chart(estimates: Stored) -> dict[str, Any]:
     """Describe the scatter plot of survival and risk, given the result of `page.estimates.framework_estimates`."""
     dots = [_dot(name, each) for name, each in estimates.items()]
     plan = dots[[*estimates].index(PLAN)]
     riskiest = max(dots, key=lambda dot: dot["war"][0])
-    title = "No alternative clearly outlasts the plan"
-    if any((dot["more"][3] or 0) > 0 for dot in dots):
-        lead = more([max(dot["more"][0] for dot in dots), None, None], " of 100 cease-fires")
-        title = f"The most durable alternative saves {lead} than the plan"
-    if plan["war"][0] and (riskiest["war"][3] or 0) > (plan["war"][4] or 1):
+    alternatives = len(dots) - 1
+    title = _gains_title([_monte_carlo(dot["more"]).corrected(alternatives) for dot in dots])
+    added_risk = _monte_carlo(riskiest["war"]).minus(_monte_carlo(plan["war"])).corrected(alternatives)
+    if plan["war"][0] and added_risk.is_clear:
         ratio = riskiest["war"][0] / plan["war"][0]
         times, _ = told_apart(ratio, 1, int(ratio < 3), fixed)
         title += f", and the riskiest has {times} times the plan’s risk of direct war"
@@ -158,6 +167,24 @@ def frameworks_chart(estimates: Stored) -> dict[str, Any]:
             *([dot["name"], dot["label"], *dot["holds"], *dot["war"]] for dot in dots),
         ],
     }
+
+
+def _monte_carlo(stored: Sequence[float | None]) -> Estimate:
+    """Read an estimate and its Monte Carlo interval from the result of `page.estimates.row_as_json`."""
+    value, _, _, low, high = stored
+    return Estimate.from_row({"estimate": value, "low": low, "high": high})
+
+
+def _gains_title(gains: Sequence[Estimate]) -> str:
+    """Describe the alternatives' gains over the plan. They are not paired with each other, so none is best."""
+    clear = [gain for gain in gains if gain.is_clear and gain.value > 0]
+    if not clear:
+        return "No alternative clearly outlasts the plan"
+    largest = max(clear, key=lambda gain: gain.value)
+    if not largest.is_substantial:
+        return f"The largest clear gain over the plan is only {phrases.signed_points(largest)}"
+    subject = "One alternative saves" if len(clear) == 1 else "Some alternatives save up to"
+    return f"{subject} {more([largest.value, None, None], ' of 100 cease-fires')} than the plan"
 
 
 def _dot(name: str, estimates: Stored) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from itertools import zip_longest
 from typing import Any, NamedTuple
 
+from analysis.answers.phrases import capital
 from analysis.one_run.history import (
     DEEP_STRIKES,
     EXPANDED_ATTACK,
@@ -161,7 +162,7 @@ class Playback(History):
             text = f"The attack {at(violation.sector)} is {how} after {hours:.0f} hours."
             self.note(e["t"], 8, text, "attack over")
         else:
-            what = LEVELS[level][0].upper() + LEVELS[level][1:]
+            what = capital(LEVELS[level])
             are = "are" if level == DEEP_STRIKES else "is"
             self.note(e["t"], 1, f"{what} by {violation.side}{where(violation)} {are} {how}.")
 
@@ -222,7 +223,7 @@ class Playback(History):
 
     def _note_scheduled(self, e: Event, label: str) -> None:
         text = DESCRIPTIONS[e["event"]](dict(e))
-        self.note(e["t"], 6, f"{text[0].upper()}{text[1:]}.", label)
+        self.note(e["t"], 6, f"{capital(text)}.", label)
 
     def _note_response(self, case: CaseHistory) -> None:
         weight = 8 if _is_severe(case) else 2

@@ -7,6 +7,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from analysis.answers import phrases
+from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.one_run.history import History
 from environment import tables
 from environment.compiled_scenario import SIDES
@@ -16,7 +18,7 @@ from environment.log import Row as LogRow
 from environment.state import ATTACK
 from game import orders, wording
 from game.core import Game
-from game.debrief import COST, Z, under_orders
+from game.debrief import COST, under_orders
 from game.decision import Decision
 from game.hidden import FIXED
 from game.news import LEVELS, RECENT_HOURS, when
@@ -88,7 +90,7 @@ def decision_screen(decision: Decision, earlier: Sequence[Decision]) -> dict[str
 def _option_detail(name: str, label: str) -> str:
     """Return an option's description without an opening that only repeats its name."""
     text = label[len(name) + 2 :] if label.startswith((f"{name}.", f"{name}:")) else label
-    return text[:1].upper() + text[1:]
+    return phrases.capital(text)
 
 
 def _sector(decision: Decision) -> str | None:
@@ -198,12 +200,12 @@ def option_estimates(decision: Mapping[str, Any], runs: int, days: Any) -> dict[
         | {
             "name": OPTION_NAMES[row["option"]],
             "lasting": _percent(row["survival"]),
-            "margin": f"±{100 * Z * row['survival_error']:.0f}",
+            "margin": f"±{100 * NORMAL_95 * row['survival_error']:.0f}",
             "lines": [
                 *([_month(row)] if has_month else []),
-                f"Risk of direct war: {row['war']:.1%} ±{100 * Z * row['war_error']:.1f}.",
+                f"Risk of direct war: {row['war']:.1%} ±{100 * NORMAL_95 * row['war_error']:.1f}.",
                 *([_cost(row)] if decision["kind"] == "call" else []),
-                *([] if row is first else [_difference(row, OPTION_NAMES[first["option"]])]),
+                *([] if row is first else [_difference(row, OPTION_NAMES[first["option"]], runs)]),
             ],
         }
         for row in decision["options"]
@@ -218,19 +220,18 @@ def _percent(share: float) -> int:
 
 
 def _cost(row: Mapping[str, Any]) -> str:
-    return f"Cost: {row['cost']:.1f} ±{Z * row['cost_error']:.1f} deliveries of military support."
+    return f"Cost: {row['cost']:.1f} ±{NORMAL_95 * row['cost_error']:.1f} deliveries of military support."
 
 
 def _month(row: Mapping[str, Any]) -> str:
-    return f"Lasts the next 30 days: {_percent(row['month'])}% ±{100 * Z * row['month_error']:.0f}."
+    return f"Lasts the next 30 days: {_percent(row['month'])}% ±{100 * NORMAL_95 * row['month_error']:.0f}."
 
 
-def _difference(row: Mapping[str, Any], reference: str) -> str:
+def _difference(row: Mapping[str, Any], reference: str, runs: int) -> str:
     """Return a sentence on an option's paired difference in survival from the reference option."""
-    points, margin = 100 * row["survival_difference"], 100 * Z * row["survival_difference_error"]
-    verdict = (
-        "Not clearly different from"
-        if abs(points) <= margin
-        else f"{'More' if points > 0 else 'Fewer'} last than with"
-    )
-    return f"{verdict} “{reference}”: {points:+.1f} ±{margin:.1f} points."
+    value, margin = row["survival_difference"], NORMAL_95 * row["survival_difference_error"]
+    difference, size = Estimate.around(value, margin, runs), f"{100 * value:+.1f} ±{100 * margin:.1f} points"
+    if difference.is_substantial:
+        return f"{'More' if value > 0 else 'Fewer'} last than with “{reference}”: {size}."
+    tie = phrases.capital(phrases.tie(difference, "this option", f"“{reference}”"))
+    return f"{tie}." if difference.is_clear else f"{tie}: {size}."

@@ -7,6 +7,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from analysis.answers import phrases
+from analysis.estimation.reported import Estimate
 from environment.formatting import format_points, typeset
 from environment.parameters import defaults
 
@@ -42,19 +44,18 @@ def contributions(table: Path) -> Contributions:
 
 
 def speed_chart(estimates: Contributions) -> dict[str, Any]:
-    """Return the chart's title, bars and data. Its claims rest on the Monte Carlo intervals."""
+    """Return the chart's title, bars and data. The table has no paired differences, so they are bounded."""
     usual = defaults()
     reliability = float(usual["reliability.coalition"])
     (fastest, _), (slowest, most) = min(estimates), max(estimates)
     assumed, slow, reliable = (
         estimates[key] for key in ((fastest, reliability), (slowest, reliability), (slowest, most))
     )
-    before, after = (format_points(each["estimate"], 0) for each in (assumed, slow))
-    change = (
-        f"falls from {before} percentage points to {after}"
-        if slow["high"] < assumed["low"]
-        else "is not clearly smaller"
-    )
+    delayed, compensated = (_estimate(each).minus(_estimate(assumed)) for each in (slow, reliable))
+    change = phrases.trend(delayed)
+    if delayed.is_substantial:
+        before, after = (format_points(each["estimate"], 0) for each in (assumed, slow))
+        change += f" from {before} percentage points to {after}"
     left, right = (
         min(0, *(each["p05"] for each in estimates.values())),
         max(each["p95"] for each in estimates.values()),
@@ -75,7 +76,7 @@ def speed_chart(estimates: Contributions) -> dict[str, Any]:
         "title": f"If the partners take {_duration(slowest)} to arrive, their contribution {change}",
         "fastest": _duration(fastest),
         "slowest": _duration(slowest),
-        "outweighed": reliable["high"] < assumed["low"],
+        "outweighed": compensated.is_substantial and compensated.value < 0,
         "collapse": f"{usual[COLLAPSE]:g}",
         "zero": round(-100 * left / (right - left), 2),
         "groups": groups,
@@ -84,6 +85,10 @@ def speed_chart(estimates: Contributions) -> dict[str, Any]:
             *([*key, *each.values()] for key, each in sorted(estimates.items())),
         ],
     }
+
+
+def _estimate(row: Mapping[str, float]) -> Estimate:
+    return Estimate(row["estimate"], row["low"], row["high"])
 
 
 def _duration(hours: float) -> str:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from analysis.answers import phrases
+from analysis.estimation.reported import ONE_POINT, Estimate
 from environment.formatting import format_points, percent_digits
 from page.map import PLACES as PLACES
 from page.map import at as at
@@ -30,8 +32,6 @@ ARMS = {"plan": "With the plan", "acts": "With Ukraine alone", "monitors": "With
 INTERVAL = "90% interval "
 SMALL = 0.015
 """Size of a difference in survival below which it is shown with a decimal."""
-VISIBLE = 0.01
-"""Smallest change in a baseline's survival that an answer mentions."""
 
 type Answer = Mapping[str, Any]
 
@@ -71,19 +71,26 @@ def risk(estimate: Sequence[float | None]) -> str:
 
 
 def moved(
-    name: str, answer: Answer, usual: Answer, period: str = "a year", arms: Mapping[str, str] = ARMS
+    name: str,
+    answer: Answer,
+    usual: Answer,
+    period: str = "a year",
+    arms: Mapping[str, str] = ARMS,
+    runs: int = 0,
 ) -> str:
     """Return a sentence on survival in one arm, and on whether it differs from that with the usual settings."""
     now, before = answer[name]["holds"][0], usual[name]["holds"][0]
-    _, low, high = answer[name]["more"]
+    value, low, high = answer[name]["more"]
+    change = Estimate.from_row({"estimate": value, "low": low, "high": high, "runs": runs})
     if now == before:
         return f"{arms[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
-    if low is None or low <= 0 <= high or in_hundred(now, before) == in_hundred(before, now):
-        usually = f"no clear difference from the default of {in_hundred(before)}"
+    if not change.is_clear and not change.is_level:
+        usually = f"{phrases.NO_CLEAR_DIFFERENCE} from the default of {in_hundred(before)}"
         return f"{arms[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
-    return (
-        f"{arms[name]}, {in_hundred(now, before)} in 100 last {period} instead of {in_hundred(before, now)}."
-    )
+    lasting = f"{arms[name]}, {in_hundred(now, before)} in 100 last {period}"
+    if change.is_substantial:
+        return f"{lasting} instead of {in_hundred(before, now)}."
+    return f"{lasting}, compared with {in_hundred(before, now)} by default{phrases.qualifier(change)}."
 
 
 def own_reply(
@@ -114,7 +121,9 @@ def own_reply(
     arms = {**ARMS, "plan": "With this framework"} if framework else ARMS
     size = "" if runs is None else f" ({runs:,} runs each)"
     method = f"These estimates were simulated on request over calibrated parameter sets{size}."
-    return " ".join([question, *(moved(name, answer, usual, period, arms) for name in arms), method])
+    return " ".join(
+        [question, *(moved(name, answer, usual, period, arms, runs or 0) for name in arms), method]
+    )
 
 
 def first_reply(best: Answer, often: Answer) -> str:
@@ -146,8 +155,8 @@ def reply(key: str, answer: Answer, usual: Answer) -> str:
         f"The partners' response makes {more(best['added'], ' of 100 last a year', INTERVAL)}, "
         f"compared with {more([before['added'][0], None, None])} by default."
     )
-    others = (name for name in ARMS if name != "plan" and abs(best[name]["more"][0]) >= VISIBLE)
-    parts += [moved(name, best, before) for name in ("plan", *others)]
+    others = (name for name in ARMS if name != "plan" and abs(best[name]["more"][0]) >= ONE_POINT)
+    parts += [moved(name, best, before, runs=best.get("runs", 0)) for name in ("plan", *others)]
     if key == "small":
         now, was = (each["plan"]["small"] for each in (answer, usual))
         parts.append(

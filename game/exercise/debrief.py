@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from analysis.answers import phrases
+from analysis.estimation.reported import Estimate
 from environment.formatting import format_points
 from game.exercise import content
 from game.exercise.facts import Facts, Figure, Play, with_doctrine
@@ -74,8 +76,14 @@ def _said(facts: Facts, regime: Regime, measure: str = "survival") -> str:
     return figure_words(measure, facts.measures(regime)[measure].value)
 
 
-def _points(change: Figure) -> str:
-    return f"{format_points(abs(change.value))} ±{format_points(change.margin)} percentage points"
+def _points(change: Estimate) -> str:
+    return (
+        f"{format_points(abs(change.value))} ±{format_points(change.high - change.value)} percentage points"
+    )
+
+
+def _is_rise(change: Estimate) -> bool:
+    return change.is_clear and change.value > 0
 
 
 def _extremes(facts: Facts, regimes: Sequence[Regime]) -> tuple[Regime, Regime]:
@@ -106,10 +114,10 @@ def _verdict(facts: Facts, regimes: Mapping[str, Regime], noun: str) -> list[str
     """Return a sentence on whether one of several regimes dominates; none if there is only one."""
     if len(regimes) == 1:
         return []
-    if best := dominant({label: facts.measures(regime) for label, regime in regimes.items()}):
+    if leader := dominant({label: facts.measures(regime) for label, regime in regimes.items()}):
         return [
-            f"One {noun} has the best estimates for survival, risk and cost alike ({best.lower()}), though its lead "
-            "may be within the margins."
+            f"One {noun} is not beaten on any of the estimates of survival, risk and cost ({leader.lower()}), though "
+            "its lead may be within the margins."
         ]
     return [f"No {noun} is best on survival, risk and cost at once, so the choice depends on what you value."]
 
@@ -227,28 +235,29 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
     if RESPONSES.index(least) >= RESPONSES.index(promise):
         return
     bluff, honest = own._replace(conduct=least), Regime(own.treaty, own.doctrine._replace(major=least))
-    loss, gain = (facts.measures(bluff, other)["survival"] for other in (own, honest))
+    loss, gain = facts.change(own, bluff), facts.change(honest, bluff)
     habit = "stayed out" if least == "decline" else "sent only support"
-    text = f"You promised {PROMISES[promise]}, and in a crisis you {habit}. If you and your partners always did so, "
-    if loss.sign:
-        text += f"survival would be {_said(facts, bluff)} instead of {_said(facts, own)}"
-    else:
-        text += (
-            f"survival would be {_said(facts, bluff)}, which these runs cannot tell from keeping the promise"
-        )
-    risks = [_said(facts, each, "war_risk") for each in (bluff, own)]
-    text += (
-        f", and the risk of direct war {risks[0]} instead of {risks[1]}. " if risks[0] != risks[1] else ". "
+    text = (
+        f"You promised {PROMISES[promise]}, and in a crisis you {habit}. If you and your partners always do so, "
+        f"{_moves(facts, own, bluff, 'survival')}"
     )
-    text += {
-        1: f"In this model the bluff still gains {_points(gain)} over promising only what you do, because Russia "
-        "is assumed to give a promise some credit, and learns only by testing it.",
-        0: f"Promising only what you do would serve about as well ({_said(facts, honest)}).",
-        -1: f"Promising only what you do would serve better, by {_points(gain)}.",
-    }[gain.sign]
-    if loss.sign >= 0:
+    risks = [_said(facts, each, "war_risk") for each in (bluff, own)]
+    text += f", and {_moves(facts, own, bluff, 'war_risk')}. " if risks[0] != risks[1] else ". "
+    if not gain.is_substantial:
+        tie = phrases.tie(gain, "the bluff", f"promising only what you do ({_said(facts, honest)} survival)")
+        text += f"{phrases.capital(tie)}."
+    elif gain.value > 0:
+        text += (
+            f"In this model the bluff still gains {_points(gain)} over promising only what you do, because Russia "
+            "is assumed to give a promise some credit, and learns only by testing it."
+        )
+    else:
+        text += f"Promising only what you do would serve better, by {_points(gain)}."
+    if not loss.is_clear or loss.value > 0:
         title = "Breaking this promise has no clear cost in survival"
-    elif gain.sign > 0:
+    elif not loss.is_substantial:
+        title = "Breaking this promise has only a small cost in survival"
+    elif gain.is_substantial and gain.value > 0:
         title = "A broken promise protects less, but bluffing still pays in this model"
     else:
         title = "A broken promise protects less"
@@ -258,8 +267,8 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
 def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Iterator[Lesson]:
     if (best := _extremes(facts, treaties)[1]) == own:
         return
-    gain = facts.measures(best, own)["survival"]
-    if gain.sign > 0 and gain.value >= NOTABLE:
+    gain = facts.change(own, best)
+    if gain.corrected(len(treaties) - 1).is_clear and gain.value >= NOTABLE:
         text = (
             f"Both sides would also have accepted these terms: {best.treaty.words}. Three-year survival would have "
             f"been {_said(facts, best)} instead of {_said(facts, own)}, a gain of {_points(gain)} before rounding."
@@ -268,15 +277,18 @@ def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Ite
 
 
 def _moves(facts: Facts, before: Regime, after: Regime, measure: str) -> str:
-    """Return what a change of regime does to a measure, as the predicate of a sentence."""
-    sign, ends = (
-        facts.measures(after, before)[measure].sign,
-        [_said(facts, each, measure) for each in (before, after)],
-    )
-    if not sign or ends[0] == ends[1]:
-        return f"makes no clear difference to {NOUNS[measure]}"
+    """Return a clause on what a change of regime does to a measure."""
+    change, noun = facts.change(before, after, measure), NOUNS[measure]
+    if measure == "survival":
+        return phrases.change(noun, _survival(facts, before), _survival(facts, after), change)
+    clause = f"{noun} {phrases.amount_trend(change)}"
+    if not change.is_clear:
+        return clause
+    old, new = (_said(facts, each, measure) for each in (before, after))
+    if old == new:
+        return f"{clause} slightly"
     unit = " deliveries of military support" if measure == "cost" else ""
-    return f"{'raises' if sign > 0 else 'lowers'} {NOUNS[measure]} from {ends[0]} to {ends[1]}{unit}"
+    return f"{clause} from {old} to {new}{unit}"
 
 
 def _early_response(facts: Facts, own: Regime) -> Iterator[Lesson]:
@@ -284,11 +296,11 @@ def _early_response(facts: Facts, own: Regime) -> Iterator[Lesson]:
     if own.doctrine.lesser == "decline":
         return
     absent = Regime(own.treaty, own.doctrine._replace(lesser="decline"))
-    change, moves = facts.measures(own, absent), partial(_moves, facts, absent, own)
-    if change["cost"].sign > 0 >= change["survival"].sign:
+    change, moves = partial(facts.change, absent, own), partial(_moves, facts, absent, own)
+    if _is_rise(change("cost")) and not _is_rise(change("survival")):
         text = (
-            f"Promising {own.doctrine.lesser} against lesser violations instead of staying out {moves('survival')}. "
-            f"It {moves('lesser_violations')}, and {moves('cost')}."
+            f"If you promise {own.doctrine.lesser} against lesser violations instead of staying out, "
+            f"{moves('survival')}. {phrases.capital(moves('lesser_violations'))}, and {moves('cost')}."
         )
         yield Lesson(
             2 * NOTABLE, "Responding to every violation does not clearly prolong the cease-fire", text
@@ -299,19 +311,20 @@ def _price(facts: Facts, own: Regime) -> Lesson:
     """Compare the player's promise on major attacks with the nearest alternative."""
     pair = RESPONSES[:2] if own.doctrine.major == "decline" else RESPONSES[1:]
     weak, strong = (Regime(own.treaty, own.doctrine._replace(major=major)) for major in pair)
-    change, price = facts.measures(strong, weak), "war_risk" if pair[1] == "force" else "cost"
-    step = f"Promising {pair[1]} against major attacks instead of {'support' if price == 'war_risk' else 'staying out'}"
-
-    moves = partial(_moves, facts, weak, strong)
-    text = f"{step} {moves('survival')}. It {moves(price)}."
-    if change["survival"].sign <= 0:
-        return Lesson(NOTABLE, "A firmer promise is not clearly a safer one", text)
-    title = "Restraint has a price" if own == weak else "Deterrence has a price"
-    if change[price].sign <= 0:
-        return Lesson(change["survival"].value, "A firmer promise protects the cease-fire", text)
-    return Lesson(
-        change["survival"].value, title, f"{text} Whether that trade is worth making is your judgement."
+    price, instead = ("war_risk", "support") if pair[1] == "force" else ("cost", "staying out")
+    gain, moves = facts.change(weak, strong), partial(_moves, facts, weak, strong)
+    text = (
+        f"If you promise {pair[1]} against major attacks instead of {instead}, {moves('survival')}. "
+        f"{phrases.capital(moves(price))}."
     )
+    if not _is_rise(gain):
+        return Lesson(NOTABLE, "A firmer promise is not clearly a safer one", text)
+    if not gain.is_substantial:
+        return Lesson(NOTABLE, "A firmer promise adds little to survival", text)
+    if not _is_rise(facts.change(weak, strong, price)):
+        return Lesson(gain.value, "A firmer promise protects the cease-fire", text)
+    title = "Restraint has a price" if own == weak else "Deterrence has a price"
+    return Lesson(gain.value, title, f"{text} Whether that trade is worth making is your judgement.")
 
 
 def _surprise(facts: Facts, play: Play) -> Iterator[Lesson]:
@@ -331,15 +344,8 @@ def _surprise(facts: Facts, play: Play) -> Iterator[Lesson]:
 
 def _what_mattered(facts: Facts, treaties: Sequence[Regime], doctrines: Sequence[Regime]) -> Lesson:
     """Compare how far the choice of doctrine and the choice of treaty could move survival."""
-    by_doctrine, by_treaty = (
-        facts.measures(*_extremes(facts, regimes)[::-1])["survival"] for regimes in (doctrines, treaties)
-    )
-    lead = Figure(by_doctrine.value - by_treaty.value, by_doctrine.margin + by_treaty.margin)
-    titles = {
-        1: "The doctrine mattered more than the terms",
-        0: "Neither the terms nor the doctrine clearly mattered more",
-        -1: "The terms mattered more than the doctrine",
-    }
+    by_doctrine, by_treaty = (facts.change(*_extremes(facts, regimes)) for regimes in (doctrines, treaties))
+    lead = by_doctrine.minus(by_treaty)
     terms = (
         f"Under your doctrine, the obtainable treaties give {_span(facts, treaties)}, a range of "
         f"{_points(by_treaty)}."
@@ -348,4 +354,9 @@ def _what_mattered(facts: Facts, treaties: Sequence[Regime], doctrines: Sequence
         f"Under your treaty, the doctrines give {_span(facts, doctrines)} three-year survival, a range of "
         f"{_points(by_doctrine)}. {terms if len(treaties) > 1 else 'Only one treaty was obtainable.'}"
     )
-    return Lesson(abs(lead.value) / 2 if lead.sign else 0.0, titles[lead.sign], text)
+    if not lead.is_substantial:
+        return Lesson(
+            0.0, phrases.capital(phrases.tie(lead, "the effects of the doctrine and of the terms")), text
+        )
+    more, less = ("doctrine", "terms") if lead.value > 0 else ("terms", "doctrine")
+    return Lesson(abs(lead.value) / 2, f"The {more} mattered more than the {less}", text)

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from agents.talks.preferences import Floats
+from analysis.estimation.reported import NORMAL_95, Estimate
 from environment.errors import BadInput
 from environment.talks.packages import PRINCIPALS
 from experiments.versioning.identity import SEMANTICS
@@ -19,7 +20,6 @@ from game.treaties import ISSUES, RESPONSES, RUNS, TREATIES, Doctrine, Regime, T
 
 type Known = MutableMapping[str, Any]
 
-Z = 1.96
 DECIMALS = 4
 MOST_COMPARED = 8
 """The largest number of treaties that a debrief simulates and compares."""
@@ -30,11 +30,6 @@ class Figure(NamedTuple):
 
     value: float
     margin: float
-
-    @property
-    def sign(self) -> int:
-        """1 or -1 if the estimate is clearly above or below zero, and otherwise 0."""
-        return (self.value > self.margin) - (self.value < -self.margin)
 
 
 class Play(NamedTuple):
@@ -133,11 +128,17 @@ class Facts:
         def simulate() -> dict[str, list[float]]:
             found = measures(regime, self.runs, self.model_version, baseline).items()
             return {
-                name: [round(each.value, DECIMALS), round(Z * each.error, DECIMALS)] for name, each in found
+                name: [round(each.value, DECIMALS), round(NORMAL_95 * each.error, DECIMALS)]
+                for name, each in found
             }
 
         name = f"measures {_name(regime)}" + (f" - {_name(baseline)}" if baseline else "")
         return {measure: Figure(*pair) for measure, pair in self._cached(name, simulate).items()}
+
+    def change(self, before: Regime, after: Regime, measure: str = "survival") -> Estimate:
+        """Return the paired difference in one measure between two regimes, for judging whether it is clear."""
+        value, margin = self.measures(after, before)[measure]
+        return Estimate.around(value, margin, self.runs if measure == "survival" else 0)
 
     def replication(self, seed: int, ceasefire: int) -> int:
         """Return the replication of one of a seed's cease-fires."""

@@ -7,6 +7,7 @@ from typing import Any
 
 from agents.talks.preferences import REFUSED, Floats
 from agents.talks.verdicts import Verdict
+from analysis.answers.phrases import capital
 from environment.formatting import counted, fixed, format_percent, format_points, listed, typeset
 from environment.parameters import defaults
 from environment.talks.packages import PARTIES, PRINCIPALS, red_lines
@@ -87,7 +88,7 @@ def stated_red_lines(party: str) -> list[str]:
     """Return a party's public red lines that some drafts cross and others do not, as sentences."""
     lines = [line for line in red_lines() if line.party == party and not line.only_if_negotiated]
     at_stake = [line.said for line in lines if 0 < treaty_space().has(line.when).sum() < len(TREATIES)]
-    return [f"{said[0].upper()}{said[1:]}." for said in at_stake]
+    return [f"{capital(said)}." for said in at_stake]
 
 
 def opening() -> content.Opening:

@@ -45,6 +45,14 @@ def test_printing_a_comparison_imports_nothing_for_figures_or_regressions(tmp_pa
     assert slow_libraries_of(f"print(ceasefire.compare(**{SMALL}))", tmp_path) <= {"pandas", "scipy.linalg"}
 
 
+@pytest.mark.slow
+def test_the_web_app_words_its_first_page_without_numpy():
+    program = (
+        "import sys, page.server, page.document; page.document.served_page(); print('numpy' in sys.modules)"
+    )
+    assert python("-c", program).stdout.strip() == "False"
+
+
 def test_a_deferred_module_is_imported_at_its_first_use(tmp_path, monkeypatch):
     (tmp_path / "seldom_used.py").write_text("answer = 42\n", "utf-8")
     monkeypatch.syspath_prepend(tmp_path)

@@ -120,10 +120,13 @@ def test_the_claims_of_the_speed_chart_follow_the_estimates():
     chart = speed_chart(estimates)
     assert "take a week to arrive, their contribution falls from" in chart["title"] and chart["outweighed"]
     chart = speed_chart({(hours, chance): estimates[18, chance] for hours, chance in estimates})
-    assert chart["title"].endswith("is not clearly smaller") and not chart["outweighed"]
+    assert chart["title"].endswith("shows no clear difference") and not chart["outweighed"]
 
 
-@pytest.mark.parametrize(("lead", "words"), [(0.2, "keeps its lead"), (0.001, "no clear lead")])
+@pytest.mark.parametrize(
+    ("lead", "words"),
+    [(0.2, "keeps its lead over Ukraine alone"), (0.001, "no clear difference"), (-0.2, "falls behind")],
+)
 def test_the_title_of_the_curves_follows_the_lead(answers, lead, words):
     position = deepcopy(answers["grid"]["positions"][USUAL])
     position["shares"]["plan"][-1] = position["shares"]["acts"][-1] + lead
@@ -137,9 +140,8 @@ def test_the_title_of_the_scatter_plot_follows_survival_and_risk():
         return explainer.frameworks_chart({"multi-tier": plan, "ad-hoc": plan | other})["title"]
 
     assert title(more=[0.1, 0, 0.2, -0.01, 0.2]) == "No alternative clearly outlasts the plan"
-    assert (
-        title(more=[0.1] * 5) == "The most durable alternative saves 10 more of 100 cease-fires than the plan"
-    )
+    assert title(more=[0.1] * 5) == "One alternative saves 10 more of 100 cease-fires than the plan"
+    assert title(more=[0.005] * 5) == "The largest clear gain over the plan is only +0.5 percentage points"
     assert "4 times the plan’s risk" in title(war=[0.04] * 5)
 
 
@@ -159,7 +161,11 @@ def test_labels_in_a_column_keep_their_order():
 
 def test_a_designs_verdict_names_only_clear_differences():
     title = verdict(Estimate(0.02, low=-0.01, high=0.05), Estimate(0.02, low=0.01, high=0.03))
-    assert title.endswith("survival is not clearly different and the risk of direct war is higher")
+    assert title.endswith("survival shows no clear difference, and the risk of direct war rises")
+    small = Estimate(0.005, low=0.002, high=0.008)
+    assert "survival changes by only +0.5 percentage points, and the risk of direct war rises" in verdict(
+        small, small
+    )
 
 
 def test_an_invalid_design_is_rejected():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -15,7 +16,7 @@ from api.running import configured
 from api.sweeps import comparison
 from environment.frameworks import load
 from page.analysts import framework_text
-from page.answers import DATA, fingerprint, questions, quick_answer, with_texts
+from page.answers import DATA, fingerprint, questions, quick_answer, renew_texts, with_texts
 from page.document import served_page
 from page.estimates import ARMS as TABLE_ARMS
 from page.first_section import USUAL as USUAL_POSITION
@@ -39,7 +40,8 @@ USUAL = answer(0.9, (0.0, 0.0, 0.0))
     [
         (0.8, (-0.1, -0.12, -0.08), "80 in 100 last a year instead of 90"),
         (0.95, (0.05, 0.03, 0.07), "95 in 100 last a year instead of 90"),
-        (0.902, (0.002, 0.001, 0.003), "90.2 in 100 last a year instead of 90.0"),
+        (0.902, (0.002, 0.001, 0.003), "compared with 90.0 by default, a difference of only +0.2"),
+        (0.902, (0.002, -0.001, 0.005), "compared with 90.0 by default, which is level"),
         (0.91, (0.01, -0.01, 0.03), "no clear difference from the default of 90"),
         (0.91, (0.01, None, None), "no clear difference from the default of 90"),
         (0.9, (0.0, 0.0, 0.0), "the same as by default"),
@@ -75,6 +77,14 @@ def test_a_difference_shows_its_direction_and_no_unknown_range() -> None:
 
 def test_stored_sentences_follow_from_the_stored_numbers(stored: dict[str, Any]) -> None:
     assert json.loads(json.dumps(with_texts(stored))) == stored
+
+
+def test_stored_sentences_are_rewritten_without_changing_a_number(tmp_path: Path) -> None:
+    original, copy = (DATA / "answers.json").read_bytes(), tmp_path / "answers.json"
+    assert b"no clear difference" in original
+    copy.write_bytes(original.replace(b"no clear difference", b"other words"))
+    renew_texts(tmp_path)
+    assert copy.read_bytes() == original
 
 
 @pytest.mark.slow

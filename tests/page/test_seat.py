@@ -72,6 +72,23 @@ def test_equal_probabilities_are_shown_as_equal() -> None:
     assert shown["lines"][-1].startswith("Cost: 3.0 ±0.2 ")
 
 
+@pytest.mark.parametrize(
+    ("value", "error", "runs", "words"),
+    [
+        (-0.05, 0.01, 400, "Fewer last than with “Decline”: -5.0 ±2.0 points."),
+        (0.005, 0.001, 4000, "is only +0.5 percentage points."),
+        (0.03, 0.01, 100, "no clear difference"),  # three runs
+        (0.0, 0.0, 8, "no clear difference"),
+        (0.0, 0.0, 400, "are level"),
+    ],
+)
+def test_an_option_is_compared_by_the_shared_rule(value: float, error: float, runs: int, words: str) -> None:
+    row = {"option": "decline", "survival": 0.5, "war": 0.0, "survival_error": 0.0, "war_error": 0.0}
+    other = row | {"option": "force", "survival_difference": value, "survival_difference_error": error}
+    decision = {"kind": "review", "hours": 0.0, "built_in": "decline", "later": [], "options": [row, other]}
+    assert words in seat_screens.option_estimates(decision, runs, 20)["options"][1]["lines"][-1]
+
+
 @pytest.mark.slow
 def test_the_precomputed_crisis_is_complete_and_is_that_of_the_model() -> None:
     for key, screen in STORED["screens"].items():
