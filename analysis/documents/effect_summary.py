@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
 
+from analysis.answers import phrases
 from analysis.answers.answer import Answer
+from analysis.answers.cases import Case, Cases
 from analysis.answers.labels import RELIABILITY, describe_key, improvement_sign
-from analysis.answers.phrases import capital
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
+from analysis.effects.panel import paired_estimates
 from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import CONFIDENCE, Estimate
 from analysis.estimation.quantities import VIOLENCE
@@ -103,19 +106,55 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     estimated, name = table[table["effect"].notna()], describe_key(outcome)
     if estimated.empty:
         return f"The effect on {name} is unknown, because there was none with monitoring only."
-    point = int(estimated.index[int(estimated["effect"].to_numpy().argmax())])
-    best: Any = estimated.loc[point]
-    sign = 1 if best["effect"] > 0 else -1
-    size = percent(sign * best["effect"], *sorted((sign * best["low"], sign * best["high"])))
-    verb = "falls" if sign * improvement_sign(outcome) > 0 else "rises"
-    change = "changes by about" if size.startswith("0%") else f"{verb} by"
-    counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
-    if len(table) > 1:
-        place = f"{results.wording.at(point)}, the best setting"
-    else:
+    cases = _cases(results, estimated, outcome)
+    point = cases.ranked[0]
+    effect, place = cases.cases[point].estimate, results.wording.at(point)
+    if len(table) == 1:
         place = f"under {results.wording.subject(point)}"
-    unclear = ", which cannot be distinguished from zero" if best["low"] <= 0 <= best["high"] else ""
-    return capital(f"compared with monitoring only, {name}{counted} {change} {size} {place}{unclear}.")
+    counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
+    finding = f"Compared with monitoring only, {name}{counted} {_change(effect, outcome)} {place}"
+    if len(estimated) == 1:
+        return f"{finding}."
+    if cases.best is not None:
+        return (
+            f"{finding}, the best setting." if effect.is_substantial and effect.value > 0 else f"{finding}."
+        )
+    rival = cases.rivals[0]
+    tie = phrases.tie(cases.lead(point, rival), "this effect", f"the one {results.wording.at(rival)}")
+    war = cases.war_clause()
+    return f"{finding}; {tie}, but {war}." if war else f"{finding}; {tie}."
+
+
+def _cases(results: Results, effects: pd.DataFrame, outcome: str) -> Cases[int]:
+    """Return the design points, compared by how much they improve an outcome."""
+    panel, table = results.panel(outcome), results.table
+    falls = paired_estimates(panel, outcome)
+
+    def difference(first: int, second: int) -> Estimate:
+        fall = falls[panel.points.index(first)] - falls[panel.points.index(second)]
+        return fall.to_estimate().times(improvement_sign(outcome))
+
+    cases = {
+        point: Case(
+            results.wording.label(point),
+            Estimate(row["effect"], row["low"], row["high"]),
+            table.get(WAR, point),
+            phrase=results.wording.at(point),
+        )
+        for point, row in zip(map(int, effects.index), effects.to_dict("records"), strict=True)
+    }
+    return Cases(cases, difference, partial(table.between, WAR))
+
+
+def _change(improvement: Estimate, outcome: str) -> str:
+    """Return what an outcome does, given its relative improvement: "falls by 20% [15, 25]"."""
+    change = improvement.times(-improvement_sign(outcome))
+    if change.is_substantial:
+        size = change if change.value > 0 else change.times(-1)
+        return f"{phrases.direction(change)} by {percent(size.value, size.low, size.high)}"
+    if change.is_clear:
+        return phrases.trend(change, f"{100 * change.value:+.1g}%")
+    return phrases.amount_trend(change)
 
 
 def _differences_sentence(results: Results, outcome: str) -> str:

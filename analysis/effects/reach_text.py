@@ -15,6 +15,7 @@ from analysis.answers.labels import (
     format_parameter,
     improvement_sign,
 )
+from analysis.answers.phrases import capital
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NOWHERE, TOO_FEW
 from analysis.estimation.quantities import COMMITMENTS_KEPT, ENDS
 from environment.formatting import estimated, format_points
@@ -44,7 +45,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
     many = name.startswith(PLURAL)
     change = "rise" if outcome != ATTACKS and improvement_sign(outcome) < 0 else "fall"
     changes = change if many else f"{change}s"
-    subject, by = f"{name[0].upper()}{name[1:]}", describe_target(float(row["target"]))
+    subject, by = capital(name), describe_target(float(row["target"]))
     at = f" ({row['at']})" if row["at"] else ""
     status = row["status"]
     if status == TOO_FEW:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.effects.contrasts import p_values
 from analysis.effects.panel import Panel, paired_estimates
 
@@ -100,10 +101,10 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
             more = (
                 "; the same under every other assumption"
                 if clear.empty
-                else "; distinguishable from 0 under "
+                else "; a clear one under "
                 + ", ".join(f"{row[first]} ({row['change']:+.2f})" for _, row in clear.iterrows())
             )
-            lines.append(f"{finding} against {plain!r}, not distinguishable from 0{more}.")
+            lines.append(f"{finding} against {plain!r}, with {NO_CLEAR_DIFFERENCE}{more}.")
             continue
         stands = int((others["finding"] == STANDS).sum())
         doubt = [

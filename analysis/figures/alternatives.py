@@ -10,6 +10,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.effects.robustness import OPEN, REVERSED
 from analysis.figures.colours import Colour
 from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
@@ -25,8 +26,8 @@ MARKS = {REVERSED: (Colour.HARM, "-"), OPEN: (DARK, "--")}
 BRIGHT = 0.55  # brightness of a cell from which its number is dark
 CERTAIN = 0.05
 LEGEND = (
-    "Numbers are effects in per cent. Dashed frame: the case's change against the first column cannot be distinguished "
-    "from 0, though it can under the first row; solid frame: its sign is reversed. Bold: differs from the first row "
+    f"Numbers are effects in per cent. Dashed frame: {NO_CLEAR_DIFFERENCE} from the first column, though the first "
+    "row has one; solid frame: the difference has the other sign. Bold: differs from the first row "
     "(Holm, 5%)."
 )
 
@@ -61,7 +62,7 @@ def draw_alternatives(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
         marked = table["finding"].value_counts()
         seen = (
             f"{len(table)} effects, from {np.nanmin(values):.2f} to {np.nanmax(values):.2f}. Against the first column "
-            f"{marked.get(REVERSED, 0)} have the other sign and {marked.get(OPEN, 0)} cannot be distinguished from 0."
+            f"{marked.get(REVERSED, 0)} have the other sign and {marked.get(OPEN, 0)} show {NO_CLEAR_DIFFERENCE}."
         )
         title = f"{marked.get(REVERSED, 0)} of {len(table)} comparisons change sign under another assumption"
         return rendered(figure, STEM, headline(figure, title), seen)

@@ -20,6 +20,7 @@ from analysis.answers.labels import (
     improvement_sign,
     is_reliability,
 )
+from analysis.answers.phrases import capital
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
@@ -443,7 +444,7 @@ def finding(rows: pd.DataFrame) -> str:
 
     ordered = known.sort_values("effect", kind="stable").to_dict("records")
     least, most = ordered[0], ordered[-1]
-    text = f"{what[0].upper()}{what[1:]}: {most['effect']:.0f}% {at(most)}"
+    text = f"{capital(what)}: {most['effect']:.0f}% {at(most)}"
     if _shares_ukraine_alone(rows):
         return f"{text}, {fixed(most[UKRAINE_EFFECT[0]], 0)}% with Ukraine alone"
     return text if len(ordered) == 1 else f"{text}, {least['effect']:.0f}% {at(least)}"
@@ -468,6 +469,6 @@ def effect_words(table: pd.DataFrame) -> str:
     if len(rows) == 1:
         return f"At {at_words(riskiest)}: {what} {least}; direct wars added in 1,000 cease-fires {risk}."
     return (
-        f"{what[0].upper()}{what[1:]}: lowest, {least}, at {at_words(ordered[0])}; highest, {most}, at "
+        f"{capital(what)}: lowest, {least}, at {at_words(ordered[0])}; highest, {most}, at "
         f"{at_words(ordered[-1])}. Direct wars added in 1,000 cease-fires: most, {risk}, at {at_words(riskiest)}."
     )

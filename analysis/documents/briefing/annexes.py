@@ -11,13 +11,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from analysis.documents.briefing.answers import (
-    ABOVE,
-    BELOW,
     BLANK,
     WORDS,
     NumberTable,
     effect_on_holding,
-    side,
 )
 from analysis.documents.briefing.cases import AGREED, CASE, VARIATIONS, Cases, measures_of, study_of
 from analysis.documents.briefing.measurements import CHANGE, SHARE, Selection
@@ -183,19 +180,21 @@ def annex_table(key: str, measured: Selection) -> NumberTable:
 
 
 def largest_effects(measured: Selection, violator: str, names: Mapping[str, str]) -> str:
-    """Return sentences on the change that moves survival most, and on the one that lowers the risk of war most."""
+    """Return sentences on the largest clear effect on survival, and on the largest clear fall in the risk of war."""
     holds, war = (
-        {case: measured.get(f"{CHANGE}-{quantity}", violator, case) for case in names if case != AGREED}
+        {case: measured.change(quantity, violator, case) for case in names if case != AGREED}
         for quantity in (HOLDS, "war")
     )
-    sure = [case for case, each in holds.items() if side(each, 0.0) in (ABOVE, BELOW)]
-    lower = [case for case, each in war.items() if side(each, 0.0) == BELOW]
+    clear = [case for case, each in holds.items() if each.is_clear]
+    lower = [case for case, each in war.items() if each.is_clear and each.value < 0]
     incentive = measured.incentive(violator)
-    first = f"With the {incentive}, no change moves one-year survival beyond Monte Carlo error."
-    if sure:
-        most = max(sure, key=lambda case: abs(holds[case].value))
+    first = f"With the {incentive}, no change has a clear effect on one-year survival."
+    if clear:
+        most = max(clear, key=lambda case: abs(holds[case].value))
         effect = effect_on_holding(measured, violator, most)
-        first = f"With the {incentive}, the case “{names[most]}” matters most: {effect}."
+        first = (
+            f"With the {incentive}, the largest clear effect is that of the case “{names[most]}”: {effect}."
+        )
     second = "None of the changes clearly lowers the risk of direct war."
     if lower:
         least = min(lower, key=lambda case: war[case].value)
@@ -203,5 +202,5 @@ def largest_effects(measured: Selection, violator: str, names: Mapping[str, str]
             measured.mark(f"{CHANGE}-war", violator, least),
             effect_on_holding(measured, violator, least),
         )
-        second = f"The risk of direct war falls most in the case “{names[least]}”, by {by}; {effect}."
+        second = f"The largest clear fall in the risk of direct war is {by}, in the case “{names[least]}”; {effect}."
     return f"{first} {second}"

@@ -15,6 +15,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from analysis.answers import phrases
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
 from analysis.documents.briefing.measurements import (
@@ -174,17 +175,27 @@ def ruled_out(scenario: Scenario) -> set[str]:
 
 def effect_on_holding(measured: Selection, violator: str, case: str, caveat: bool = True) -> str:
     """Return the effect of a change on one-year survival, as a clause. With `caveat`, it says if runs are too few."""
-    quantity, what = f"{CHANGE}-{HOLDS}", "one-year survival"
-    change = measured.get(quantity, violator, case)
-    where = side(change, 0.0)
+    change, subject = measured.change(HOLDS, violator, case), _subject(HOLDS)
     if not change.is_known:
-        return f"the effect on {what} was not estimated"
-    if where == UNCLEAR or change.value == 0:
-        return f"the effect on {what} is within Monte Carlo error"
-    clause = f"{what} {'rises' if change.value > 0 else 'falls'} by {measured.mark(quantity, violator, case)}"
-    if caveat and where == UNKNOWN:
-        return f"{clause} {TOO_FEW_RUNS}"
-    return clause
+        return f"the effect on {subject} was not estimated"
+    clause = _effect(measured, HOLDS, violator, case, subject)
+    return f"{clause} {TOO_FEW_RUNS}" if caveat and math.isnan(change.low) else clause
+
+
+def _effect(measured: Selection, quantity: str, violator: str, case: str, subject: str) -> str:
+    """Return a clause on how a case changes a quantity, which `subject` names."""
+    change, name = measured.change(quantity, violator, case), f"{CHANGE}-{quantity}"
+    signed = measured.mark(name, violator, case, "s")
+    if math.isnan(change.low):
+        return f"the estimated change in {subject} is {signed}"
+    is_share = QUANTITIES[quantity].percent and quantity != WAR
+    trend = phrases.trend(change, signed) if is_share else phrases.amount_trend(change)
+    has_direction = change.is_substantial if is_share else change.is_clear
+    return (
+        f"{subject} {trend} by {measured.mark(name, violator, case)}"
+        if has_direction
+        else f"{subject} {trend}"
+    )
 
 
 def _subject(quantity: str) -> str:
@@ -418,35 +429,32 @@ class Briefing:
             return "The answer is the same for every incentive to attack."
         if not others:
             return f"Only the runs with the {self.measured.incentive(self.main)} give an estimate."
-        subject = _subject(quantity)
-        return f"{subject[0].upper()}{subject[1:]} is {listed(others)}."
+        return f"{phrases.capital(_subject(quantity))} is {listed(others)}."
 
     def largest_changes(self, quantity: str) -> str:
-        """Return sentences on the tested changes that have the largest significant effects on a quantity."""
+        """Return sentences on the tested changes that have the largest clear effects on a quantity."""
         tried, subject = changes_of(self.framework), _subject(quantity)
-        moved = {case: self.measured.get(f"{CHANGE}-{quantity}", self.main, case) for case in tried}
-        sure = [case for case, each in moved.items() if side(each, 0.0) in (ABOVE, BELOW)]
-        rough = [case for case, each in moved.items() if side(each, 0.0) == UNKNOWN and abs(each.value) > 0]
-        if not sure and (not rough or any(each.low < each.high for each in moved.values())):
-            return f"none of the {len(tried)} changes tried moves {subject} beyond Monte Carlo error."
-        largest = sorted(sure or rough, key=lambda case: -abs(moved[case].value))[:MOST_CHANGES]
-        these = "these have the largest effects" if len(largest) > 1 else "only this one has an effect"
-        how = " beyond Monte Carlo error" if sure else f", which may be Monte Carlo error {TOO_FEW_RUNS}"
-        texts = [f"of {len(tried)} changes tried, {these}{how}."]
+        moved = {case: self.measured.change(quantity, self.main, case) for case in tried}
+        clear = [case for case, each in moved.items() if each.is_clear]
+        rough = [case for case, each in moved.items() if math.isnan(each.low) and abs(each.value) > 0]
+        if not clear and (not rough or any(each.low < each.high for each in moved.values())):
+            return f"none of the {len(tried)} changes tried has a clear effect on {subject}."
+        largest = sorted(clear or rough, key=lambda case: -abs(moved[case].value))[:MOST_CHANGES]
+        if not clear:
+            texts = [
+                f"these runs are too few to show whether any of the {len(tried)} changes tried has an effect."
+            ]
+        elif len(clear) == 1:
+            texts = [f"of {len(tried)} changes tried, only this one has a clear effect."]
+        else:
+            texts = [f"of {len(tried)} changes tried, these have the largest clear effects."]
         for case in largest:
-            verb = "rises" if moved[case].value > 0 else "falls"
-            by = self.measured.mark(f"{CHANGE}-{quantity}", self.main, case)
-            survival = self._survival_clause(quantity, case, caveat=bool(sure))
-            texts.append(f"If {tried[case].words}, {subject} {verb} by {by}{survival}.")
-            subject = "it"
+            effects = [_effect(self.measured, quantity, self.main, case, subject)]
+            if quantity != HOLDS:
+                effects.append(effect_on_holding(self.measured, self.main, case, caveat=bool(clear)))
+            texts.append(f"If {tried[case].words}, {', and '.join(effects)}.")
+            subject = "it" if clear else subject
         return " ".join(texts)
-
-    def _survival_clause(self, quantity: str, case: str, caveat: bool) -> str:
-        """Return a clause on how a change affects survival, to append to a sentence about another quantity."""
-        if quantity == HOLDS:
-            return ""
-        clause = effect_on_holding(self.measured, self.main, case, caveat)
-        return f"; {clause}" if clause.startswith("the effect") else f", and {clause}"
 
     def facts(self, name: str) -> list[str]:
         """Return sentences that describe one aspect of the framework, such as its "measures" or "authority"."""

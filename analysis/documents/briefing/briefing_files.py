@@ -43,7 +43,7 @@ from experiments.versioning.identity import SEMANTICS
 
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent
-MARK = re.compile(r"\[\[(\S+?)(?: ([-+=vi]))?\]\]")
+MARK = re.compile(r"\[\[(\S+?)(?: ([-+=svi]))?\]\]")
 """Matches the placeholder ``[[NAME FORM]]`` that stands for a number in a briefing's text."""
 
 
@@ -218,6 +218,8 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, NamedEstimate]) -> str:
     if form == "+":  # its column gives the unit
         sign = "+" if value > 0 else ""
         return f"{sign}{fixed(value, digits)} {_joined(interval)}".rstrip()
+    if form == "s" and value > 0:
+        text = f"+{text}"
     if form in (None, "v") and value != 0 and not text.strip("0."):
         text = f"<{fixed(10**-digits, digits)}"
     if form != "=":

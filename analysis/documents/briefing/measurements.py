@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 import pandas as pd
 
+from analysis.answers.phrases import capital
 from analysis.documents.briefing.cases import AGREED, CASE, RELIABILITIES, RELIABLE, changes_of, measures_of
 from analysis.documents.briefing.shapley_values import COALITION, coalitions, shapley
 from analysis.documents.report.replay import K, replay_commands
@@ -172,6 +173,11 @@ class Selection:
         """Return an estimate with its Monte Carlo interval."""
         return self.row(quantity, violator, case).monte_carlo
 
+    def change(self, quantity: str, violator: str, case: str) -> Estimate:
+        """Return the effect of a case on a quantity, with an interval that holds for all cases at once."""
+        runs = self.study.runs if quantity == HOLDS else 0  # only survival is a share of the runs
+        return replace(self.get(f"{CHANGE}-{quantity}", violator, case), runs=runs)
+
     def incentive(self, violator: str) -> str:
         """Return a label such as "high incentive" for a value of the setting ``violator``."""
         drawn = self._draws_incentive and violator == own_violator(self.study.loss())
@@ -188,6 +194,7 @@ class Selection:
         ----------
         form
             ``=`` in a table, ``+`` in a table of changes, or ``-`` in a sentence whose verb does not give the sign.
+            ``s`` is like ``-``, but also prints a plus sign.
             ``v`` gives the value alone, and ``i`` the interval alone, with its name.
         """
         prefix = "" if math.isnan(self.row(quantity, violator, case).p05) else POSTERIOR
@@ -250,7 +257,7 @@ def _meaning(quantity: str, case: str) -> str:
     words = QUANTITIES[kind].words.format(year="a year")
     if kind != quantity:
         return f"Change in {words}, {case} minus as agreed"
-    return f"{words[0].upper()}{words[1:]}, {case}"
+    return f"{capital(words)}, {case}"
 
 
 def scenario_of(study: Study, more: Mapping[str, Any] | None = None) -> Scenario:

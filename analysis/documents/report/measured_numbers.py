@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.answers.labels import describe_incentive, describe_key
+from analysis.answers.phrases import capital
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.quantities import ENDS, HEADLINE, Quantity, describe_period
 from analysis.figures.sweep import point_titles
@@ -155,7 +156,7 @@ def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.Data
 def _headline_column(measure: Quantity, side: str, year: str) -> Column:
     text, key = measure.words.format(year=year).removeprefix("the "), measure.key + side
     arm = MONITORING_ONLY if side else "{framework}"
-    what = f"{text[0].upper()}{text[1:]}, under {arm} ({{at}})"
+    what = f"{capital(text)}, under {arm} ({{at}})"
     head = DECLARED["headline"][measure.key].format(year=year, arm=SIDES[side])
     digits = max(measure.digits, 1 if measure.key == "war" else 0) + (2 if measure.percent else 0)
     return Column(

@@ -54,8 +54,26 @@ def test_a_sweep_shows_the_decimals_in_which_survival_differs(chances, words):
 
 def test_an_effect_that_rounds_to_zero_is_neither_a_rise_nor_a_fall():
     table = pd.DataFrame({"effect": [0.002], "low": [0.001], "high": [0.003]})
-    assert "changes by about 0%" in _effect_sentence(sweep(0.9, 0.95), table, "violence")
+    assert "changes by only -0.2%" in _effect_sentence(sweep(0.9, 0.95), table, "violence")
     assert "falls by 20%" in _effect_sentence(sweep(0.9, 0.95), 100 * table, "violence")
+
+
+@pytest.mark.parametrize(
+    ("violence", "words"),
+    [
+        (0.4, "falls by 60% at 100% reliability, the best setting."),
+        (0.495, "between this effect and the one at 0% reliability is only +0.5 percentage points."),
+        (0.5, "this effect and the one at 100% reliability are level"),
+    ],
+)
+def test_an_effect_is_the_best_only_with_a_lead_of_one_point(violence, words):
+    results = sweep(0.9, 0.9)
+    runs = results.runs.assign(
+        violence=results.runs["reliability"].map({0.0: 0.5, 1.0: violence}).fillna(1.0)
+    )
+    table = pd.DataFrame({name: [0.5, 1 - violence] for name in ("effect", "low", "high")})
+    sentence = _effect_sentence(Results.from_runs(results.study, runs), table, "violence")
+    assert words in sentence.replace(" [60, 60]", "")
 
 
 def test_a_shortfall_reads_as_less_than_what_is_required():
@@ -71,7 +89,7 @@ def test_an_objective_is_said_to_change_only_if_its_printed_value_does():
 def test_the_web_app_claims_no_invisible_difference():
     assert [texts.more([value, None, None]) for value in (-0.0002, -0.002)] == ["0.0 more", "0.2 fewer"]
     answer, usual = ({"plan": {"holds": [share], "more": [1e-6, 1e-7, 2e-6]}} for share in (0.900001, 0.9))
-    assert "no clear difference" in texts.moved("plan", answer, usual)
+    assert "level" in texts.moved("plan", answer, usual, runs=400)
 
 
 @pytest.mark.slow

@@ -254,7 +254,7 @@ def test_every_answer_has_a_number():
             assert "[[" in text or "would change" in text, text
 
 
-def test_changes_named_are_the_largest_beyond_monte_carlo_error():
+def test_changes_named_are_the_largest_clear_ones():
     sure = {"slow response": (0.001, 0.0005, 0.002), "half believed": (-0.004, -0.005, -0.003)}
     unsure = {"war likelier": (0.1, -0.1, 0.3)}
     text = answer_to("war", war_changes=sure | unsure).change
@@ -304,7 +304,7 @@ SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
             SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, 0.1)}},
             "war",
             "change",
-            "is within Monte Carlo",
+            "one-year survival shows no clear difference",
         ),
         ({}, "breach", "facts", "A day of shelling or worse counts as a breach; harassing fire alone"),
         (
@@ -406,13 +406,25 @@ def test_an_answer_is_followed_by_the_estimates_at_the_other_incentives():
 def test_changes_without_an_interval_give_their_estimates_and_say_so():
     survival = {"holds_changes": {"repeated breaches": (-0.1, math.nan, math.nan)}}
     assert printed_part("change", **SAFER, **survival).endswith(
-        "survival falls by 10.0 percentage points (too few runs for an interval)."
+        "the estimated change in one-year survival is -10.0 percentage points (too few runs for an interval)."
     )
     rough = printed_part("change", war_changes={"repeated breaches": (0.003, math.nan, math.nan)}, **survival)
-    assert "which may be Monte Carlo error (too few runs for an interval)" in rough
+    assert rough.startswith("these runs are too few to show whether any of the 10 changes")
     assert rough.endswith(
-        "rises by 0.30 percentage points, and one-year survival falls by 10.0 percentage points."
+        "is +0.30 percentage points, and the estimated change in one-year survival is -10.0 percentage points."
     )
+
+
+@pytest.mark.parametrize(
+    ("change", "words"),
+    [
+        ((0.009, 0.002, 0.016), "changes by only +0.9 percentage points [0.2, 1.6]."),
+        ((-0.009, -0.016, -0.002), "changes by only -0.9 percentage points [-1.6, -0.2]."),
+        ((0.005, 0.002, 0.008), "stays level to within one percentage point."),  # two of 400 runs
+    ],
+)
+def test_survival_neither_rises_nor_falls_by_less_than_a_point(change, words):
+    assert printed_part("change", **SAFER, holds_changes={"repeated breaches": change}).endswith(words)
 
 
 def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
@@ -509,10 +521,10 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash():
         (
             (0.1, 0.05, 0.2),
             (-0.01, -0.02, -0.005),
-            "in the case “without tier 2”, by 1.00 percentage points [0.50, 2.00]",
+            "is 1.00 percentage points [0.50, 2.00], in the case “without tier 2”",
         ),
-        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "survival is within"),
-        ((-0.1, -0.2, 0.1), NO_INTERVAL, "no change moves one-year survival"),
+        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "survival shows no clear difference"),
+        ((-0.1, -0.2, 0.1), NO_INTERVAL, "no change has a clear effect on one-year survival"),
     ],
 )
 def test_the_first_sentence_of_an_annex_follows_its_numbers(held, war, expected):

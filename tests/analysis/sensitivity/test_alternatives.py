@@ -99,7 +99,7 @@ def test_the_sentences_name_the_assumptions_under_which_a_finding_fails(table):
     better, idle = describe_findings(compare_alternatives(table, "violence"))
     assert "stands under 0 of 2 other assumptions" in better and "reversed under other (-0.20)" in better
     assert "inconclusive under doubtful" in better
-    assert "not distinguishable from 0" in idle and "; distinguishable from 0 under other (+0.10)" in idle
+    assert "with no clear difference" in idle and "; a clear one under other (+0.10)" in idle
 
 
 def test_a_stored_table_without_intervals_says_that_the_runs_are_too_few(table, tmp_path):
