@@ -25,6 +25,7 @@ import numpy as np
 from scipy import special
 
 from analysis.estimation.reported import CONFIDENCE as CONFIDENCE
+from analysis.estimation.reported import FEWEST_CHANGED_RUNS as FEWEST_CHANGED_RUNS
 from analysis.estimation.reported import NOTHING as NOTHING
 from analysis.estimation.reported import ROW_COLUMNS as ROW_COLUMNS
 from analysis.estimation.reported import Estimate as Estimate
