@@ -7,8 +7,9 @@
 
 These examples are small so that they run quickly. The defaults are 400 runs of 365 days, on all cores.
 
-Every result prints its answer and has ``summary()`` and ``plot()``. Settings are keywords, with the keys of
-``ceasefire run --set``. ``CeasefireModel(reliability=0.9)`` is one cease-fire as a Mesa model, and
+Every result prints its answer and has ``summary()``, ``tidy()``, ``plot()``, ``memo()`` and ``to_dict()``.
+Settings are keywords, with the keys of ``ceasefire run --set``.
+``CeasefireModel(reliability=0.9)`` is one cease-fire as a Mesa model, and
 ``Game("usa")`` is one in which you take a party's decisions.
 """
 

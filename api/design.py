@@ -6,6 +6,7 @@ import os
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from analysis.answers.call import records_call
 from api.errors import names_arguments
 from api.extras import check_installed
 from api.inputs import merged_settings, name_or_path
@@ -34,6 +35,7 @@ class SearchInterrupted(KeyboardInterrupt):
 
 @names_arguments
 @plain_arguments
+@records_call
 def design(
     *,
     budget: int = 60,

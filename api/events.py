@@ -8,6 +8,7 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from analysis.answers.call import records_call
 from analysis.evidence import comparison
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, Comparison
 from api.errors import names_arguments
@@ -23,6 +24,7 @@ DATE_ARGUMENTS = {"first day": "start", "last day": "end"}
 
 
 @names_arguments
+@records_call
 def compare_events(
     frame: pd.DataFrame | pd.Series[Any] | str | Path,
     start: str | date,

@@ -6,6 +6,7 @@ import os
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from analysis.answers.call import records_call
 from api.errors import names_arguments
 from api.extras import check_installed
 from api.inputs import FrameworkLike, framework_source, merged_settings, name_or_path
@@ -26,6 +27,7 @@ NEEDS = "the search for a policy needs cma", "design", "cma"
 
 @names_arguments
 @plain_arguments
+@records_call
 def learn(
     framework: FrameworkLike = PLAN,
     *,

@@ -13,7 +13,8 @@ import numpy as np
 
 from agents.talks.preferences import REFUSED, Preferences, admitted_by_europe, admitted_by_us
 from agents.talks.verdicts import verdict
-from analysis.answers.setting_words import describe_settings
+from analysis.answers.call import records_call
+from analysis.answers.setting_words import describe_settings, without_folder
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import level
 from analysis.estimation.quantities import HOLDS, WAR, YEAR, Arm
@@ -47,6 +48,7 @@ __all__ = ["PackageResults", "evaluate_package"]
 
 @names_arguments
 @plain_arguments
+@records_call
 def evaluate_package(
     package: str | Mapping[str, Any],
     scenario: str | Path = "baseline",
@@ -184,7 +186,7 @@ def _vetoes(preferences: Preferences, place: int) -> list[str]:
 
 
 def _changed(scenario: str, settings: Mapping[str, Any]) -> str:
-    clauses = [] if scenario == "baseline" else [f"the scenario is {scenario}"]
+    clauses = [] if scenario == "baseline" else [f"the scenario is {without_folder(scenario)}"]
     if described := describe_settings(settings):
         clauses.append(described)
     return f"It is assumed that {listed(clauses)}." if clauses else ""

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from analysis.answers.answer import Answer, axes_or_new
-from analysis.answers.result import Result
+from analysis.answers.call import records_call
+from analysis.answers.result import EstimateRow, Result
 from analysis.answers.without_effect import announce_unused_settings
 from analysis.one_run.explanation import Explanation, explain_ending
 from analysis.one_run.history import CeasefireHistory, Engine, simulate_history
@@ -85,6 +86,13 @@ class Run(Result):
     >>> one.log.query("event == 'tier_opened'")["tier"].astype(int).tolist()
     [1, 2, 3]
     """
+
+    file_stem = "run"
+    limits = (
+        "This is one cease-fire with one set of parameters and random numbers, so it does not show how likely any "
+        "ending is. The partners' reliability and speed, the effect of their forces and the risk of escalation are "
+        "assumed."
+    )
 
     scenario: Scenario
     outcomes: Mapping[str, Outcome]
@@ -165,6 +173,13 @@ class Run(Result):
             ],
         )
 
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the ``days_survived`` of this run and of each rerun. A single run has no interval."""
+        from analysis.estimation.estimates import Estimate  # printing a run needs no SciPy
+
+        for name, ending, days in self._variants():
+            yield EstimateRow({"run": name, "ending": ending}, "days_survived", Estimate(days))
+
     def summary(self) -> pd.DataFrame:
         """Return the ending of this run and of each counterfactual rerun.
 
@@ -207,6 +222,7 @@ class Run(Result):
 
 @names_arguments
 @plain_arguments
+@records_call
 def run(
     framework: str | Path | Framework = PLAN,
     scenario: str | Path = "baseline",

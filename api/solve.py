@@ -8,6 +8,7 @@ from dataclasses import replace
 from numbers import Real
 from typing import TYPE_CHECKING, Any
 
+from analysis.answers.call import records_call
 from api.errors import names_arguments
 from api.inputs import FrameworkLike, framework_source, merged_settings
 from environment.errors import BadInput
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
 
 @names_arguments
 @plain_arguments
+@records_call
 def solve(
     framework: FrameworkLike | Sequence[FrameworkLike] = PLAN,
     *,

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
+from analysis.answers.call import records_call
 from analysis.talks.results import Negotiation, TalksResults
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
@@ -36,6 +37,7 @@ __all__ = ["Negotiation", "TalksResults", "sweep_talks", "talks"]
 
 @names_arguments
 @plain_arguments
+@records_call
 def talks(
     scenario: str | Path = "baseline",
     settings: Mapping[str, Any] | None = None,

@@ -16,6 +16,12 @@ RESIZABLE = "resizable"
 """The label of a figure that takes the size that a result's plot asks for."""
 MOST_CLAUSES = 5
 """The number of settings that one sentence can state. More are shown as a list."""
+USUAL_LIMITS = (
+    "The partners' reliability and speed, the effect of their forces and the risk of escalation are assumed, and the "
+    "intervals cover only what these runs vary. A cease-fire lasts if it is still in force, even after strikes or "
+    "halted attacks."
+)
+"""What a memo says about the limits of estimates from many cease-fires."""
 
 
 class Clauses(str):

@@ -19,7 +19,7 @@ from docx.shared import Pt, RGBColor
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 
-from analysis.answers.answer import Answer, long_list, title_of
+from analysis.answers.answer import USUAL_LIMITS, Answer, long_list, title_of
 from analysis.answers.phrases import capital
 from analysis.answers.reproduction import Reproduction
 from analysis.figures.case_chart import NOTES, WIDTH, heading_height, height_for
@@ -33,11 +33,9 @@ if TYPE_CHECKING:
 
 LIMITS = (
     "These numbers come from a simulation. Do not use them as real odds of war, for military planning, or as evidence "
-    "that a commitment is safe. The partners' reliability and speed, the effect of their forces and the risk of "
-    "escalation are assumed, and the intervals cover only what these runs vary. A cease-fire lasts if it is still in "
-    "force, even after strikes or halted attacks. The model leaves out casualties, troop numbers and nuclear "
-    "escalation."
+    "that a commitment is safe. {own} The model leaves out casualties, troop numbers and nuclear escalation."
 )
+"""The limits of every result, around those of its own kind."""
 AUTHORS, TITLE = (
     "The Ceasefire authors",
     "Ceasefire: a laboratory for multi-tier responses to cease-fire violations",
@@ -68,6 +66,7 @@ def write_memo(
     answer: Answer,
     plot: Callable[[Axes], object],
     reproduction: Reproduction,
+    limits: str = USUAL_LIMITS,
 ) -> Path:
     """Write a memo and return its path.
 
@@ -79,6 +78,8 @@ def write_memo(
         The printed answer of a result, and the method that plots it.
     reproduction
         How to repeat its runs. Any files that this takes follow the first page, as an annex.
+    limits
+        The sentences on the limits of this kind of result.
     """
     target = None if path is None else memo_path(path)
     page = _Page(answer.question)
@@ -92,7 +93,7 @@ def write_memo(
     place = page.document.add_paragraph()
     for differences in reproduction.frameworks:
         page.add_text(differences, label="Framework")
-    page.add_text(LIMITS, label="Limits")
+    page.add_text(LIMITS.format(own=limits), label="Limits")
     page.add_text(_citation(reproduction.provenance), label="Cite as")
     page.add_text(reproduction.instructions(), label="To reproduce")
     if answer.rows:
@@ -115,6 +116,8 @@ def memo_path(path: object, argument: str = "path") -> Path:
 
 
 def _citation(provenance: Mapping[str, Any]) -> str:
+    if not provenance:
+        return f"{AUTHORS}. {TITLE}."
     release = (provenance.get("versions") or {}).get("ceasefire", "unknown")
     citation = f"{AUTHORS}. {TITLE}. Software release {release}, model version {provenance['semantics']}."
     if day := str(provenance.get("created", ""))[:10]:

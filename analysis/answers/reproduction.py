@@ -24,6 +24,7 @@ from experiments.versioning.identity import describe_other_version, is_reproduci
 from packaging_support.names import VERSION
 
 STUDY_FILE = "study.toml"
+UNKNOWN = "The call that made this result was not recorded. Ask the author for it."
 
 
 @dataclass
@@ -36,15 +37,17 @@ class Reproduction:
     Attributes
     ----------
     provenance
-        The versions that made the runs, as a results folder records them.
+        The versions that made the runs, as a results folder records them; empty if they are unknown.
     files
         The text of each file, by name.
     frameworks
         For each framework of the user's own, a sentence on how it differs from the plan.
     agents
-        The names of the files of user-defined agents, which a memo cannot hold.
+        The names of what a memo cannot hold: user-defined agents and event data.
     remark
-        A sentence that follows the instructions.
+        A sentence that precedes the instructions.
+    is_python
+        Whether the command is Python code instead of a line for the shell.
     """
 
     provenance: Mapping[str, Any]
@@ -53,6 +56,7 @@ class Reproduction:
     frameworks: list[str] = field(default_factory=list)
     agents: list[str] = field(default_factory=list)
     remark: str = ""
+    is_python: bool = False
 
     @classmethod
     def of_new_runs(cls, model_version: int | None = None) -> Reproduction:
@@ -64,8 +68,19 @@ class Reproduction:
         cls, stored: ResultsFolder, change: Mapping[str, Any] | None = None, options: Sequence[str] = ()
     ) -> Reproduction:
         """Return the reproduction of a results folder; a what-if adds its `change`, or further `options`."""
-        again = cls(stored.provenance)
-        study = again._shared_study(stored.study)
+        return cls.of_study(stored.study, stored.provenance, change, options)
+
+    @classmethod
+    def of_study(
+        cls,
+        study: Study,
+        provenance: Mapping[str, Any],
+        change: Mapping[str, Any] | None = None,
+        options: Sequence[str] = (),
+    ) -> Reproduction:
+        """Return the reproduction of a study that some versions ran; see `of_folder`."""
+        again = cls(provenance)
+        study = again._shared_study(study)
         more = [*as_options("--change", again.settings(change or {})), *options]
         again.command = compare_again(study, *more)
         if again.command == FROM_FILE:
@@ -96,7 +111,7 @@ class Reproduction:
         sentence = _differences_from_plan(framework)
         if sentence not in self.frameworks:
             self.frameworks.append(sentence)
-        return self._add_file(framework.name, lines)
+        return self.add_file(framework.name, lines)
 
     def scenario(self, source: str, content: Mapping[str, Any] | None = None) -> str:
         """Return the name of a built-in scenario, or that of the file that holds the user's own.
@@ -107,7 +122,7 @@ class Reproduction:
             return source
         name, settings, _ = read_patch(content or source)
         lines = [*toml_lines({"name": name}), "[set]", *toml_lines(self.settings(settings))]
-        return self._add_file(PureWindowsPath(source).stem, lines)
+        return self.add_file(PureWindowsPath(source).stem, lines)
 
     def settings(self, settings: Mapping[str, Any]) -> dict[str, Any]:
         """Return settings in which the file of a user-defined agent has no folder."""
@@ -115,14 +130,18 @@ class Reproduction:
 
     def instructions(self) -> str:
         """Return the sentences that tell a reader what to do. They end with the command, so that it is easy to copy."""
-        if not is_reproducible(self.provenance):
+        if self.provenance and not is_reproducible(self.provenance):
             return describe_other_version(self.provenance)
+        if not self.command:
+            return UNKNOWN
         steps = []
         if self.agents:
             steps.append(f"ask the author for {listed(self.agents)}")
         if self.files:
             steps.append(f"save the text of the annex as {listed([*self.files])}")
-        instructions = f"{listed([*steps, 'run'])}: {self.command}" if steps else self.command
+        if steps or self.is_python:
+            steps.append("run in Python" if self.is_python else "run")
+        instructions = f"{listed(steps)}: {self.command}" if steps else self.command
         return f"{self.remark} {instructions}".strip()
 
     def _shared_study(self, study: Study) -> Study:
@@ -150,7 +169,7 @@ class Reproduction:
             return without_folder(value)
         return names.get(value, value) if isinstance(value, str) else value
 
-    def _add_file(self, stem: str, lines: Sequence[str]) -> str:
+    def add_file(self, stem: str, lines: Sequence[str]) -> str:
         """Add a file under a name that no other file has, and return that name."""
         text, name, number = "\n".join(lines) + "\n", f"{stem}.toml", 1
         while name == STUDY_FILE or self.files.get(name, text) != text:

@@ -10,7 +10,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
-from analysis.answers.answer import RESIZABLE, Answer, title_of
+from analysis.answers.answer import RESIZABLE, USUAL_LIMITS, Answer, title_of
+from environment.plain_values import plain
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
 
+    from analysis.answers.call import RecordedCall
     from analysis.answers.reproduction import Reproduction
     from analysis.estimation.estimates import Estimate
 
@@ -35,14 +37,20 @@ class Result(ABC):
 
     A subclass supplies its `estimate_rows`, its `answer` and its `plot`. From these it gets its printed form, its
     display in a notebook, and every export: `summary`, `tidy`, `memo`, `to_dict` and `export_files`.
+    A memo says how to repeat the result if the function that returns it has the decorator `records_call`.
     """
 
     file_stem: ClassVar[str] = "result"
     """The name, without a suffix, of the files that hold the tidy table and the chart."""
+    has_bounds: ClassVar[bool] = False
+    """Whether the tidy table has the columns ``low`` and ``high``, for intervals that ``mc_error`` does not give."""
+    limits: ClassVar[str] = USUAL_LIMITS
+    """What a memo says about the limits of this kind of result, besides those of the whole model."""
+    _call: RecordedCall | None = None
 
+    @abstractmethod
     def estimate_rows(self) -> Iterable[EstimateRow]:
         """Return the numbers behind the answer, one for each case and quantity."""
-        return ()
 
     @abstractmethod
     def answer(self) -> Answer:
@@ -91,7 +99,8 @@ class Result(ABC):
             The columns that identify a case, such as ``framework`` and each swept parameter, then ``quantity``,
             ``estimate``, its 90% interval over parameter sets (``p05``, ``p95``) and its Monte Carlo standard error
             (``mc_error``). Percentages are shares from 0 to 1, and what the runs do not allow is NaN.
-            In a what-if, ``case`` is "before", "after" or their paired "difference".
+            In a what-if, ``case`` is "before", "after" or their paired "difference". A result whose ``summary``
+            has the bounds ``low`` and ``high`` instead of a standard error has them here too.
 
         Raises
         ------
@@ -107,7 +116,7 @@ class Result(ABC):
         """
         from analysis.answers.tidy import tidy_frame
 
-        return tidy_frame(self.selected(*quantities))
+        return tidy_frame(self.selected(*quantities), self.has_bounds)
 
     def selected(self, *quantities: str) -> Iterable[EstimateRow]:
         """Return the rows of `tidy`. A result that offers more quantities than its `estimate_rows` overrides this."""
@@ -143,7 +152,7 @@ class Result(ABC):
         """
         from analysis.answers.memo import write_memo
 
-        return write_memo(path, self._memo_answer(), self.plot, self._reproduction())
+        return write_memo(path, self._memo_answer(), self.plot, self._reproduction(), self.limits)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the answer and its estimates as plain values for JSON.
@@ -152,7 +161,7 @@ class Result(ABC):
         -------
         dict
             The ``question``, the ``answer``, its ``notes``, and the rows of the ``tidy`` table with None for NaN.
-            A result that a command prints with ``--format json`` also has the keys that the command prints.
+            The keys of ``as_json`` are added, and take precedence. If that is a list, it is under ``results``.
 
         Examples
         --------
@@ -160,10 +169,14 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).to_dict()["tidy"][0]["quantity"]
         'survival'
         """
-        return {**self._shared_keys(), **self.as_json()}
+        own = self.as_json()
+        values: dict[str, Any] = _json_values(
+            {**self._shared_keys(), **(own if isinstance(own, Mapping) else {"results": own})}
+        )
+        return values
 
     def as_json(self) -> Any:
-        """Return what the result's command prints with ``--format json``. The default is the keys of every result."""
+        """Return what the result's command prints with ``--format json``, or else the keys of every result."""
         return self._shared_keys()
 
     def figure_files(self) -> dict[str, bytes]:
@@ -199,7 +212,7 @@ class Result(ABC):
         """Return how the reader of a memo can repeat the runs."""
         from analysis.answers.reproduction import Reproduction
 
-        return Reproduction.of_new_runs()
+        return self._call.reproduction() if self._call else Reproduction({})
 
     @property
     def _origin_note(self) -> str:
@@ -215,3 +228,14 @@ class Result(ABC):
 
     def _repr_html_(self) -> str:
         return self._displayed().html()
+
+
+def _json_values(value: Any) -> Any:
+    """Return nested values as dicts, lists and built-in scalars, with None for NaN and infinity."""
+    from analysis.formats.named_numbers import finite
+
+    if isinstance(value, Mapping):
+        return {key: _json_values(each) for key, each in value.items()}
+    if isinstance(value, list | tuple):
+        return [_json_values(each) for each in value]
+    return finite(plain(value))

@@ -16,7 +16,7 @@ from analysis.estimation.estimate_table import (
     WITHOUT_RESPONSE,
     EstimateTable,
 )
-from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.estimates import NOTHING, ROW_COLUMNS, Estimate
 from analysis.estimation.quantities import ATTACKS, HOLDS, LASTS, QUANTITIES, RELATIVE_QUANTITIES, WAR
 from environment.errors import BadInput, nearest
 from experiments.settings.plain_names import INCENTIVE, INCENTIVE_KEYS, PLAIN_LEVELS
@@ -112,11 +112,17 @@ def wide_frame(rows: Iterable[tuple[Mapping[str, Any], str, Estimate]]) -> pd.Da
     return frame.set_index([*names]) if names else frame
 
 
-def tidy_frame(rows: Iterable[tuple[Mapping[str, Any], str, Estimate]]) -> pd.DataFrame:
-    """Return the tidy table of some (factors, quantity, estimate) rows. An unknown estimate is NaN."""
+def tidy_frame(
+    rows: Iterable[tuple[Mapping[str, Any], str, Estimate]], with_bounds: bool = False
+) -> pd.DataFrame:
+    """Return the tidy table of some (factors, quantity, estimate) rows. An unknown estimate is NaN.
+
+    `with_bounds` adds the columns ``low`` and ``high``.
+    """
+    numbers = [*COLUMNS[1:], "low", "high"] if with_bounds else [*COLUMNS[1:]]
     records = [
-        {**place, **dict(zip(COLUMNS, (name, row.value, row.p05, row.p95, row.error), strict=True))}
+        {**place, "quantity": name, **{column: getattr(row, ROW_COLUMNS[column]) for column in numbers}}
         for place, name, row in rows
     ]
-    frame = pd.DataFrame(records, columns=None if records else ["framework", *COLUMNS])
-    return frame.round(dict.fromkeys(COLUMNS[1:], DECIMALS))
+    frame = pd.DataFrame(records, columns=None if records else ["framework", "quantity", *numbers])
+    return frame.round(dict.fromkeys(numbers, DECIMALS))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.result import Result
+from analysis.answers.result import EstimateRow, Result
+from analysis.estimation.estimates import Estimate
 from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import ABSENT, DIVIDED, NOTHING, RETEST_MULTIPLE, RIGHT, UNCLEAR, WRONG
 from analysis.figures.colours import GREY, Colour
@@ -54,6 +55,13 @@ class DirectionValidation(Result):
     ceasefire.validate : Runs the tests, with an example.
     """
 
+    file_stem = "directions"
+    has_bounds = True
+    limits = (
+        "These tests compare the model with theory, not with data, and only at fixed parameters. An effect in the "
+        "expected direction may still have the wrong size."
+    )
+
     table: pd.DataFrame
     pairs: int
     seed: int
@@ -77,6 +85,13 @@ class DirectionValidation(Result):
             "verdict", key=lambda verdicts: verdicts.map(ORDER.index), kind="stable"
         )
         return ordered[columns].rename(columns={"name": "prediction"}).reset_index(drop=True)
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield each test's paired ``difference``, in the unit of its own outcome."""
+        for row in self.summary().to_dict("records"):
+            factors = {"prediction": row["prediction"], "incentive": INCENTIVES[row["violator"]]}
+            factors |= {key: row[key] for key in ("expected", "verdict")}
+            yield EstimateRow(factors, "difference", Estimate(row["difference"], row["low"], row["high"]))
 
     def answer(self) -> Answer:
         """Return how many tests agree with theory, with a row for those that need attention most.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.result import Result
+from analysis.answers.result import EstimateRow, Result
+from analysis.estimation.estimates import Estimate
 from analysis.evidence.other_ceasefires import wars_fit
 from analysis.evidence.pattern_runs import SURVIVAL_RUNS
 from analysis.figures.colours import GREY, Colour
@@ -83,6 +84,13 @@ class PatternValidation(Result):
     ['observers', 'forces', 'shape', 'alive_1826', 'prompt_response', 'force_lesser', 'force_major']
     """
 
+    file_stem = "validation"
+    has_bounds = True
+    limits = (
+        "A pattern that was used in the calibration does not test the model. The evidence comes from other cease-"
+        "fires, so agreement with it does not show that the estimates for the plan are right."
+    )
+
     patterns: pd.DataFrame
     others: pd.DataFrame
     effects: pd.DataFrame
@@ -101,6 +109,12 @@ class PatternValidation(Result):
         """
         columns = ["name", "target_low", "target_high", "ours", "low", "high", "use", "verdict"]
         return self.patterns[columns].rename(columns={"name": "pattern", "ours": "estimate"})
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the ``simulated`` value of each pattern, beside its target range."""
+        for row in self.summary().to_dict("records"):
+            factors = {key: row[key] for key in ("pattern", "use", "verdict", "target_low", "target_high")}
+            yield EstimateRow(factors, "simulated", Estimate.from_row(row))
 
     def answer(self) -> Answer:
         """Return how many patterns the model reproduces, with a row for each.

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import textwrap
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -11,8 +13,11 @@ import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new
 from analysis.answers.labels import describe_key
-from analysis.answers.result import Result
-from analysis.answers.setting_words import describe_study
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import EstimateRow, Result
+from analysis.answers.setting_words import describe_study, setting_name
+from analysis.estimation.estimates import FEWEST_CHANGED_RUNS, Estimate
 from analysis.figures.colours import GREY, Colour
 from analysis.figures.frame import plain
 from analysis.formats.point_columns import places
@@ -60,6 +65,9 @@ class SampledResults(Result):
     ['estimate', 'low', 'high']
     """
 
+    file_stem = "sample"
+    has_bounds = True
+
     def __init__(self, folder: Path, concluded: Concluded) -> None:
         assert concluded.study.sample is not None
         self.folder, self.concluded = folder, concluded
@@ -96,19 +104,66 @@ class SampledResults(Result):
         if self.pooled:
             return self.pooled.summary()
         if self._quantity:
-            table, key = self.sensitivity, MEASURES[self._sample.method][0]
-            rows = table[(table["outcome"] == self._quantity) & (table["at"] == table["at"].iloc[0])]
-            ranked: pd.DataFrame = rows.set_index("parameter")[[key, f"{key}_low", f"{key}_high"]]
+            key = MEASURES[self._sample.method][0]
+            ranked: pd.DataFrame = self._ranking[[key, f"{key}_low", f"{key}_high"]]
             return ranked.set_axis(["estimate", "low", "high"], axis=1)
         over = self.concluded.over
         labels = [", ".join(places(row).values()) or "all points" for row in over.to_dict("records")]
         index = pd.Index(labels, name=", ".join(self.study.parameters) or "sample")
         return over[["effect", "low", "high"]].set_axis(index).rename(columns={"effect": "estimate"})
 
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield each parameter's ``sensitivity``, the pooled ``effect``, or the rows of the pooled results."""
+        if self.pooled:
+            yield from self.pooled.estimate_rows()
+            return
+        table, quantity = self.summary(), "sensitivity" if self._quantity else "effect"
+        for name, row in zip(table.index, table.to_dict("records"), strict=True):
+            yield EstimateRow({str(table.index.name): name}, quantity, Estimate.from_row(row))
+
+    def selected(self, *quantities: str) -> Iterable[EstimateRow]:
+        """Return the rows of `tidy`. Pooled results offer the quantities of any sweep."""
+        return self.pooled.selected(*quantities) if self.pooled else super().selected(*quantities)
+
+    def _memo_answer(self) -> Answer:
+        if self.pooled:
+            return self.pooled._memo_answer()
+        answer = self.answer()
+        if not self._quantity:
+            return answer
+        return replace(answer, rows=[[f"{setting_name(key)} ({key})", *cells] for key, *cells in answer.rows])
+
+    def _reproduction(self) -> Reproduction:
+        return Reproduction.of_folder(open_unchecked(self.folder))
+
     @cached_property
     def _quantity(self) -> str:
         """The quantity whose sensitivity is shown; empty if no parameters were ranked."""
         return "" if self.sensitivity.empty else main_quantity(self.sensitivity)
+
+    @property
+    def _ranking(self) -> pd.DataFrame:
+        """The rows of `sensitivity` that are shown, by parameter, with the strongest first."""
+        table = self.sensitivity
+        return table[(table["outcome"] == self._quantity) & (table["at"] == table["at"].iloc[0])].set_index(
+            "parameter"
+        )
+
+    def _leader(self) -> str:
+        """Return a clause that names the strongest parameter if its lead is clear.
+
+        The intervals of the ranks come from resampling all parameters together, so they allow for the pairing and for
+        the number of parameters.
+        """
+        subject, first = f"The {QUANTITIES[self._quantity]}", self._ranking.iloc[0]
+        if pd.isna(first["rank"]):
+            return f"{subject} does not vary in these runs"
+        strength = Estimate.from_row(self.summary().iloc[0].to_dict())
+        if not (strength.is_clear and strength.value > 0 and first["rows"] > FEWEST_CHANGED_RUNS):
+            return f"These runs are too few to show what the {QUANTITIES[self._quantity]} depends on most"
+        if first["rank_high"] == 1:
+            return f"{subject} depends most on {first.name}"
+        return f"{subject} depends on {first.name}, with {NO_CLEAR_DIFFERENCE} from the next parameters"
 
     @property
     def _measure(self) -> str:
@@ -121,7 +176,7 @@ class SampledResults(Result):
         if table.empty:
             return "These runs are too few for an answer"
         if self._quantity:
-            return f"The {QUANTITIES[self._quantity]} depends most on {table.index[0]}"
+            return self._leader()
         span = " to ".join(
             dict.fromkeys(f"{x:.0%}" for x in (table["estimate"].min(), table["estimate"].max()))
         )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import textwrap
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
@@ -14,10 +15,11 @@ from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer, axes_or_new
 from analysis.answers.phrases import capital
-from analysis.answers.result import Result
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_answer import StudyAnswer
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
-from analysis.estimation.estimates import rate
+from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.estimation.quantities import HOLDS, Arm, common_replications
 from analysis.figures.colours import GREY, Colour
@@ -36,6 +38,8 @@ from experiments.uncertainty.parameter_sets import COLUMN
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+
+    from analysis.storage.results_folder import ResultsFolder
 
 NAME = "uncertainty"
 SIZE = (7.4, 4.4)
@@ -76,6 +80,8 @@ class Uncertainty(Result):
         Days until half of the partners' force is deployed, for the sentence on renunciation.
     origin : str, optional
         A note on the model version, if this version does not reproduce the runs.
+    source : ResultsFolder, optional
+        The folder of the runs, from which a memo says how to repeat them.
 
     Attributes
     ----------
@@ -93,10 +99,18 @@ class Uncertainty(Result):
     ['contribution', 'gain', 'war']
     """
 
+    file_stem = NAME
+    has_bounds = True
+
     def __init__(
-        self, wording: StudyAnswer, parameters: pd.DataFrame, deployment_days: float = 0.0, origin: str = ""
+        self,
+        wording: StudyAnswer,
+        parameters: pd.DataFrame,
+        deployment_days: float = 0.0,
+        origin: str = "",
+        source: ResultsFolder | None = None,
     ) -> None:
-        self._origin = origin
+        self._origin, self._source = origin, source
         self._wording, self._parameters, self._deployment_days = wording, parameters, deployment_days
         arms = wording.table.points[0].arms
         common = common_replications([arm.runs for arm in arms.values()])
@@ -155,6 +169,14 @@ class Uncertainty(Result):
             sets in which the partners lower or raise survival by more than 5 percentage points.
         """
         return self.table.set_index("quantity").drop(columns=["sets", "runs"])
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the mean of each quantity of `summary`, with both of its intervals."""
+        for row in self.table.to_dict("records"):
+            yield EstimateRow({}, row["quantity"], Estimate.from_row({**row, "estimate": row["mean"]}))
+
+    def _reproduction(self) -> Reproduction:
+        return Reproduction.of_folder(self._source) if self._source else super()._reproduction()
 
     def files(self) -> dict[str, bytes]:
         """Return the tables and the figure by their names in a results folder."""

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from agents.talks.verdicts import Verdict
-from analysis.answers.answer import Answer
+from analysis.answers.answer import USUAL_LIMITS, Answer
 from analysis.answers.cases import Case
 from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate
@@ -62,6 +62,10 @@ class PackageResults(Result):
     """
 
     file_stem = "package"
+    limits = (
+        "The parties' stakes and red lines are judgement, not evidence of what any government would sign. "
+        f"{USUAL_LIMITS}"
+    )
 
     package: Mapping[str, str]
     verdicts: Mapping[str, Verdict]

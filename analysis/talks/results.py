@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -12,8 +12,8 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new
-from analysis.answers.result import Result
-from analysis.answers.setting_words import describe_setup, describe_study
+from analysis.answers.result import EstimateRow, Result
+from analysis.answers.setting_words import describe_setup, describe_study, setting_name
 from analysis.talks.agreement import PAIRED_GAIN_COLUMN, talks_rows
 from analysis.talks.answer import (
     acceptance,
@@ -26,7 +26,7 @@ from analysis.talks.answer import (
 )
 from analysis.talks.negotiation import course_json, course_lines, zone_error
 from environment.errors import BadInput
-from environment.formatting import estimated, format_points
+from environment.formatting import estimated, format_points, listed
 from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.log import record
@@ -40,6 +40,8 @@ from experiments.talks.worth import PackageValues
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+
+    from analysis.answers.reproduction import Reproduction
 
 
 @dataclass(frozen=True, repr=False, eq=False)
@@ -69,6 +71,12 @@ class Negotiation(Result):
     >>> negotiation.terms.columns.tolist()
     ['issue', 'gave_way', 'agreed']
     """
+
+    file_stem = "negotiation"
+    limits = (
+        "This is one negotiation with one set of random numbers, so it does not show how likely an agreement is. "
+        "The parties' stakes and red lines are judgement, not evidence of what any government would sign."
+    )
 
     setting: Setting
     worth: PackageValues
@@ -141,6 +149,16 @@ class Negotiation(Result):
         """
         return pd.DataFrame.from_dict(self._shares(), orient="index").rename_axis("packages")
 
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the shares of `summary` as ``acceptance``. Only that of all packages and both sides has an error."""
+        from analysis.estimation.estimates import Estimate  # printing a negotiation needs no SciPy
+
+        errors = {("all", "both"): zone_error(self.setting, self.worth, self.course.values)}
+        for packages, shares in self._shares().items():
+            for side, share in shares.items():
+                estimate = Estimate(share, error=errors.get((packages, side), np.nan))
+                yield EstimateRow({"packages": packages, "side": side}, "acceptance", estimate)
+
     def _shares(self) -> dict[str, dict[str, float]]:
         """Return the rows of `summary`. The answer reads them here, so that printing it needs no pandas."""
         first, space = self.course.meetings[0], self.setting.space
@@ -207,6 +225,8 @@ COLUMNS = {
     "accepts_ukraine_with_response": "Packages Ukraine\naccepts, %",
 }
 """The estimates in the short table of a study, with their headings."""
+DEFAULT_QUESTION = "How does the deterrence effect depend on"
+"""How the question of a study of talks begins unless its author wrote one. The table shows no such effect."""
 
 
 class TalksResults(Result):
@@ -246,6 +266,13 @@ class TalksResults(Result):
     >>> results.table["runs"].tolist()
     [4, 4]
     """
+
+    file_stem = "agreement"
+    has_bounds = True
+    limits = (
+        "The parties' stakes and red lines are judgement, not evidence of what any government would sign. The "
+        "intervals cover only Monte Carlo error."
+    )
 
     def __init__(self, folder: str | Path, concluded: tuple[Study, pd.DataFrame, int] | None = None) -> None:
         self.folder = user_path(folder, "folder")
@@ -303,6 +330,28 @@ class TalksResults(Result):
             for name in COLUMNS
         ]
         return pd.concat(parts, ignore_index=True)
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the quantities of `summary` for every design point."""
+        from analysis.estimation.estimates import Estimate
+        from analysis.formats.point_columns import with_parameters
+
+        for row in with_parameters(self.table, self.study).to_dict("records"):
+            factors = {key: row[key] for key in self.study.varied()}
+            for name in COLUMNS:
+                yield EstimateRow(factors, name, Estimate(row[name], row[f"{name}_low"], row[f"{name}_high"]))
+
+    def _memo_answer(self) -> Answer:
+        answer, swept = self.answer(), listed([*map(setting_name, self.study.varied())])
+        if answer.question.startswith(DEFAULT_QUESTION):
+            answer = replace(answer, question=f"How does the outcome of the talks depend on {swept}?")
+        return replace(answer, heads=[swept, *answer.heads[1:]])
+
+    def _reproduction(self) -> Reproduction:
+        from analysis.answers.reproduction import Reproduction
+        from analysis.storage.results_folder import open_unchecked
+
+        return Reproduction.of_folder(open_unchecked(self.folder))
 
     def _span(self, name: str) -> str:
         """Return the range of a share over the design points, in words."""

@@ -14,6 +14,9 @@ from typing import Any, NamedTuple, Self
 import numpy as np
 import pandas as pd
 
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import EstimateRow
+from analysis.answers.tidy import MAIN
 from analysis.closed_forms import ClosedForms
 from analysis.estimation.estimate_table import (
     ATTACKS,
@@ -219,6 +222,13 @@ class CommittedStudy(Results):
                 row |= {name.removeprefix("effect_"): value for name, value in estimate.columns(key).items()}
             rows.append(row)
         return pd.DataFrame(rows)
+
+    def selected(self, *quantities: str) -> Iterator[EstimateRow]:
+        """Yield the rows of `tidy`. The default is those of the printed table, since others may not be committed."""
+        return super().selected(*(quantities or MAIN))
+
+    def _reproduction(self) -> Reproduction:
+        return Reproduction.of_study(self.study, Reproduction.of_new_runs().provenance)
 
     def _committed_tables(self) -> list[tuple[str, CommittedTable]]:
         return [(name, table) for name, table in self.tables.items() if isinstance(table, CommittedTable)]

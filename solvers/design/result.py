@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new
-from analysis.answers.result import Result
+from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup
+from analysis.estimation.estimates import Estimate
 from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.formats.table_files import with_copies
 from environment.formatting import counted, listed
@@ -50,6 +51,13 @@ class DesignResult(Result):
     ceasefire.design : Runs the search, with an example.
     """
 
+    file_stem = "objectives"
+    limits = (
+        "The search tried only some frameworks, so better ones may exist, and it may exploit the model's "
+        "assumptions. The values have no intervals, and the proposal was selected on them, so they may overstate "
+        "its advantage."
+    )
+
     search: SearchResult
     evaluation: ExactEvaluation | SimulatedEvaluation
 
@@ -80,6 +88,13 @@ class DesignResult(Result):
             for name in search.question.names
         ]
         return pd.DataFrame(rows, columns=["objective", "plan", "proposed", "better_in", "sets"])
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield each objective of the plan and of the proposal. The search keeps no intervals."""
+        objectives = self.summary().to_dict("records")
+        for framework in ("plan", "proposed"):
+            for row in objectives:
+                yield EstimateRow({"framework": framework}, row["objective"], Estimate(row[framework]))
 
     def answer(self) -> Answer:
         """Return the proposed framework's objectives beside those of the plan.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -12,7 +12,8 @@ import pandas as pd
 
 from agents.policy import save
 from analysis.answers.answer import Answer
-from analysis.answers.result import Result
+from analysis.answers.result import EstimateRow, Result
+from analysis.estimation.estimates import Estimate
 from analysis.figures.colours import GREY, Colour
 from analysis.formats.table_files import with_copies
 from environment.formatting import PARENTHESES, counted, estimated, fixed, format_points, listed
@@ -42,6 +43,13 @@ class SolveResult(Result):
     ceasefire.solve : Computes this result, with an example.
     """
 
+    file_stem = "gains"
+    has_bounds = True
+    limits = (
+        "The violator's utility and the partners' reliability are assumed. The solver's bounds cover only its "
+        "numerical error, not the uncertain parameters or the simplifications of the reduced scenario."
+    )
+
     solved: Sequence[SolvedFramework]
     settings: str = ""
 
@@ -64,6 +72,18 @@ class SolveResult(Result):
             rows.append((each.framework, *exact, *simulated))
         columns = ["framework", "gain", "low", "high", "monitoring_only", "simulated", "mc_error"]
         return pd.DataFrame(rows, columns=columns)
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield each framework's ``gain`` and that under ``monitoring_only``, and any ``simulated`` gain.
+
+        The bounds of the first two are the solver's. Those of the last are its 95% Monte Carlo interval.
+        """
+        for each in self.solved:
+            factors = {"framework": each.framework}
+            for quantity, solution in (("gain", each.solution), ("monitoring_only", each.observed)):
+                yield EstimateRow(factors, quantity, Estimate(solution.exploitability, *solution.bound))
+            if each.simulated:
+                yield EstimateRow(factors, "simulated", each.simulated.solved)
 
     def answer(self) -> Answer:
         """Return the violator's gain under each framework, beside its gain under monitoring only.

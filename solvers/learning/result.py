@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -9,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.result import Result
+from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS, QUIET, describe_period
@@ -96,6 +97,13 @@ class LearningResult(Result):
     --------
     ceasefire.learn : Runs the searches, with an example.
     """
+
+    file_stem = "learning"
+    has_bounds = True
+    limits = (
+        "Russia's objective and the partners' reliability are assumed. The learned policies adjust the built-in "
+        "agent and need not be optimal, and the intervals leave out the randomness of the search."
+    )
 
     framework: str
     days: float
@@ -256,6 +264,12 @@ class LearningResult(Result):
         shown = shown[shown["russia"].isin(RUSSIAS)]
         return shown[["quantity", "russia", "arm", "estimate", "low", "high"]].reset_index(drop=True)
 
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield every row of `estimates`: the levels, whose ``baseline`` is empty, and the paired differences."""
+        for row in self.estimates.to_dict("records"):
+            factors = {key: row[key] for key in ("russia", "arm", "baseline")}
+            yield EstimateRow(factors, row["quantity"], Estimate.from_row(row))
+
     def answer(self) -> Answer:
         """Return the partners' contribution against each Russia, whether the searches succeeded, and the table.
 
@@ -393,6 +407,11 @@ class LearningResult(Result):
             (least, most), lost = ends[widest], self._ends(SHORTFALL, widest)[1]
             if not lost.is_known or most.value - least.value < 0.01:
                 return []
+            if not most.low > least.high:  # the weights have no paired differences
+                return [
+                    f"With {self._label(widest)}, estimated survival ranges from {least.value:.0%} to {most.value:.0%} "
+                    "over the weights on a collapse, which may be Monte Carlo error."
+                ]
             return [
                 f"With {self._label(widest)}, the weight on a collapse moves survival from {most.value:.0%} to "
                 f"{least.value:.0%}, and Russia's payoff by {lost.value:.1%}."

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import textwrap
+from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -10,7 +12,7 @@ import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new
 from analysis.answers.phrases import capital
-from analysis.answers.result import Result
+from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup
 from analysis.documents.briefing.answers import WORDS, NumberTable
 from analysis.documents.briefing.briefing_files import (
@@ -35,6 +37,14 @@ from environment.user_files import write_files
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
+QUANTITY_KEYS = {
+    "survival": HOLDS,
+    "contribution": CONTRIBUTION_KEY,
+    "major_attacks": ATTACKS,
+    "war_risk": WAR,
+}
+"""The quantities of the printed table, by their names in the tidy table."""
+
 
 class BriefingResult(Result, BriefingFiles):
     """A briefing that was written. Print the object for its headline.
@@ -53,6 +63,8 @@ class BriefingResult(Result, BriefingFiles):
     >>> (briefing.folder / "brief.html").is_file()
     True
     """
+
+    file_stem = "briefing"
 
     def answer(self) -> Answer:
         """Return the briefing's opening sentences and summary table.
@@ -100,13 +112,31 @@ class BriefingResult(Result, BriefingFiles):
         briefing, rows = self.briefing, {}
         for label, case in briefing.arms.items():
             survival, contribution, attacks, war = (
-                briefing.measured.row(name, briefing.main, case)
-                for name in (HOLDS, CONTRIBUTION_KEY, ATTACKS, WAR)
+                briefing.measured.row(name, briefing.main, case) for name in QUANTITY_KEYS.values()
             )
             ends = ("p05", "p95") if briefing.calibrated else ("low", "high")
             rows[label] = {"survival": survival.value, **{end: getattr(survival, end) for end in ends}}
             rows[label] |= {"contribution": contribution.value, ATTACKS: attacks.value, WAR: war.value}
         return pd.DataFrame.from_dict(rows, orient="index")
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield the quantities of the printed table for the framework and its baselines."""
+        briefing = self.briefing
+        for label, case in briefing.arms.items():
+            for quantity, key in QUANTITY_KEYS.items():
+                yield EstimateRow(
+                    {"framework": label}, quantity, briefing.measured.row(key, briefing.main, case)
+                )
+
+    def _memo_answer(self) -> Answer:
+        answer = self.answer()
+        if not self.briefing.partners:
+            return answer
+        chart = (
+            "The chart shows the share of major attacks that are prevented, compared with monitoring only, "
+            "for each level of Russia's incentive to attack."
+        )
+        return replace(answer, notes=[*answer.notes, chart])
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot the attacks prevented against the partners' reliability, or survival if there are no partners.

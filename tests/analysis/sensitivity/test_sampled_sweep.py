@@ -115,6 +115,16 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     assert (tmp_path / "m" / "figures" / "screening.png").is_file()
     with warnings.catch_warnings(action="error"):
         assert {*SampledResults(tmp_path / "m", concluded).sensitivity["at"]} == {""}
+    for change, words in (
+        ({}, "depends most on reliability"),
+        ({"rank_high": 2}, "depends on reliability, with no clear difference"),
+        ({"strength_low": 0}, "too few to show"),
+        ({"rows": 3}, "too few to show"),
+        ({"rank": None}, "does not vary"),
+    ):
+        results = SampledResults(tmp_path / "m", concluded)
+        results.sensitivity = results.sensitivity.assign(**change)
+        assert words in results.answer().paragraph
 
 
 @pytest.mark.usefixtures("unrendered")
