@@ -18,7 +18,6 @@ from environment.frameworks import Framework
 from environment.plain_values import plain, plain_settings
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
-from experiments.designs.toml_text import toml_lines
 from experiments.settings.scenario import read_patch
 from experiments.versioning.earlier_versions import selected_version
 
@@ -144,6 +143,8 @@ def _contents(key: str, source: str, folder: Path) -> object:
 
 def _shared(value: Any, again: Reproduction) -> Any:
     """Return a captured argument as the reader types it, and add what the reader needs for it to `again`."""
+    from experiments.designs.toml_text import toml_lines  # a call that writes no memo need not load studies
+
     match value:
         case Framework():
             return again.framework(value)

@@ -13,7 +13,7 @@ import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.setting_words import describe_setup, describe_study, setting_name
+from analysis.answers.setting_words import describe_setup, describe_study, setting_name, without_folder
 from analysis.talks.agreement import PAIRED_GAIN_COLUMN, talks_rows
 from analysis.talks.answer import (
     acceptance,
@@ -109,7 +109,9 @@ class Negotiation(Result):
     @property
     def identity(self) -> str:
         """The scenario, seed and replication, in words."""
-        return f"scenario {self.setting.name}, seed {self.seed}, replication {self.replication}"
+        return (
+            f"scenario {without_folder(self.setting.name)}, seed {self.seed}, replication {self.replication}"
+        )
 
     @property
     def basis(self) -> str:

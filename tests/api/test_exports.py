@@ -26,7 +26,7 @@ from environment.compiler.kernel import ROOT
 pytestmark = pytest.mark.usefixtures("unrendered")
 EXPORTS = ("summary", "tidy", "plot", "memo", "to_dict")
 PRIVATE = "private client"
-SMALL = {"runs": 4, "days": 20, "workers": 1, "progress": False}
+SMALL = {"runs": 4, "days": 30, "workers": 1, "progress": False}
 SMALL_TALKS = {"talks.on_the_table": "deployment", "worth.runs": 8}
 COARSE = {
     "opportunities.value_points": 1,
