@@ -120,7 +120,7 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
             f"{finding}, the best setting." if effect.is_substantial and effect.value > 0 else f"{finding}."
         )
     rival = cases.rivals[0]
-    tie = phrases.tie(cases.lead(point, rival), "this effect", f"the one {results.wording.at(rival)}")
+    tie = phrases.tie(cases.lead(point, rival), "this effect", f"the effect {results.wording.at(rival)}")
     war = cases.war_clause()
     return f"{finding}; {tie}, but {war}." if war else f"{finding}; {tie}."
 

@@ -56,9 +56,7 @@ def draw_drivers(results: Sequence[Sensitivity], caption: str) -> dict[str, byte
         quantity, strongest = QUANTITIES[main.quantity], main.strongest
         shares = [f"{name} {share:.0%}" for name, share in zip(strongest, main.table["total"], strict=False)]
         seen = f"{quantity}: shares of the variance, interactions included. {', '.join(shares)}."
-        title = (
-            f"What moves the {quantity} most: {strongest[0]}, then {strongest[min(1, len(strongest) - 1)]}"
-        )
+        title = f"Largest estimated shares of the variance in the {quantity}: {' and '.join(strongest[:2])}"
         return captioned(figure, "drivers", title, seen, note)
 
 

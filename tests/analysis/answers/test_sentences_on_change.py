@@ -62,8 +62,8 @@ def test_an_effect_that_rounds_to_zero_is_neither_a_rise_nor_a_fall():
     ("violence", "words"),
     [
         (0.4, "falls by 60% at 100% reliability, the best setting."),
-        (0.495, "between this effect and the one at 0% reliability is only +0.5 percentage points."),
-        (0.5, "this effect and the one at 100% reliability are level"),
+        (0.495, "between this effect and the effect at 0% reliability is only +0.5 percentage points."),
+        (0.5, "this effect and the effect at 100% reliability are level"),
     ],
 )
 def test_an_effect_is_the_best_only_with_a_lead_of_one_point(violence, words):
