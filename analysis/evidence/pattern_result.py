@@ -297,14 +297,12 @@ def _intervals(table: pd.DataFrame, *names: str, optional: bool = False, infinit
 
     If the columns are `optional`, a row without numbers is left blank. `infinite` is the word for infinity.
     """
-
-    def text(row: tuple[float, ...]) -> str:
-        if optional and all(map(math.isnan, row)):
-            return ""
+    cells = []
+    for row in table[[*names]].itertuples(index=False):
         value, low, high = (infinite if number == math.inf else f"{number:.3g}" for number in row)
-        return f"{value} [{low}, {high}]"
-
-    return [text(row) for row in table[[*names]].itertuples(index=False)]
+        is_blank = optional and all(map(math.isnan, row))
+        cells.append("" if is_blank else f"{value} [{low}, {high}]")
+    return cells
 
 
 def _others_text(table: pd.DataFrame) -> str:

@@ -68,5 +68,5 @@ def test_the_command_prints_the_result_of_the_library_and_writes_its_figure(tmp_
     assert str(result) in printed(*words, "--out", str(tmp_path))
     assert "sign this package" in (tmp_path / "package.svg").read_text("utf-8")
     assert json.loads(printed(*words, "--format", "json"))["survival"]["estimate"] == result.survival.value
-    assert [bar.get_width() for bar in result.plot().patches] == [*result.summary()["estimate"]]
+    assert [point.get_xdata()[0] for point in result.plot().lines] == [*result.summary()["estimate"]]
     assert ceasefire(*words, "--rounds").exit_code == ceasefire("talks", "--runs", "8").exit_code == 2
