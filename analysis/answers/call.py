@@ -16,7 +16,7 @@ from environment import frameworks
 from environment.errors import CeasefireError
 from environment.frameworks import Framework
 from environment.plain_values import plain, plain_settings
-from environment.toml_files import is_toml, read_toml
+from environment.toml_files import is_toml, read_text, read_toml
 from environment.user_files import user_path
 from experiments.settings.scenario import read_patch
 from experiments.versioning.earlier_versions import selected_version
@@ -28,6 +28,12 @@ WITHOUT_EFFECT = frozenset({"workers", "mapped", "progress", "callback", "out"})
 """The arguments that do not affect a result."""
 EVENTS_FILE = "events.csv"
 """What a memo calls event data that were given as a data frame."""
+
+
+class _FrameworkFile(NamedTuple):
+    """The text of a user's framework. Parsing it at every call would take longer than a run."""
+
+    text: str
 
 
 class _Scenario(NamedTuple):
@@ -131,7 +137,8 @@ def _captured(key: str, value: Any, folder: Path = Path()) -> Any:
 
 def _contents(key: str, source: str, folder: Path) -> object:
     if key == "framework":
-        return frameworks.load(folder / source if (folder / source).is_file() else source)
+        path = folder / source if (folder / source).is_file() else user_path(source)
+        return _FrameworkFile(read_text(path, source))
     if key == "scenario":
         name, settings, _ = read_patch(source)
         return _Scenario(source, {"name": name, "set": settings})
@@ -148,6 +155,8 @@ def _shared(value: Any, again: Reproduction) -> Any:
     match value:
         case Framework():
             return again.framework(value)
+        case _FrameworkFile(text):
+            return again.framework(frameworks.from_text(text))
         case _Scenario(source, content):
             return again.scenario(source, content)
         case _Tables(stem, tables):

@@ -190,7 +190,9 @@ class RangeResults(Result):
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield the quantity at both ends of each range, and its change. Only the change has an error."""
         for effect in self.effects:
-            low_end, high_end = ends_of(self.ranges[effect.key]) or ()
+            ends = ends_of(self.ranges[effect.key])
+            assert ends is not None
+            low_end, high_end = ends
             place = {"setting": effect.key, "low_end": low_end, "high_end": high_end}
             stages = {
                 "at_low": Estimate(effect.at_low),

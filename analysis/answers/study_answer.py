@@ -552,8 +552,8 @@ class StudyAnswer:
         for name, baseline in (("survival", ""), (f"the {CONTRIBUTION}", UKRAINE_ALONE)):
             errors = [error for line in self.lines if (error := self.row(line, key, baseline).error) > 0]
             if errors and self.calibrated:
-                error = format_points(max(errors), 1)
-                parts.append(f"{error} in {name}" if parts else f"{error} points in {name}")
+                largest = format_points(max(errors), 1)
+                parts.append(f"{largest} in {name}" if parts else f"{largest} points in {name}")
         return f"Monte Carlo standard error: up to {' and '.join(parts)}." if parts else ""
 
     @property

@@ -145,9 +145,9 @@ class SampledResults(Result):
     def _ranking(self) -> pd.DataFrame:
         """The rows of `sensitivity` that are shown, by parameter, with the strongest first."""
         table = self.sensitivity
-        return table[(table["outcome"] == self._quantity) & (table["at"] == table["at"].iloc[0])].set_index(
-            "parameter"
-        )
+        shown = (table["outcome"] == self._quantity) & (table["at"] == table["at"].iloc[0])
+        rows: pd.DataFrame = table[shown].set_index("parameter")
+        return rows
 
     def _leader(self) -> str:
         """Return a clause that names the strongest parameter if its lead is clear.

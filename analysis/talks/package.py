@@ -12,6 +12,7 @@ from analysis.answers.answer import USUAL_LIMITS, Answer
 from analysis.answers.cases import Case
 from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.reported import NORMAL_95
 from analysis.figures.colours import BLACK, Colour
 from environment.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import issue_of
@@ -177,7 +178,7 @@ class PackageResults(Result):
 
     def _texts(self) -> dict[str, str]:
         shares = [
-            f"{format_percent(each.value)} ±{format_points(1.96 * each.error)}"
+            f"{format_percent(each.value)} ±{format_points(NORMAL_95 * each.error)}"
             for each in self.acceptance.values()
         ]
         texts = [*shares, _with_interval(self.survival, 0), _with_interval(self.war_risk, 1)]
