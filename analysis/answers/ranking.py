@@ -11,7 +11,7 @@ import pandas as pd
 from analysis.answers import phrases
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Case, Cases
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, UNCLEAR_MARK, capital
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, UNCLEAR_MARK
 from analysis.answers.study_answer import Line, StudyAnswer
 from analysis.estimation.estimate_table import FIRST_CASE, OWN, WAR
 from analysis.estimation.estimates import NOTHING, Estimate
@@ -240,7 +240,7 @@ class Ranking(StudyAnswer):
             intervals += f", simultaneous for the {len(self.ranked)} changes"
         note = (
             f"{marks}: {intervals} ({runs:,} runs {self.basis_words}, seed {self.study.seed}). "
-            f"{UNCLEAR_MARK} {capital(NO_CLEAR_DIFFERENCE)} in these runs."
+            f"An asterisk ({UNCLEAR_MARK}) means {NO_CLEAR_DIFFERENCE}."
         )
         if rest := self.ranked[MOST_RANKED:]:
             clear = sum(map(self.is_clear, rest)) or "none"
