@@ -428,7 +428,8 @@ class ChangeResults(Result):
         if not self._is_single:
             runs = f"{self._moves[self._ranked[0]].runs} runs {wording.basis_words}"
             return f"Changes are in percentage points ± their Monte Carlo standard error ({runs})."
-        if wording.calibrated and any(map(ends_of, self.changes[0].values())):
+        has_interval = wording.calibrated and not pd.isna(self._main[1].p05)
+        if has_interval and any(map(ends_of, self.changes[0].values())):
             return f"{wording.basis_note(marks)} After the change, they include the given ranges."
         return wording.basis_note(marks)
 

@@ -130,8 +130,17 @@ def framework_title(framework: str, study: Study | None = None) -> str:
     if study and framework in study.files:
         title, name = (study.files[framework].get(key) or framework for key in ("title", "name"))
         same_title = [file for file, content in study.files.items() if content.get("title") == title]
-        same_name = [file for file in same_title if study.files[file].get("name") == name]
-        if len(same_name) > 1:
-            return f"{title} ({name}, no. {same_name.index(framework) + 1})"
+        if sum(study.files[file].get("name") == name for file in same_title) > 1:
+            return f"{title} ({numbered_name(name, framework, study)})"
         return f"{title} ({name})" if len(same_title) > 1 else str(title)
     return frameworks.load(framework).title if framework in frameworks.shipped() else str(framework)
+
+
+def numbered_name(name: str, framework: str, study: Study) -> str:
+    """Return the `name` of one of a study's frameworks, with a number if several of its files have that name."""
+    files = [
+        file
+        for file, content in study.files.items()
+        if file != study.scenario and content.get("name") == name
+    ]
+    return f"{name}, no. {files.index(framework) + 1}" if framework in files and len(files) > 1 else name

@@ -108,10 +108,11 @@ class Reproduction:
         for key, table in values.items():
             if isinstance(table, Mapping) and (key in TIER_KEYS or table != usual[key]):
                 lines += [f"[{key}]", *toml_lines(table)]
-        sentence = _differences_from_plan(framework)
+        file = self.add_file(framework.name, lines)
+        sentence = _differences_from_plan(framework, file)
         if sentence not in self.frameworks:
             self.frameworks.append(sentence)
-        return self.add_file(framework.name, lines)
+        return file
 
     def scenario(self, source: str, content: Mapping[str, Any] | None = None) -> str:
         """Return the name of a built-in scenario, or that of the file that holds the user's own.
@@ -179,9 +180,9 @@ class Reproduction:
         return name
 
 
-def _differences_from_plan(framework: Framework) -> str:
-    """Return sentences that state the clauses in which a framework differs from the plan."""
-    plan, subject = frameworks.load(PLAN), f"“{framework.title}” ({framework.name})"
+def _differences_from_plan(framework: Framework, file: str) -> str:
+    """Return sentences that state the clauses in which the framework in a file of the annex differs from the plan."""
+    plan, subject = frameworks.load(PLAN), f"“{framework.title}” ({file})"
     usual = {key: leaf.value for key, leaf in frameworks.leaves(plan).items()}
     added = TIER_KEYS[len(plan.tiers) : len(framework.tiers)]
     removed = [key.replace("_", " ") for key in TIER_KEYS[len(framework.tiers) : len(plan.tiers)]]

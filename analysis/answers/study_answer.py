@@ -13,7 +13,7 @@ import pandas as pd
 from analysis.answers import phrases
 from analysis.answers.answer import Answer, Clauses
 from analysis.answers.cases import COLOURS, Case, Cases
-from analysis.answers.labels import RELIABILITY, describe_key, framework_title, is_reliability
+from analysis.answers.labels import RELIABILITY, describe_key, framework_title, is_reliability, numbered_name
 from analysis.answers.phrases import capital
 from analysis.answers.setting_words import (
     describe_settings,
@@ -212,8 +212,11 @@ class StudyAnswer:
 
     def label(self, point: int) -> str:
         """Return the values of a design point as the table shows them."""
-        values = self.table.points[point].values
-        return ", ".join(self._value(key, value) for key, value in values.items()) or self.subject(point)
+        words = {key: self._value(key, value) for key, value in self.table.points[point].values.items()}
+        if "framework" in words:
+            source = self.study.settings_at(self._grid[point])[0]
+            words["framework"] = numbered_name(words["framework"], source, self.study)
+        return ", ".join(words.values()) or self.subject(point)
 
     def _key(self, point: int) -> Any:
         values = self.table.points[point].values

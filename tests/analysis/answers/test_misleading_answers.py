@@ -62,6 +62,26 @@ def test_variants_with_one_title_are_told_apart(tmp_path, monkeypatch):
         assert "(no-tier-3)" in text and "(fast)" in text
 
 
+def test_files_with_one_name_are_told_apart_in_the_table_and_the_memo(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    plan = ceasefire.Framework.load("plan")
+    files = [
+        plan.replace(name="draft", tier_2={"deadline_hours": hours}).save(tmp_path / f"{hours}.toml")
+        for hours in (60, 55)
+    ]
+    results = ceasefire.compare(*files, **SMALL)
+    assert [row[0] for row in results.answer().rows[-2:]] == ["draft, no. 1", "draft, no. 2"]
+    memo = Document(str(results.memo()))
+    first, second = (row.cells[0].text for row in memo.tables[0].rows[-2:])
+    assert first.endswith("(draft, no. 1)") and second.endswith("(draft, no. 2)")
+    assert any("(draft-2.toml)" in each.text and "55 hours" in each.text for each in memo.paragraphs)
+
+
+def test_a_what_if_without_intervals_does_not_say_what_they_include(tmp_path):
+    changed = ceasefire.compare(changes={"reliability": "0.5..0.9"}, out=tmp_path / "few", **SMALL)
+    assert changed.basis_note().startswith("Too few runs") and "include" not in changed.basis_note()
+
+
 @pytest.mark.parametrize(
     ("last_day", "bad_faith", "is_noted"),
     [(30, 0.0, True), (31, 0.0, False), (30, 0.2, False), (30, "0.1..0.3", False)],
