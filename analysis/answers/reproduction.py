@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import PureWindowsPath
 from typing import Any
@@ -10,17 +11,23 @@ from typing import Any
 from analysis.answers.setting_words import describe_settings, without_folder
 from analysis.storage.results_folder import ResultsFolder
 from environment import frameworks
+from environment.errors import BadInput
 from environment.formatting import listed
 from environment.framework_names import PLAN
 from environment.framework_text import clauses
 from environment.frameworks import TIER_KEYS, Framework
 from environment.platforms import shell_join
-from experiments.designs.study import Study, parse_study
+from experiments.designs.study import Study, override, parse_study
 from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
 from experiments.designs.toml_text import study_toml, toml_lines
 from experiments.settings.keys import rule_file
 from experiments.settings.scenario import read_patch, shipped
-from experiments.versioning.identity import describe_other_version, is_reproducible, version_provenance
+from experiments.versioning.identity import (
+    SELECTABLE,
+    describe_other_version,
+    is_reproducible,
+    version_provenance,
+)
 from packaging_support.names import VERSION
 
 STUDY_FILE = "study.toml"
@@ -79,6 +86,11 @@ class Reproduction:
         options: Sequence[str] = (),
     ) -> Reproduction:
         """Return the reproduction of a study that some versions ran; see `of_folder`."""
+        version = provenance.get("semantics")
+        if study.kind == "ceasefire" and version in SELECTABLE and not is_reproducible(provenance):
+            with suppress(BadInput):  # a stored study may have settings that this release no longer knows
+                study = override(study, STUDY_FILE, settings={"model_version": version})
+                provenance = {**provenance, **version_provenance(version)}
         again = cls(provenance)
         study = again._shared_study(study)
         more = [*as_options("--change", again.settings(change or {})), *options]

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 import shlex
+import tarfile
 import tomllib
 import zipfile
+from pathlib import Path
 
 import pytest
 from docx import Document
@@ -55,11 +57,20 @@ def own_framework(folder):
     return ceasefire.compare("plan", variant(), **SMALL)
 
 
+def older_folder(folder):
+    with tarfile.open(Path(__file__).parents[2] / "released" / "results" / "semantics-9.tar.xz") as archive:
+        archive.extractall(folder, filter="data")
+    return ceasefire.Results(folder / "semantics-9")
+
+
 @pytest.mark.parametrize(
     "make",
     [
         what_if,
-        *(pytest.param(each, marks=pytest.mark.slow) for each in (comparison, sweep, outlook, own_framework)),
+        *(
+            pytest.param(each, marks=pytest.mark.slow)
+            for each in (comparison, sweep, outlook, own_framework, older_folder)
+        ),
     ],
 )
 def test_a_memo_alone_reproduces_its_table_in_an_empty_folder(make, tmp_path, monkeypatch):
