@@ -9,7 +9,6 @@ from functools import cached_property, partial
 from matplotlib.axes import Axes
 
 import ceasefire
-from ceasefire.analysis.answers import phrases
 from ceasefire.analysis.answers.answer import Answer
 from ceasefire.analysis.answers.cases import Case, Cases
 from ceasefire.analysis.answers.reproduction import Reproduction
@@ -73,9 +72,9 @@ class NoAttackResults(Result):
 
     def _finding(self) -> str:
         first, second, *_ = self.cases.ranked
-        leader, rival = self.cases.cases[first], self.cases.cases[second]
         if self.cases.best is None:
-            return phrases.tie(self.cases.lead(first, second), leader.label, rival.label)
+            return self.cases.tie(first, second)
+        leader = self.cases.cases[first]
         share = format_percent(leader.estimate.value)
         return f"most cease-fires last without a major attack {leader.phrase}: {share}"
 

@@ -69,6 +69,8 @@ class RecordedCall:
 
     function: str
     arguments: Mapping[str, Any]
+    starred: tuple[Any, ...] = ()
+    """The frameworks of a function that takes any number of them, as `ceasefire.compare` does."""
 
     def reproduction(self) -> Reproduction:
         """Return the call as Python code for a reader, with the files that it needs."""
@@ -76,7 +78,8 @@ class RecordedCall:
 
         again = Reproduction.of_new_runs(self._model_version())
         shared = again.settings(_shared(self.arguments, again))
-        words = [f"{key}={value!r}" for key, value in shared.items() if key.isidentifier()]
+        words = [*map(repr, _shared([*self.starred], again))]
+        words += [f"{key}={value!r}" for key, value in shared.items() if key.isidentifier()]
         if dotted := {key: value for key, value in shared.items() if not key.isidentifier()}:
             words.append(f"**{dotted!r}")
         again.command = f"import ceasefire; print(ceasefire.{self.function}({', '.join(words)}))"
@@ -103,10 +106,10 @@ def records_call[**P, R](function: Callable[P, R]) -> Callable[P, R]:
         kwargs = {key: _repeatable(value) for key, value in kwargs.items()}
         given = dict(zip(positional, args, strict=False)) | kwargs
         arguments = {key: _captured(key, value) for key, value in given.items() if key not in WITHOUT_EFFECT}
+        starred = tuple(_captured("framework", value) for value in args[len(positional) :])
+        call = RecordedCall(function.__name__, arguments, starred)
         result = function(*args, **kwargs)
-        object.__setattr__(
-            result, "_call", RecordedCall(function.__name__, arguments)
-        )  # results may be frozen
+        object.__setattr__(result, "_call", call)  # results may be frozen
         return result
 
     return recording

@@ -34,7 +34,7 @@ class Case:
     label
         Its name in a chart.
     estimate
-        The share, or the difference of shares, by which it is compared and plotted.
+        The level, or the difference, by which it is compared and plotted.
     war_risk
         Its risk of direct war per year, if known.
     phrase
@@ -42,7 +42,7 @@ class Case:
     interval
         The interval that the chart shows. The default is the 90% interval or, without one, the Monte Carlo interval.
     text
-        The words above its point. The default is the estimate in per cent, or nothing for a difference.
+        The words above its point. The default is the estimate, or nothing for a difference.
     beside
         Its cells in the columns to the right of the chart.
     colour, hollow
@@ -89,6 +89,8 @@ class Cases[Key]:
         the difference in size.
     count
         The number of cases that were ranked, if `cases` has only some of them.
+    are_shares
+        Whether the estimates are shares of runs. For a cost, a rate or the risk of direct war, any clear lead counts.
 
     Examples
     --------
@@ -103,6 +105,7 @@ class Cases[Key]:
     war_difference: Callable[[Key, Key], Estimate] | None = None
     order: Literal["highest", "lowest", "largest"] = "highest"
     count: int = 0
+    are_shares: bool = True
 
     @cached_property
     def ranked(self) -> list[Key]:
@@ -121,17 +124,28 @@ class Cases[Key]:
         difference = self.difference(first, second).corrected(self._comparisons)
         return difference.times(-1) if self.order == "lowest" else difference
 
+    def leads(self, first: Key, second: Key) -> bool:
+        """Return whether one case is clearly ahead of another and, if they are shares, by at least one point."""
+        lead = self.lead(first, second)
+        return lead.is_substantial if self.are_shares else lead.monte_carlo.is_clear
+
+    def tie(self, first: Key, second: Key, both: str = "") -> str:
+        """Return a clause on two cases of which neither `leads`. They are called `both`, or else by their labels."""
+        lead = self.lead(first, second)
+        names = [both] if both else [self.cases[first].label, self.cases[second].label]
+        return phrases.tie(lead if self.are_shares else Estimate(lead.value, runs=lead.runs), *names)
+
     @cached_property
     def best(self) -> Key | None:
-        """The first of the ranking if its lead over the next case is clear and at least one point; otherwise None."""
+        """The first of the ranking if it `leads` the next case; otherwise None."""
         first, *others = self.ranked
-        return first if not others or self.lead(first, others[0]).is_substantial else None
+        return first if not others or self.leads(first, others[0]) else None
 
     @cached_property
     def rivals(self) -> list[Key]:
-        """The cases that follow the first of the ranking, up to one that it leads substantially."""
+        """The cases that follow the first of the ranking, up to one that it `leads`."""
         first, *others = self.ranked
-        return [*takewhile(lambda other: not self.lead(first, other).is_substantial, others)]
+        return [*takewhile(lambda other: not self.leads(first, other), others)]
 
     def war_clause(self) -> str:
         """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""

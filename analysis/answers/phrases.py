@@ -1,10 +1,11 @@
-"""The words in which every sentence, chart title and page states a difference.
+"""The words in which answers, chart titles, briefings and the web app state a difference.
 
 `Estimate.is_clear`, `Estimate.is_substantial` and `Estimate.is_level` decide which words apply.
 """
 
 from __future__ import annotations
 
+import math
 import re
 
 from analysis.estimation.reported import Estimate
@@ -16,6 +17,8 @@ LEVEL = "level to within one percentage point"
 """What two cases are if their difference is not clear, but known to be small."""
 UNCLEAR_MARK = "*"
 """Marks a number in a table or chart that is not a clear difference."""
+RUNS_FOR_AN_INTERVAL = 40
+"""Ten parameter sets of four runs each."""
 
 
 def qualifier(difference: Estimate) -> str:
@@ -34,7 +37,7 @@ def qualifier(difference: Estimate) -> str:
         return f", a difference of only {signed_points(difference)}"
     if difference.is_level:
         return f", which is {LEVEL}"
-    return f", with {NO_CLEAR_DIFFERENCE}"
+    return f", with {_unclear(difference)}"
 
 
 def tie(difference: Estimate, first: str, second: str = "") -> str:
@@ -52,7 +55,8 @@ def tie(difference: Estimate, first: str, second: str = "") -> str:
         return f"the difference between {both} is only {signed_points(difference)}"
     if difference.is_level:
         return f"{both} are {LEVEL}"
-    return f"these runs show {NO_CLEAR_DIFFERENCE} between {both}"
+    runs = "these few runs" if _lacks_runs(difference) else "these runs"
+    return f"{runs} show {NO_CLEAR_DIFFERENCE} between {both}"
 
 
 def change(noun: str, before: float, after: float, difference: Estimate) -> str:
@@ -99,7 +103,7 @@ def amount_trend(difference: Estimate) -> str:
     >>> amount_trend(Estimate(0.005, 0.002, 0.008)), amount_trend(Estimate(0.001, -0.002, 0.004))
     ('rises', 'shows no clear difference')
     """
-    return direction(difference) if difference.is_clear else f"shows {NO_CLEAR_DIFFERENCE}"
+    return direction(difference) if difference.is_clear else f"shows {_unclear(difference)}"
 
 
 def higher_risk(riskier: str, risk: float, safer: str, other_risk: float) -> str:
@@ -123,6 +127,15 @@ def signed_points(difference: Estimate) -> str:
     """Return a difference of shares with its sign and unit. A tiny one gets a second decimal."""
     digits = 1 if abs(difference.value) >= 0.0005 else 2
     return f"{format_points(difference.value, digits, signed=True)} percentage points"
+
+
+def _unclear(difference: Estimate) -> str:
+    return f"{NO_CLEAR_DIFFERENCE} in so few runs" if _lacks_runs(difference) else NO_CLEAR_DIFFERENCE
+
+
+def _lacks_runs(difference: Estimate) -> bool:
+    """Return whether there are too few runs for any interval, so that even a large difference is not clear."""
+    return math.isnan(difference.low) and 0 < difference.runs < RUNS_FOR_AN_INTERVAL
 
 
 def capital(text: str) -> str:

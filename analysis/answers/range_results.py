@@ -18,7 +18,7 @@ from analysis.answers.setting_words import describe_setup, setting_name, value_w
 from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.tidy import MAIN, factors
 from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, WITHOUT_RESPONSE
-from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import UNMEANT, VALUES_PEACE, WAR
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
 from analysis.figures.colours import GREY, Colour
@@ -129,7 +129,7 @@ class RangeResults(Result):
             "" if settings.get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT)) else f"{VALUES_PEACE} "
         )
         notes = [*self.notes(), *self.wording.limit_notes, f"{faith}This is not a forecast."]
-        if not self.effects[0].is_clear or self._rivals:
+        if not self.effects[0].is_clear or self.cases.rivals:
             notes[-1] += f" More runs may decide: try {max(RUNS, 4 * self._runs):,}."
         return Answer(question, self.sentences(), heads, rows, notes, self.settings)
 
@@ -217,6 +217,7 @@ class RangeResults(Result):
             dict(enumerate(map(self._case, self.effects))),
             lambda first, second: self.effects[first].minus(self.effects[second]),
             order="largest",
+            are_shares=self.quantity != "war_risk",
         )
 
     def _case(self, effect: RangeEffect) -> Case:
@@ -257,13 +258,6 @@ class RangeResults(Result):
         others = {"contribution": f"the {CONTRIBUTION}", "war_risk": "the yearly risk of direct war"}
         return others.get(self.quantity, self.wording.survival_name)
 
-    @cached_property
-    def _rivals(self) -> list[int]:
-        """The ranges that are tied with the first. For the risk of direct war, a lead need not be a whole point."""
-        if self.quantity != "war_risk":
-            return self.cases.rivals
-        return [other for other in self.cases.rivals if not self.cases.lead(0, other).is_clear]
-
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
         if len(self.ranges) > MOST_RANGES:
@@ -277,12 +271,11 @@ class RangeResults(Result):
         if not others:
             verb = "depends" if first.is_clear else "does not clearly depend"
             return f"{subject} {verb} on {setting_name(first.key)}"
-        if first.is_clear and not self._rivals:
+        if first.is_clear and not self.cases.rivals:
             return f"{subject} depends most on {setting_name(first.key)}"
-        if first.is_clear and others[0].is_clear and self._rivals == [1]:
+        if first.is_clear and others[0].is_clear and self.cases.rivals == [1]:
             both = f"{setting_name(first.key)} and {setting_name(others[0].key)}"
-            lead = self.cases.lead(0, 1)
-            tie = phrases.tie(NOTHING if self.quantity == "war_risk" else lead, "the two effects")
+            tie = self.cases.tie(0, 1, "the two effects")
             return f"{subject} depends {'most on' if others[1:] else 'on both'} {both}; {tie}"
         return f"these runs cannot tell which range matters most for {subject}"
 

@@ -15,13 +15,13 @@ from analysis.answers.phrases import capital
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.figures.colours import GREY
 from analysis.figures.frame import in_percent, plain
-from environment.formatting import format_percent
+from environment.formatting import format_percent, significant
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from matplotlib.axis import Axis
 
-type Scale = Literal["share", "change"]
+type Scale = Literal["share", "change", "amount"]
 
 MARKERS = {UKRAINE_ALONE: "|", MONITORING_ONLY: "x"}
 GRID = "#E8E8E8"
@@ -56,11 +56,11 @@ def plot_cases(
     heads
         The headings of the columns that hold each case's ``beside``.
     scale
-        Whether the estimates are shares from 0 to 100%, or changes in percentage points.
+        Whether the estimates are shares from 0 to 100%, changes in percentage points, or amounts such as costs.
     """
     labels = [wrapped_label(case.label) for case in cases]
     has_arrows = any(case.arrow for case in cases)
-    spacing = 0.62 if has_arrows else 0.42 if scale == "share" else 0.25
+    spacing = 0.62 if has_arrows else 0.25 if scale == "change" else 0.42
     height = height_for(labels, spacing) + heading_height(heading_lines(finding, notes))
     axes = axes_or_new(ax, (WIDTH, height))
     for y, case in enumerate(cases):
@@ -78,7 +78,7 @@ def plot_cases(
         axes.set_xlim(0, 1)
     else:
         axes.axvline(0, color=GREY, lw=0.8, zorder=1)
-    label_axis(axes, axes.xaxis, axis_label, "%" if scale == "share" else "")
+    label_axis(axes, axes.xaxis, axis_label, scale)
     return add_heading(axes, finding, notes)
 
 
@@ -123,9 +123,10 @@ def add_heading(axes: Axes, finding: str, notes: Sequence[str]) -> Axes:
     return axes
 
 
-def label_axis(axes: Axes, axis: Axis, name: str, symbol: str = "%") -> None:
-    """Label an axis of shares in per cent, give it grid lines, and remove the frame of the plot."""
-    in_percent(axis, symbol=symbol)
+def label_axis(axes: Axes, axis: Axis, name: str, scale: Scale = "share") -> None:
+    """Label an axis in the unit of its scale, give it grid lines, and remove the frame of the plot."""
+    if scale != "amount":
+        in_percent(axis, symbol="%" if scale == "share" else "")
     axis.set_label_text(plain(capital(name)))
     axis.grid(True, color=GRID, linewidth=0.7)
     axes.set_axisbelow(True)
@@ -141,7 +142,8 @@ def _plot_point(axes: Axes, y: int, case: Case, scale: Scale) -> None:
     axes.hlines(y, *(case.interval or usual), color=colour, lw=5, alpha=0.3)
     face = "white" if case.hollow else colour
     axes.plot(estimate.value, y, "o", color=colour, mfc=face, ms=7, clip_on=False, label=plain(case.label))
-    text = format_percent(estimate.value) if case.text is None and scale == "share" else case.text
+    usual_texts = {"share": format_percent(estimate.value), "amount": significant(estimate.value, 3)}
+    text = usual_texts.get(scale) if case.text is None else case.text
     if text:
         style: dict[str, Any] = {"ha": "center", "color": colour, "weight": "bold", "fontsize": 9}
         axes.annotate(plain(text), (estimate.value, y), (0, 6), textcoords="offset points", **style)

@@ -14,8 +14,10 @@ from typing import Any, NamedTuple, Self
 import numpy as np
 import pandas as pd
 
+from analysis.answers.answer import Answer
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow
+from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.tidy import MAIN
 from analysis.closed_forms import ClosedForms
 from analysis.estimation.estimate_table import (
@@ -197,6 +199,10 @@ class CommittedStudy(Results):
         results.tables, results.table = dict(tables), next(iter(tables.values()))
         results._counts, results.closed_forms = counts, closed_forms
         return results
+
+    def answer(self) -> Answer:
+        """Return the sentences and the table, without the further differences that no document reads."""
+        return StudyAnswer.answer(self.wording)
 
     @property
     def basis(self) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from types import SimpleNamespace
 
 import numpy as np
 import pandas as pd
@@ -11,9 +12,12 @@ from matplotlib.figure import Figure
 
 from analysis.answers import phrases
 from analysis.answers.answer import title_of
+from analysis.answers.call import records_call
 from analysis.answers.cases import Case, Cases
 from analysis.estimation.estimates import Estimate
+from analysis.figures.case_chart import plot_cases
 from analysis.results import Results
+from environment.frameworks import Framework
 from experiments.designs.study import parse_study
 
 RUNS = 4000
@@ -46,6 +50,29 @@ def test_a_lead_that_is_clear_between_two_cases_is_not_among_twenty():
     assert Cases(cases, lambda *_: lead).best == "a"
     assert Cases(cases, lambda *_: lead, count=20).best is None
     assert lead.corrected(19).high == pytest.approx(0.04 + 0.035 * 3.008 / 1.960, abs=1e-4)
+
+
+def test_an_amount_needs_no_lead_of_a_whole_point_and_is_never_level():
+    cases = {"a": Case("a", Estimate(0.009)), "b": Case("b", Estimate(0.004))}
+    assert Cases(cases, lambda *_: Estimate(0.005, 0.002, 0.008, runs=400), are_shares=False).best == "a"
+    tied = Cases(cases, lambda *_: Estimate(0.005, -0.002, 0.008, runs=400), are_shares=False)
+    assert tied.tie("a", "b") == f"these runs show {phrases.NO_CLEAR_DIFFERENCE} between a and b"
+    axes = plot_cases(Figure().subplots(), [Case("a", Estimate(34.92))], "costs", "cost", scale="amount")
+    assert axes.texts[0].get_text() == "34.9" and axes.get_xlim()[1] > 34.92
+
+
+def test_a_large_difference_in_too_few_runs_is_explained():
+    assert phrases.qualifier(Estimate(0.24, runs=12)).endswith("in so few runs")
+    assert phrases.qualifier(Estimate(0.001, runs=400)).endswith(phrases.NO_CLEAR_DIFFERENCE)
+
+
+def test_a_recorded_call_keeps_any_number_of_frameworks():
+    @records_call
+    def costs(*frameworks, runs=400):
+        return SimpleNamespace()
+
+    again = costs("ad-hoc", Framework.load("plan").replace(name="mine"), runs=80)._call.reproduction()
+    assert "costs('ad-hoc', 'mine.toml', runs=80)" in again.command and [*again.files] == ["mine.toml"]
 
 
 def invented(design, *cases):

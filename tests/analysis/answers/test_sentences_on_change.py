@@ -99,5 +99,7 @@ def test_a_change_without_any_effect_leaves_survival_as_it_is():
     changed = compare(changes={"state.USA.withdrawal_day": 300}, runs=8, days=30, workers=1, progress=False)
     assert isinstance(changed, ChangeResults)
     first, _, second = changed.answer().sentences
-    assert "30-day survival under the plan shows no clear difference (>99% either way)" in first
+    assert (
+        "30-day survival under the plan shows no clear difference in so few runs (>99% either way)" in first
+    )
     assert "stays at about" in second
