@@ -193,6 +193,8 @@ class EstimateTable:
         return self._rows[key]
 
     def _against_first(self, quantity: str, point: int) -> Estimate:
+        if 0 not in self.points:  # all its runs failed
+            return NOTHING
         key = quantity, point, FIRST_CASE
         if key not in self._rows:
             after, before = (self.recorded(quantity, each, "", OWN)[OWN] for each in (point, 0))

@@ -75,7 +75,7 @@ def test_a_recorded_call_keeps_any_number_of_frameworks():
     assert "costs('ad-hoc', 'mine.toml', runs=80)" in again.command and [*again.files] == ["mine.toml"]
 
 
-def invented(design, *cases):
+def invented(design, *cases, failed=()):
     """Return results in which each case gives the runs that it saves, the runs that it loses and its hazard of war."""
     study = parse_study({**design, "seed": 1, "fixed_parameters": True}, "test")
     number, frames = np.arange(RUNS), []
@@ -88,13 +88,13 @@ def invented(design, *cases):
             "arm": "full",
             "baseline": 0,
             "replication": number,
-            "status": "done",
+            "status": "failed" if point in failed else "done",
             "ending": np.where(lasts, "survived", "collapse"),
             "days_survived": np.where(lasts, 365.0, 100.0),
             "war_risk": hazard * (1 + 0.5 * (-1) ** number),
         }
         frames.append(pd.DataFrame(columns))
-    return Results.from_runs(study, pd.concat([frames[0].assign(arm="observe-only"), *frames]))
+    return Results.from_runs(study, pd.concat([frames[0].assign(arm="observe-only", status="done"), *frames]))
 
 
 @pytest.mark.parametrize("count", [2, 3])
@@ -139,3 +139,10 @@ def test_tied_cases_of_a_ranking_are_compared_by_their_risk():
     results = invented(design, (0, 0, 0.004), (0, 400, 0.004), (0, 402, 0.012))
     assert "most" not in results.wording.finding()
     assert "clearly higher at 80% reliability" in results.answer().paragraph
+
+
+def test_a_ranking_whose_first_case_failed_has_a_tidy_table_without_changes():
+    design = {"parameters": {"reliability": [0.2, 0.5, 0.8]}, "figure": {"ranking": "gains"}}
+    results = invented(design, (0, 0, 0.004), (400, 0, 0.004), (200, 0, 0.004), failed=[0])
+    assert results.tidy("survival")["estimate"].tolist() == [0.6, 0.55]
+    assert results.tidy("survival_change")["estimate"].isna().tolist() == [True, True]
