@@ -71,9 +71,9 @@ class NoAttackResults(Result):
         return plot_cases(ax, cases, self._finding(), "lasts without a major attack", notes)
 
     def _finding(self) -> str:
-        first, second, *_ = self.cases.ranked
+        first = self.cases.ranked[0]
         if self.cases.best is None:
-            return self.cases.tie(first, second)
+            return self.cases.tie(first, self.cases.rivals[0])
         leader = self.cases.cases[first]
         share = format_percent(leader.estimate.value)
         return f"most cease-fires last without a major attack {leader.phrase}: {share}"

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from functools import cached_property
-from itertools import takewhile
 from typing import Literal, NamedTuple
 
 from analysis.answers import phrases
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
-from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.reported import NORMAL_95, NOTHING, Estimate
 from analysis.figures.colours import Colour
 
 COLOURS = {OWN: Colour.PLAN, UKRAINE_ALONE: Colour.UKRAINE, MONITORING_ONLY: Colour.MONITORING}
@@ -110,12 +109,7 @@ class Cases[Key]:
     @cached_property
     def ranked(self) -> list[Key]:
         """The keys of the cases, the leading one first. Equal cases keep their order."""
-
-        def score(key: Key) -> float:
-            value = round(self.cases[key].estimate.value, 8)
-            return {"highest": value, "lowest": -value, "largest": abs(value)}[self.order]
-
-        return sorted(self.cases, key=score, reverse=True)
+        return sorted(self.cases, key=self._score, reverse=True)
 
     def lead(self, first: Key, second: Key) -> Estimate:
         """Return how far one case is ahead of another, with an interval that allows for the number of cases."""
@@ -137,15 +131,31 @@ class Cases[Key]:
 
     @cached_property
     def best(self) -> Key | None:
-        """The first of the ranking if it `leads` the next case; otherwise None."""
-        first, *others = self.ranked
-        return first if not others or self.leads(first, others[0]) else None
+        """The first of the ranking if it `leads` every other case; otherwise None."""
+        return None if any(map(self._is_rival, self.ranked[1:])) else self.ranked[0]
 
     @cached_property
     def rivals(self) -> list[Key]:
-        """The cases that follow the first of the ranking, up to one that it `leads`."""
-        first, *others = self.ranked
-        return [*takewhile(lambda other: not self.leads(first, other), others)]
+        """The cases that are tied with the first of the ranking, in their order."""
+        return [*filter(self._is_rival, self.ranked[1:])]
+
+    def _is_rival(self, other: Key) -> bool:
+        """Return whether the first case does not lead another.
+
+        The error of a difference is at most the sum of the two errors. Beyond the runner-up, a case that is behind even
+        by that bound needs no paired estimate.
+        """
+        first, second = self.ranked[:2]
+        own, theirs = self.cases[first].estimate, self.cases[other].estimate
+        gap = self._score(first) - self._score(other)
+        bound = Estimate.around(gap, NORMAL_95 * (own.error + theirs.error), own.runs)
+        if other != second and bound.corrected(self._comparisons).is_substantial:
+            return False
+        return not self.leads(first, other)
+
+    def _score(self, key: Key) -> float:
+        value = round(self.cases[key].estimate.value, 8)
+        return {"highest": value, "lowest": -value, "largest": abs(value)}[self.order]
 
     def war_clause(self) -> str:
         """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""

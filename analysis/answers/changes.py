@@ -541,7 +541,9 @@ class ChangeResults(Result):
         (name, move), cases = words(largest), self._assumptions
         if largest == cases.best:
             return [f"The assumption that moves it most is {name}: {move}."]
-        rival = next(change for change in cases.ranked if words(change)[0] != name)
+        rival = next(
+            each for each in (cases.ranked[0], *cases.rivals, *cases.ranked) if words(each)[0] != name
+        )
         tie = phrases.tie(cases.lead(largest, rival), "its effect", f"that of {words(rival)[0]}")
         return [f"The largest clear effect is that of {name}: {move}.", f"{capital(tie)}."]
 

@@ -223,8 +223,10 @@ def _least_height(axes: Axes, labels: Sequence[str]) -> float:
     """Return the height in inches that the rows and the heading of a chart need."""
     notes = [text.get_text() for text in axes.texts if text.get_gid() == NOTES]
     lines = sum(text.count("\n") + 1 for text in (axes.get_title("left"), *notes))
-    has_words_on_points = any(getattr(text, "xycoords", "") == "data" for text in axes.texts)
-    return height_for(labels, 0.26 if has_words_on_points else 0.19) + heading_height(lines - 1)
+    on_points = [text.get_text() for text in axes.texts if getattr(text, "xycoords", "") == "data"]
+    tallest = max((text.count("\n") + 1 for text in on_points), default=0)
+    spacing = 0.13 * (tallest + 1) if on_points else 0.19
+    return height_for(labels, spacing) + heading_height(lines - 1)
 
 
 def _typeset(text: str) -> str:

@@ -434,7 +434,7 @@ class StudyAnswer:
         return [gain, f"among the cases that are tied for the highest survival, {war}."]
 
     def _tied_frameworks(self) -> str:
-        first, second, *_ = self.cases.ranked
+        first, second = self.cases.ranked[0], self.cases.rivals[0]
         rival = f"{self.subject(second)} ({self._share(second)})"
         tie = phrases.tie(self.cases.lead(first, second), "that framework", rival)
         war = self.cases.war_clause()

@@ -114,6 +114,12 @@ def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lo
     assert "risk of direct war is clearly higher under “Collective defence" in paragraph
 
 
+def test_the_best_framework_must_also_lead_the_third():
+    results = invented({"frameworks": FRAMEWORKS}, (0, 0, 0.004), (48, 0, 0.004), (600, 601, 0.004))
+    paragraph = results.answer().paragraph
+    assert "best" not in paragraph and "between that framework and ad hoc responses" in paragraph
+
+
 def test_a_framework_with_a_substantial_lead_is_the_best():
     results = invented({"frameworks": FRAMEWORKS}, (0, 0, 0.004), (48, 0, 0.012), (0, 400, 0.004))
     assert "the best of 3 frameworks" in results.wording.finding()
