@@ -423,8 +423,8 @@ class StudyAnswer:
         """Return the sentences on the design point that a sweep describes, and on the risks of any tied with it."""
         point, cases = self.named, self.cases
         place = self.at(point)
-        if not self.axis and cases.best is not None and self.finding().endswith(f" {place}"):
-            place = "in the best case"
+        if not self.axis and self.finding().endswith(f" {place}"):
+            place = "in the latter case" if cases.best is None else "in the best case"
         level = f"{self._share(point)} of cease-fires last {self.period}"
         gain = self._gain(point, f"{place}, {level}{self._baselines(point, (MONITORING_ONLY,))}, and ")
         if self._trend or not (war := cases.war_clause()):
