@@ -102,6 +102,14 @@ def _consequences(
     return cost, risk, tripwire_cost, _plan(world, side, cost, risk, war).tobytes(), denial, local
 
 
+def response_to_war(
+    world: World, side: int, rule: DecisionRule, promised: TierProbabilities
+) -> tuple[Floats, Floats]:
+    """Return each tier's perceived cost and risk of direct war in an open war, where late forces may count too."""
+    cost, risk, *_ = _consequences(world, side, rule, promised.with_late or promised)
+    return cost, risk
+
+
 def _tripwire(world: World, war: float) -> Floats:
     """Return the expected cost of hitting a force stationed on the line, including the risk of war, by level."""
     p, severity = world.p, world.level["severity"]

@@ -23,13 +23,10 @@ from environment.parties import STOP
 from environment.rules.draws import lasting
 from environment.rules.monitoring import is_material
 from environment.state import CONFIRMED, FREE, VERIFYING, WAITING, case_slot
-from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from environment.array_types import Array1
     from environment.record_types import StateRecord, WorldRecord
-else:
-    __getattr__ = former_names(__name__)
 
 type Ints = NDArray[np.int64]
 type Choices = NDArray[np.int8]

@@ -6,6 +6,7 @@ The clauses default to the values of the multi-tier plan, so a user's framework 
 from typing import Annotated, Any, Literal, get_args
 
 from environment.sourced import YES_NO, Leaf, Line, Sourced, Table
+from environment.triggers import MAJOR_ATTACK, MILDEST, TRIGGER_TYPES, TriggerType
 
 GROUPS: tuple[str, ...] = ("coalition", "europe", "usa", "ukraine")
 PARTIES: tuple[str, ...] = ("Russia", "Ukraine")
@@ -18,7 +19,6 @@ Starts = Literal["breach", "verification"]
 Scope = Literal["sector", "line"]
 Entry = Literal["cease-fire", "signature", "peace-deal", "quiet-days"]
 Action = Literal["as-of-right", "if-needed"]
-Trigger = Literal["breach", "persist", "expanded"]
 Decision = Literal["automatic", "each", "quorum", "unanimity", "lead"]
 Preparation = Literal["pre-agreed", "ad-hoc"]
 
@@ -38,6 +38,8 @@ REPEATED_DAYS = Leaf("d", low=1.0, high=365.0)
 QUIET_HOURS = Leaf("h", low=1.0, high=YEAR_HOURS)
 ENTRY_DAYS = Leaf("d", high=18_250.0)
 HALF_LIFE = Leaf("d", high=3_650.0)
+TRIGGER = Leaf("choice", str, choices=tuple(TRIGGER_TYPES))
+LEVEL = Leaf("level", int, low=MILDEST, high=MAJOR_ATTACK)
 CALLED = Leaf("states", tuple, says=f"{', '.join(GROUPS)} or three-letter codes of states, such as DEU")
 
 
@@ -114,7 +116,8 @@ class Tier(Table):
     """One tier of the agreed response: its trigger, timing, participating states, decision rule and measures."""
 
     name: Line
-    trigger: Annotated[Sourced[Trigger], _choice(Trigger)]
+    trigger: Annotated[Sourced[str], TRIGGER]
+    lowest_level: Annotated[Sourced[int] | None, LEVEL] = None
     opens_hours: Annotated[Sourced[float], HOURS]
     deadline_hours: Annotated[Sourced[float], Leaf("h", high=YEAR_HOURS, above=True)]
     expected_hours: Annotated[Sourced[float], HOURS]
@@ -125,3 +128,18 @@ class Tier(Table):
     preparation: Annotated[Sourced[Preparation], _choice(Preparation)]
     required_strength: Annotated[Sourced[float], Leaf("share of called weight", above=True)]
     measures: PartyMeasures
+
+    @property
+    def trigger_type(self) -> TriggerType:
+        """The declaration of the tier's trigger."""
+        return TRIGGER_TYPES[self.trigger.value]
+
+    @property
+    def responds_from(self) -> int:
+        """The lowest level of violation that opens the tier, by its trigger and its own ``lowest_level``."""
+        return max(self.trigger_type.lowest_level, self.lowest_level.value if self.lowest_level else MILDEST)
+
+    @property
+    def is_selective(self) -> bool:
+        """Whether ``lowest_level`` excludes violations that the trigger alone would include."""
+        return self.responds_from > self.trigger_type.lowest_level

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from environment.formatting import counted, exact, filled, listed
 from environment.frameworks import TIER_KEYS, Framework, Sourced, Tier, caveats, leaves, load_measures, schema
+from environment.triggers import AT_LEAST, TRIGGER_TYPES
 
 STATES = {
     "coalition": "the states of the coalition",
@@ -40,7 +41,8 @@ KEY_DESCRIPTIONS = {
 }
 """Descriptions of the keys of a framework's general clauses."""
 TIER_DESCRIPTIONS = {
-    "trigger": "what activates {tier}: a confirmed breach, persisting hostilities or a major (expanded) attack",
+    "trigger": "what activates {tier}: " + listed([each.noun for each in TRIGGER_TYPES.values()], "or"),
+    "lowest_level": "lowest level of violation that activates {tier}; 2: shelling, 3: deep strike, 4: incursion",
     "opens_hours": "earliest time at which {tier} can be activated, counted from the breach or its verification",
     "deadline_hours": "time by which the response of {tier} is due, counted from the breach or its verification",
     "expected_hours": "announced time of arrival of the response of {tier}, between its opening and its deadline",
@@ -218,11 +220,9 @@ def _binds(framework: Framework) -> str:
 
 
 def _tier(key: str, tier: Tier) -> str:
-    trigger = {
-        "breach": "Once a breach is confirmed",
-        "persist": "If hostilities persist",
-        "expanded": "If the violation has become a major attack",
-    }[tier.trigger.value]
+    trigger = tier.trigger_type.clause
+    if tier.is_selective:
+        trigger += f" and the violation is {AT_LEAST[tier.responds_from]}"
     arrangements = {
         "pre-agreed": "arrangements agreed beforehand",
         "ad-hoc": "arrangements made after the breach",

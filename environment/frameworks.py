@@ -71,7 +71,9 @@ class Framework(Table):
     tiers : sequence of dict, optional
         Up to four tiers, in order. Each has ``trigger``, ``opens_hours``, ``expected_hours``, ``deadline_hours``,
         ``called``, ``decision``, ``preparation``, ``required_strength`` and ``measures`` (a list for Russia, or lists
-        by party). It may have a ``name``, and needs a ``quorum`` or ``lead`` if that is its decision rule.
+        by party). It may have a ``name``, and needs a ``quorum`` or ``lead`` if that is its decision rule. With a
+        ``lowest_level`` it responds only to violations of that level or worse: 2 is sustained shelling, 3 a deep
+        strike, 4 a local incursion and 5 a major attack.
     **clauses
         Other keys of a framework file, such as ``deployment={"half_life_days": 30}``. Clauses that are omitted
         have the values of the plan.
@@ -257,7 +259,7 @@ class Framework(Table):
 
     def __repr__(self) -> str:
         lines = [
-            f"  {key} ({tier.name}): trigger {tier.trigger.value}; "
+            f"  {key} ({tier.name}): trigger {_trigger_words(tier)}; "
             f"hours {tier.opens_hours.value:g} to {tier.deadline_hours.value:g}; "
             f"calls {', '.join(tier.called.value)}; decision {tier.decision.value}"
             for key, tier in zip(TIER_KEYS, self.tiers, strict=False)
@@ -289,6 +291,11 @@ class Framework(Table):
         if faults:
             raise with_others(faults[0], faults[1:])
         return self
+
+
+def _trigger_words(tier: Tier) -> str:
+    level = f" from level {tier.responds_from}" if tier.is_selective else ""
+    return f"{tier.trigger.value}{level}"
 
 
 @functools.cache

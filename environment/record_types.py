@@ -85,6 +85,7 @@ class WorldRecord(Protocol):
     beliefs_half_life_days: float
     beliefs_gravity: int
     beliefs_waits_hours: float
+    beliefs_waits_in_war_hours: float
     beliefs_force_that_counts: float
     beliefs_delay_discount: float
     planning_last_review_hours: float
@@ -181,6 +182,7 @@ class WorldRecord(Protocol):
     doctrine_lesser: int
     doctrine_major: int
     doctrine_credibility: float
+    doctrine_broken_penalty: float
     conduct_lesser: int
     conduct_major: int
     us_initial_stance: int
@@ -247,6 +249,8 @@ class WorldRecord(Protocol):
     horizon: int
     tick: int
     at_war: int
+    waits_as_in_war: int
+    late_help_counts: int
     breach_level: int
     sectors: int
     share: Array1[float]
@@ -299,6 +303,7 @@ class WorldRecord(Protocol):
     level_forgone: Array1[float]
     level_ground: Array1[float]
     k_trigger: Array1[int]
+    k_lowest_level: Array1[int]
     k_opens: Array1[int]
     k_deadline: Array1[int]
     k_expected: Array1[float]
@@ -313,6 +318,7 @@ class WorldRecord(Protocol):
     k_partners: Array1[int]
     k_counts: Array1[float]
     k_allowed: Array1[int]
+    k_allowed_in_war: Array1[int]
     k_denial: Array2[float]
     k_punishment: Array2[float]
     k_cost: Array2[float]
@@ -460,6 +466,7 @@ class StateRecord(Protocol):
     c_opened_at: Array2[int]
     c_calls: Array2[int]
     c_called_for: Array2[int]
+    c_worst_level: Array1[int]
     c_attack_at: Array1[int]
     c_arrived: Array2[float]
     c_force: Array2[float]
@@ -473,6 +480,7 @@ class StateRecord(Protocol):
     c_quiet: Array1[int]
     c_quiet_at: Array1[int]
     c_committed: Array2[float]
+    c_shortfall: Array2[float]
     today: int
     incidents_opened: int
     cases_opened: int
@@ -524,6 +532,7 @@ class StateRecord(Protocol):
     unknown: int
     adds: Array1[EntryRecord]
     sent: Array3[int]
+    on_way_since: Array3[int]
     rows: Array1[RowRecord]
     leaders: Array1[LeaderRecord]
     members: Array1[MemberRecord]
@@ -591,6 +600,8 @@ class LeaderRecord(Protocol):
     harm: Array1[float]
     loss: Array1[float]
     trigger: Array1[int]
+    lowest_level: Array1[int]
+    worst_level: int
     by_partners: Array1[int]
     opens: Array1[float]
     expected: Array1[float]
@@ -601,9 +612,13 @@ class LeaderRecord(Protocol):
     first_kept: Array2[float]
     first_failed: Array2[float]
     promised_full: Array2[float]
+    full_with_late: Array2[float]
     promised: Array4[float]
-    promised_in_war: Array3[float]
+    promised_in_war: Array4[float]
+    late_help_counts: int
+    credibility: float
     graver: Array2[float]
+    graver_unpromised: Array2[float]
     forgets_days: float
     prior_strength: float
     promised_delay: Array1[float]
@@ -641,8 +656,12 @@ class LeaderRecord(Protocol):
     option_bias: Array2[float]
     has_doctrine: int
     attacks_apart: Array1[int]
-    force_prior: Array2[float]
-    response_strength: Array2[float]
+    broken_penalty: float
+    bound_by_doctrine: Array2[int]
+    discredit: float
+    discredited_at: float
+    force_prior: Array3[float]
+    response_strength: Array3[float]
     force_seen: Array2[float]
     responses_seen: Array2[float]
     responses_since: Array2[float]
@@ -734,6 +753,7 @@ class PlanRecord(Protocol):
     tiers: int
     top: int
     counts_from: int
+    selective: int
     gain: Array1[float]
     loss: Array1[float]
     exposure: Array1[float]
@@ -747,6 +767,7 @@ class PlanRecord(Protocol):
     local: Array1[float]
     trigger: Array1[int]
     status: Array1[int]
+    lowest_level: Array1[int]
     war: float
     belief: Array2[float]
     risk: Array2[float]
@@ -760,6 +781,7 @@ class PlanRecord(Protocol):
     unknown: Array1[float]
     flow: Array1[float]
     climb: Array1[float]
+    provoked: Array2[float]
     pending: Array2[float]
     late: Array2[float]
     count: int
@@ -966,6 +988,7 @@ class Parameters(Protocol):
     beliefs_half_life_days: float
     beliefs_gravity: int
     beliefs_waits_hours: float
+    beliefs_waits_in_war_hours: float
     beliefs_force_that_counts: float
     beliefs_delay_discount: float
     planning_last_review_hours: float
@@ -1062,6 +1085,7 @@ class Parameters(Protocol):
     doctrine_lesser: str
     doctrine_major: str
     doctrine_credibility: float
+    doctrine_broken_penalty: float
     conduct_lesser: str
     conduct_major: str
     us_initial_stance: str

@@ -9,6 +9,7 @@ from typing import Any
 
 from environment import frameworks
 from environment.framework_names import PLAN
+from environment.triggers import TRIGGER_TYPES
 
 HOURS = (0, 6, 12, 24, 36, 48, 72, 96, 120, 168)
 STEP = (
@@ -30,11 +31,7 @@ CHOICES: dict[str, list[tuple[Any, str]]] = {
         *((days, f"half deployed after {days} days") for days in (30, 90, 180)),
     ],
     "us.participates": [(True, "provides"), (False, "does not provide")],
-    "trigger": [
-        ("breach", "a violation is confirmed"),
-        ("persist", "fighting continues"),
-        ("expanded", "it is a major attack"),
-    ],
+    "trigger": [(name, each.choice) for name, each in TRIGGER_TYPES.items()],
     "called": [
         (["ukraine"], "Ukraine"),
         (["GBR", "FRA"], "Britain and France"),

@@ -25,6 +25,7 @@ from analysis.one_run.history import (
 )
 from environment.frameworks import Tier
 from environment.sentences import DESCRIPTIONS
+from environment.triggers import AT_LEAST, MILDEST
 from page.choices import UNITED_STATES, calls_of
 from page.map import at
 from page.replay_rows import breach_rows
@@ -304,12 +305,12 @@ def _turnout(case: CaseHistory | None, number: int) -> dict[str, Any]:
 
 def idle(tier: Tier) -> str:
     """Return a sentence on when a tier is called, to be shown while no breach is open."""
-    opens = f"{tier.opens_hours.value:g} hours"
-    return {
-        "breach": "Called as soon as a breach is verified.",
-        "persist": f"Called if the fighting goes on after {opens}.",
-        "expanded": f"Called if there is a major attack after {opens}.",
-    }[tier.trigger.value]
+    sentence = tier.trigger_type.waiting.format(opens=f"{tier.opens_hours.value:g} hours")
+    return f"{sentence} {_only_for(tier)}" if tier.is_selective else sentence
+
+
+def _only_for(tier: Tier) -> str:
+    return f"Only for {AT_LEAST[tier.responds_from]}."
 
 
 class State(NamedTuple):
@@ -328,10 +329,10 @@ def _states(
     opens, due = start + tier.opens_hours.value, start + tier.deadline_hours.value
     response = case.tiers.get(number) if case else None
     steps = violation.steps if violation else []
-    large = next((t for t, level in steps if level == EXPANDED_ATTACK), math.inf)
+    large = next((t for t, level in steps if level >= tier.responds_from), math.inf)
     states: list[State] = []
-    if tier.trigger.value == "expanded" and large > opens:
-        states.append(State(start, "", "Only for a major attack.", None))
+    if tier.responds_from > MILDEST and large > opens:
+        states.append(State(start, "", _only_for(tier), None))
         opens = large
     elif opens > start:
         text = "Can be called in {hours} hours if the fighting goes on and the breach is verified."

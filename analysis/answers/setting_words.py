@@ -18,6 +18,7 @@ from environment.formatting import counted, listed, significant, who
 from environment.parameters import PARTNERS, Spec, read_specs, schema
 from environment.plain_values import plain
 from environment.spellings import as_kind
+from environment.triggers import AT_LEAST, TRIGGER_TYPES
 from environment.what_ifs import SCHEDULE
 from experiments.designs.study import Study, load_study, shipped_studies
 from experiments.settings import what_ifs
@@ -26,6 +27,13 @@ from experiments.settings.plain_names import INCENTIVE_KEYS, PLAIN_LEVELS
 from experiments.settings.ranges import ends_of
 
 WORDS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+CLAUSES = WORDS["clauses"] | {
+    "framework.TIER.trigger": {name: each.setting for name, each in TRIGGER_TYPES.items()},
+    "framework.TIER.lowest_level": {
+        str(level): f"{{tier}} responds only to {words}" for level, words in AT_LEAST.items()
+    },
+}
+"""Whole clauses by the form of a key and by value."""
 GROUPS = {"coalition": "the coalition", "europe": "the European partners", "usa": "the United States"}
 SWITCHES, SHARES = ("yes/no", "1 = yes"), ("probability", "share")
 QUESTIONS = ("whether ", "how ", "what ")
@@ -170,7 +178,7 @@ def _scheduled(settings: Mapping[str, Any], prefix: str) -> str:
 
 def _clause(key: str, value: object) -> str:
     setting, name, words = _setting(key), setting_name(key), value_words(key, value)
-    phrases = WORDS["clauses"].get(setting.form, {})
+    phrases = CLAUSES.get(setting.form, {})
     if phrase := phrases.get(words, phrases.get("*")):
         if words.startswith("between ") and " on {value}" in phrase:
             phrase = phrase.replace(" on {value}", " {value}")

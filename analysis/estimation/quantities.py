@@ -514,6 +514,13 @@ _DECLARED = (
     ),
     _violations("shelling", "cases of harassing fire and shelling", 1, 2),
     _violations("strikes", "deep strikes", 3),
+    _per_year(
+        "outages",
+        "the number of hours of power outage from deep strikes a year",
+        "hours of outage a year",
+        "outage_hours",
+        digits=1,
+    ),
     _violations("incursions", "local incursions", 4),
     _violations("lesser", "violations below a major attack", 1, 2, 3, 4),
     Quantity(

@@ -193,9 +193,18 @@ def _divides(grain: float, *amounts: float) -> bool:
     return grain > 0.0 and all(abs(amount / grain - round(amount / grain)) < SLACK for amount in amounts)
 
 
+def refuse_lowest_levels(world: World, reason: str) -> None:
+    """Raise `BadInput` if a tier's ``lowest_level`` makes a trigger that a solver cannot represent."""
+    for number, level in enumerate(world.tiers.lowest_level, 1):
+        if level:
+            allowed = f"no lowest level, because {reason}; run, compare, sweep and learn accept one"
+            raise BadInput(f"tier_{number}.lowest_level", level, allowed)
+
+
 def _check_framework(world: World) -> None:
     """Raise `BadInput` if the framework has a clause that the reduced scenario cannot represent."""
     framework = world.framework
+    refuse_lowest_levels(world, "the exact solver knows only the triggers themselves")
     for k in range(world.tiers.size):
         called = world.tiers.called[RUSSIA][k]
         if world.ukraine_state in called and len(called) > 1:

@@ -48,7 +48,7 @@ OF_UKRAINE = ("binds", "entry", "ukraine", "tier_1")
 """Clauses that the Ukraine-alone baseline also inherits from a framework whose first tier asks only Ukraine."""
 CHANCES = (*PARTNERS, "reliability.tier_2", "reliability.tier_3", "reliability.tier_4")
 """Keys of the partners' reliability. A tier's value is negative if it is not set."""
-OF_PARTNERS = (*CHANCES, "cohesion.", "doctrine.", "conduct.")
+OF_PARTNERS = (*CHANCES, "cohesion.", "doctrine.", "conduct.", "beliefs.waits_in_war_hours")
 """Key prefixes of the parameters that have no effect if no partner is bound to respond."""
 OF_RESPONSES = (
     "response.preagreed_", "response.adhoc_", "response.fights", "response.war_fear", "response.backing",
@@ -109,8 +109,7 @@ class Scenario:
     def canonical(self) -> dict[str, Any]:
         """Return all framework and parameter values as JSON-compatible data, sorted by key."""
         leaves = {k: v.value for k, v in frameworks.leaves(self.framework).items()}
-        version = self.model_version
-        values = earlier_version(version).without_later(self.values) if version else self.values
+        values = earlier_versions.without_later(self.model_version, self.values)
         return {
             "framework": {"name": self.framework.name} | dict(sorted(leaves.items())),
             "parameters": dict(sorted(values.items())),

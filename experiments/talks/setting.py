@@ -34,7 +34,7 @@ from experiments.settings.plain_names import stored_settings
 from experiments.settings.scenario import read_patch, resolve
 from experiments.settings.what_ifs import refuse_what_ifs
 from experiments.versioning import earlier_versions
-from experiments.versioning.earlier_versions import earlier_version, version_defaults
+from experiments.versioning.earlier_versions import version_defaults, without_later
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study
@@ -100,8 +100,7 @@ class Setting:
     def canonical(self) -> dict[str, Any]:
         """Return all parameter values of the talks and their cease-fires as JSON-compatible data."""
         base = resolve(PLAN, self.scenario, self.settings)
-        version = self.model_version
-        own = earlier_version(version).without_later(self.values) if version else self.values
+        own = without_later(self.model_version, self.values)
         return {
             "framework": {"name": self.framework.name},
             "ceasefire": base.canonical(),

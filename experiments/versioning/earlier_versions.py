@@ -48,10 +48,6 @@ class EarlierVersion:
         """Return this version's defaults in place of the current ones."""
         return {key: self.later.get(key, self.defaults.get(key, now)) for key, now in defaults.items()}
 
-    def without_later(self, values: Mapping[str, Value]) -> dict[str, Value]:
-        """Return parameter values without the later parameters, except those that the user has changed."""
-        return {key: value for key, value in values.items() if self.later.get(key) != value}
-
     def attack_loss(self, base: Mapping[str, Value], changes: Mapping[str, Any], beside: float) -> Value:
         """Return Russia's loss in a major attack after changes to its level of incentive or to `BESIDE`."""
 
@@ -70,6 +66,23 @@ def earlier_version(number: int) -> EarlierVersion:
     """Read an earlier version of the model."""
     defaults = json.loads((FOLDER / f"{number}.json").read_text("utf-8"))["defaults"]
     return EarlierVersion(number, defaults, **read_toml(FOLDER / f"{number}.toml"))
+
+
+@cache
+def later_parameters(number: int) -> Mapping[str, Value]:
+    """Return the parameters that were added after a model version, with the values that give its behaviour."""
+    file = FOLDER / f"{number}.toml"
+    later: Mapping[str, Value] = read_toml(file)["later"] if file.is_file() else {}
+    return later
+
+
+def without_later(number: int | None, values: Mapping[str, Value]) -> dict[str, Value]:
+    """Return parameter values without those that a model version lacks, unless the user has changed them.
+
+    None stands for the current version, which lacks the parameters of rules that were added switched off.
+    """
+    later = later_parameters(number or identity.SEMANTICS)
+    return {key: value for key, value in values.items() if later.get(key) != value}
 
 
 def version_defaults(number: int | None, defaults: Mapping[str, Value]) -> dict[str, Value]:

@@ -10,7 +10,8 @@ from environment import tables
 from environment.formatting import typeset
 from environment.framework_text import clauses
 from environment.frameworks import leaves, load, shipped
-from environment.parameters import schema
+from environment.parameters import defaults, schema
+from experiments.versioning.earlier_versions import without_later
 
 STATUSES = ("stated", "inferred", "assumed")
 HEADINGS = {"entry": "Entry into force", "us": "United States", "binds": "Whom it binds"}
@@ -75,5 +76,5 @@ def coalition() -> dict[str, int]:
         "sectors": len(sectors),
         "line": round(sum(sector.length_km for sector in sectors)),
         "fitted": sum(spec.status == "fitted" for spec in schema().values()),
-        "parameters": len(schema()),
+        "parameters": len(without_later(None, defaults())),
     }

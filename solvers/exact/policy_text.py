@@ -9,6 +9,7 @@ from environment import tables
 from environment.formatting import listed
 from environment.parameters import level_names
 from environment.parties import ESCALATE, PERSIST, STOP
+from environment.triggers import MAJOR_ATTACK
 from solvers.exact.chain import HIGHEST
 from solvers.exact.policy_trace import (
     BELOW,
@@ -190,12 +191,12 @@ def _loopholes(solution: Solution, reader: PolicyReader, begun: Sequence[Violati
     material = solution.joint.sides[0].unit.material
     breaches = [s for s in begun if material(s.level)]
     for k, tier in enumerate(tiers):
-        if tier.trigger.value == "expanded" and expanded < RARE:
+        if tier.responds_from == MAJOR_ATTACK and expanded < RARE:
             sentences.append(
                 f"Loophole: stop short of a major attack (at most {level_name(reached)}); "
                 f"tier {k + 1} is then not triggered."
             )
-        elif breaches and tier.trigger.value != "expanded":
+        elif breaches and tier.responds_from < MAJOR_ATTACK:
             sentences.append(_answered(breaches, k, tier.opens_hours.value))
     below = sorted({s.level for s in begun if not material(s.level)})
     if below:

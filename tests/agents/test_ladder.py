@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 import random
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -65,6 +66,7 @@ class Case:
     success: float = 0.0
     defence: float = 0.0
     counts_from: int = 1
+    lowest: tuple[int, ...] = (0, 0, 0, 0)
 
 
 def by_rule(case: Case) -> np.ndarray:
@@ -82,6 +84,9 @@ def by_rule(case: Case) -> np.ndarray:
     for name in ("hours", "status", "cost", "denial"):
         plan[name][:tiers] = getattr(case, name)
     plan["belief"][:tiers] = np.reshape(case.belief, (tiers, 1))
+    plan["lowest_level"], plan["selective"] = case.lowest, any(case.lowest)
+    for k, lowest in enumerate(case.lowest):
+        plan["belief"][k, 1:lowest] = 0.0
     plan["local"][: len(case.local)] = case.local
     for k, row in enumerate(case.risk):
         plan["risk"][k, :6] = row
@@ -131,6 +136,8 @@ def by_formula(case: Case) -> list[float]:
 
     def called(k: int, level: int) -> bool:
         """Return whether tier k is called; a major-attack tier is not called after the collapse."""
+        if level < case.lowest[k]:
+            return False
         if case.triggers[k] != EXPANDED or level > 5:
             return True
         return level == 5 and case.hours[k] - case.clock + case.attack < case.success
@@ -157,14 +164,14 @@ def by_formula(case: Case) -> list[float]:
         """Return the value if tier k is delivered, including its cost and the risk of direct war."""
         return (1 - risk(k, level)) * after + risk(k, level) * case.war - case.cost[k]
 
-    def stop(j: int, known: int, delivered: frozenset[int]) -> float:
+    def stop(j: int, known: int, delivered: frozenset[int], level: int = 5) -> float:
         """Return the value of stopping at boundary j; tiers triggered by a confirmed breach still apply."""
         if not known:
             return 0.0
         return -sum(
             case.belief[k] * case.cost[k]
             for _, k in ends[j:]
-            if k is not None and case.triggers[k] == BREACH and k not in delivered
+            if k is not None and case.triggers[k] == BREACH and k not in delivered and called(k, level)
         )
 
     def value(j: int, level: int, known: int, delivered: frozenset[int]) -> float:
@@ -206,9 +213,13 @@ def by_formula(case: Case) -> list[float]:
         for after, chance in ((1, seen), (0, 1 - seen)):
             if chance > 0:
                 overdue = sorted(k for _, k in ends[:j] if k is not None) if after and not known else []
-                owed = sum(case.belief[k] * case.cost[k] for k in overdue if case.triggers[k] == BREACH)
+                owed = sum(
+                    case.belief[k] * case.cost[k]
+                    for k in overdue
+                    if case.triggers[k] == BREACH and called(k, level)
+                )
                 total += chance * on * confirmed_late(j, level, after, delivered, overdue)
-                total += chance * (1 - on) * (stop(j, after, delivered) - owed)
+                total += chance * (1 - on) * (stop(j, after, delivered, level) - owed)
         return total
 
     def confirmed_late(
@@ -224,11 +235,26 @@ def by_formula(case: Case) -> list[float]:
         with_it = struck(k, level, confirmed_late(j, level, known, delivered | {k}, others))
         return case.belief[k] * with_it + (1 - case.belief[k]) * without
 
+    def escalated(
+        then: Callable[..., float], j: int, onto: int, known: int, delivered: frozenset[int]
+    ) -> float:
+        """Return the value `then` at a higher level, after calling the overdue tiers that waited for that level."""
+        overdue = sorted(k for _, k in ends[:j] if known and k is not None and case.lowest[k] == min(onto, 5))
+
+        def after(waiting: list[int], came: frozenset[int]) -> float:
+            if not waiting:
+                return then(j, onto, known, came)
+            k, *others = waiting
+            with_it = struck(k, onto, after(others, came | {k}))
+            return case.belief[k] * with_it + (1 - case.belief[k]) * after(others, came)
+
+        return after(overdue, delivered)
+
     def worth(j: int, level: int, known: int, delivered: frozenset[int]) -> float:
-        best = max(stop(j, known, delivered), value(j, level, known, delivered))
+        best = max(stop(j, known, delivered, level), value(j, level, known, delivered))
         now, tier = ends[j - 1]
         if level < case.top and (tier is None or not known):  # it climbed before the tier fell due, if at all
-            best = max(best, value(j, above(level, now), known, delivered) - climb(level))
+            best = max(best, escalated(value, j, above(level, now), known, delivered) - climb(level))
         return best
 
     def falls_due(j: int, level: int, known: int, delivered: frozenset[int]) -> float:
@@ -243,10 +269,10 @@ def by_formula(case: Case) -> list[float]:
         """Return the value at boundary j; the violator may stop or escalate just before a tier is due."""
         if ends[j][1] is None or not known:
             return falls_due(j, level, known, delivered)
-        best = max(stop(j, known, delivered), falls_due(j, level, known, delivered))
+        best = max(stop(j, known, delivered, level), falls_due(j, level, known, delivered))
         if level < case.top:
             onto = above(level, ends[j][0])
-            best = max(best, falls_due(j, onto, known, delivered) - climb(level))
+            best = max(best, escalated(falls_due, j, onto, known, delivered) - climb(level))
         return best
 
     came = frozenset(k for k, s in enumerate(case.status) if s == DELIVERED)
@@ -306,6 +332,15 @@ RARE = (1369, 3245)
 def test_backward_induction_matches_the_recursive_formula(numbers):
     for number in numbers:
         case = random_case(random.Random(number))
+        np.testing.assert_allclose(by_rule(case), by_formula(case), rtol=1e-9, atol=1e-9, err_msg=str(case))
+
+
+def test_backward_induction_matches_the_recursive_formula_if_tiers_have_lowest_levels():
+    for number in range(400):
+        rng = random.Random(number)
+        case = random_case(rng)
+        lowest = [0 if trigger == EXPANDED else rng.choice((0, 2, 3, 3, 4, 5)) for trigger in case.triggers]
+        case = replace(case, lowest=(*lowest, 0, 0, 0, 0)[:4])
         np.testing.assert_allclose(by_rule(case), by_formula(case), rtol=1e-9, atol=1e-9, err_msg=str(case))
 
 

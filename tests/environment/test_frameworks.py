@@ -144,6 +144,7 @@ SWITCHES: list[tuple[dict[str, object], str, object, str]] = [
     ({}, "us.participates", False, "provides no intelligence or logistics"),
     ({}, "tier_1.trigger", "persist", "If hostilities persist, tier 1"),
     ({}, "tier_2.trigger", "expanded", "If the violation has become a major attack, tier 2"),
+    ({}, "tier_1.lowest_level", "3", "is confirmed and the violation is a deep strike or worse, tier 1"),
     ({}, "tier_2.opens_hours", 0, "tier 2 (Coalition forces) is due within 72 hours"),
     ({"tier_3.expected_hours": 72}, "tier_3.deadline_hours", 72, "is due at 72 hours (expected"),
     ({}, "tier_3.deadline_hours", 144, "opens at 72 hours and is due by 144 hours"),

@@ -21,7 +21,7 @@ from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
 from experiments.uncertainty.parameter_sets import calibrated_digest, replication_scenario
 from experiments.versioning import identity, model_record, probe
-from experiments.versioning.earlier_versions import earlier_version
+from experiments.versioning.earlier_versions import earlier_version, later_parameters
 from game.exercise.parts import Exercise
 from game.treaties import package_values, setting_of
 from page.exercise import Parts
@@ -38,7 +38,7 @@ pytestmark = pytest.mark.skipif(identity.SEMANTICS == 9, reason="version 9 is th
 
 def test_every_later_parameter_has_a_value_for_version_9():
     nine = earlier_version(9)
-    later = model_record.current_defaults().keys() - nine.defaults.keys()
+    later = {*model_record.current_defaults(), *later_parameters(identity.SEMANTICS)} - nine.defaults.keys()
     assert later == nine.later.keys(), "list them under [later] in experiments/model_versions/9.toml"
 
 

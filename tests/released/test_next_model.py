@@ -51,7 +51,8 @@ def make_next_release(into: Path) -> None:
     versions, posterior = copy_of(earlier_versions.FOLDER), draws()
     shutil.copy(POSTERIOR, versions / f"{NOW}.csv")
     order = [posterior.index(draw) for draw in ordered_draws()]
-    tables = "[later]\n[violators]\n[calibrated]\n[ranges]\n[scenarios]\n"
+    later = "".join(f'"{key}" = {value!r}\n' for key, value in earlier_versions.later_parameters(NOW).items())
+    tables = f"[later]\n{later}[violators]\n[calibrated]\n[ranges]\n[scenarios]\n"
     (versions / f"{NOW}.toml").write_text(
         f"first_set = {set_index(1, 0)}\norder = {order}\n{tables}", "utf-8"
     )

@@ -10,6 +10,7 @@ import shlex
 import sys
 import tempfile
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -17,18 +18,24 @@ from typing import Any, NamedTuple
 from environment import frameworks
 from environment.log import STANCES
 from environment.parameters import Spec, schema
+from environment.triggers import MAJOR_ATTACK, MILDEST
 from environment.what_ifs import GROUPS as RELIABILITIES
 from experiments.designs.toml_text import _key, toml_value
 from experiments.settings import scenario as scenarios
 from experiments.settings.scenario import Scenario, resolve
+from experiments.versioning.earlier_versions import later_parameters
 from tests.support.dice import Dice
-from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, text
+from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, shipped_values, text
 
 MEMBERS = 4
 """Configurations that share a scenario."""
-GROUPS, SINGLES, POLICIES, WHAT_IFS = 1, 2, 38, 39  # what an address is for
+GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES = 1, 2, 38, 39, 40  # what an address is for
 OF_POLICY = ("doctrine.", "conduct.", "scale.")
 """Key prefixes of the settings that only some scenarios get, because a doctrine overrides the states' own rule."""
+LATER = tuple(later_parameters(10))
+"""The parameters of rules that came after model version 10. They have dice of their own."""
+FIRST_WITH_LATER = 230
+"""The first scenario that can have later rules. Earlier ones have stored fingerprints or expose planted faults."""
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -106,6 +113,33 @@ PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     }),
 }  # fmt: skip
 """Groups of settings that provoke rare events: each has a probability and candidate values by key."""
+PROVOKING: dict[str, tuple[Any, ...]] = {
+    "script.level": (2, 3, 5, 5),
+    "script.window_hours": (1.0,),
+    "halting.by_ukraine": (0.0, 0.005),
+    "endings.collapse_hours": (48.0, 120.0),
+    "endings.review_days": (2.0, 5.0),
+    "abrogation.war_value": (-1.0, 1000.0),
+    "response.preagreed_mean_hours": (2.0, 100.0, 100.0),
+    "beliefs.waits_hours": (6.0, 48.0),
+    "beliefs.waits_in_war_hours": (96.0, 720.0),
+    "doctrine.broken_penalty": (0.5, 1.0),
+}
+"""Candidate values by key under which the later rules come into play."""
+LATE_FOR_COLLAPSE: dict[str, Any] = {
+    "script.level": 5,
+    "script.window_hours": 1.0,
+    "rules.russia": "persist",
+    "halting.by_ukraine": 0.0,
+    "measures.denial": 0.0,
+    "halting.protected_hours": 0.0,
+    "endings.collapse_hours": 80.0,
+    "endings.review_days": 30.0,
+    "response.preagreed_mean_hours": 100.0,
+    "beliefs.waits_hours": 48.0,
+    "beliefs.waits_in_war_hours": 720.0,
+}
+"""Settings under which forces are still on their way when an attack ends the cease-fire."""
 FLEETING: dict[str, Any] = {
     "script.level": 5, "script.window_hours": 1.0, "halting.by_ukraine": 0.0, "endings.collapse_hours": 1.0,
     "halting.protected_hours": 0.0, "rules.russia": "persist",
@@ -162,6 +196,7 @@ def _group(index: int) -> _Group:
             key not in held
             and key != "scenario.days"
             and not key.startswith(OF_POLICY)
+            and key not in LATER
             and dice.chance(share)
         ):
             settings[key] = _setting(dice, spec)
@@ -171,6 +206,9 @@ def _group(index: int) -> _Group:
     scenario = dice.pick(["baseline", "baseline", "baseline", "certain", "minsk", "reduced"])
     framework, clauses = _framework(dice, index, settings, share)
     settings |= _policy(index) | _what_ifs(index, days)
+    if index >= FIRST_WITH_LATER and index % 4 == 0:
+        later = _later_rules(index, shipped_values(framework) if clauses is None else clauses)
+        settings |= later | (FLEETING if FLEETING.items() <= settings.items() else {})
     return _Group(framework, clauses, scenario, settings, days, profiles)
 
 
@@ -179,8 +217,25 @@ def _policy(index: int) -> dict[str, Any]:
     if index % 5 != 3:
         return {}
     dice = Dice(POLICIES, index)
-    specs = (spec for key, spec in schema().items() if key.startswith(OF_POLICY))
+    specs = (spec for key, spec in schema().items() if key.startswith(OF_POLICY) and key not in LATER)
     return {spec.key: _setting(dice, spec) for spec in specs if dice.chance(0.7)}
+
+
+def _later_rules(index: int, clauses: Mapping[str, Any]) -> dict[str, Any]:
+    """Return settings of the later rules, lowest levels for some tiers, and often a promise that is broken."""
+    dice = Dice(LATER_RULES, index)
+    found = {
+        key: _setting(dice, replace(schema()[key], low=None)) for key in LATER
+    }  # not only their value when off
+    for tier in frameworks.TIER_KEYS:
+        if f"{tier}.trigger" in clauses and dice.chance(0.8 if tier == "tier_4" else 0.5):
+            found[f"framework.{tier}.lowest_level"] = dice.whole(MILDEST, MAJOR_ATTACK)
+    if dice.chance(0.6):
+        found |= {key: dice.pick(values) for key, values in PROVOKING.items()}
+        for kind in ("lesser", "major"):
+            found[f"doctrine.{kind}"] = dice.pick(["support", "force"])
+            found[f"conduct.{kind}"] = dice.pick(["each", "decline", "support"])
+    return found | (LATE_FOR_COLLAPSE if index % 16 == 0 else {})
 
 
 def _what_ifs(index: int, days: float) -> dict[str, Any]:

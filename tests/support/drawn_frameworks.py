@@ -64,7 +64,7 @@ def generated(dice: Dice, share: float) -> Clauses:
     clauses["binds"] = dice.pick([["Russia"], ["Russia", "Ukraine"], ["Ukraine", "Russia"]])
     for tier in TIER_KEYS[:size]:
         for key in frameworks.schema():
-            if key.startswith(tier + "."):
+            if key.startswith(tier + ".") and not key.endswith(".lowest_level"):  # `configurations` adds some
                 clauses[key] = _value(dice, key, clauses)
     _spread_hours(dice, clauses, TIER_KEYS[:size])
     return repaired(dice, clauses)

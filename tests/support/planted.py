@@ -284,6 +284,14 @@ EXPECTATIONS = (
     Fault("Russia expects no self-defence", "agents.weighing:look_ahead", "leader.defence", "0.0"),
     Fault("Russia expects no second call", "agents.weighing:foresee_tiers", "leader.asks_again", "False"),
     Fault("Russia expects single incidents to count", "agents.weighing:look_ahead", "seen.counts", "True"),
+    Fault("a tier opens below its lowest level", "environment.events.cases:_open_due_tiers",
+          "world.k_lowest_level[k]", "0"),
+    Fault("Russia ignores a lowest level", "agents.weighing:foresee_tiers", "leader.lowest_level[k]", "0"),
+    Fault("a war has the short wait", "environment.events.aftermath:_arrived",
+          "world.k_allowed_in_war", "world.k_allowed"),
+    Fault("forces on their way turn back", "environment.events.aftermath:respond_to_war",
+          "world.late_help_counts", "False"),
+    Fault("a refusal is never seen", "environment.events.responses:_fail", "sees_shortfall(state, case, k)", "pass"),
 )
 # fmt: on
 

@@ -494,10 +494,9 @@ class Briefing:
         """Return each combat measure with the lowest level of violation against which it may open fire."""
         spectrum, levels = load_measures(), dict[str, int]()
         for tier in self.framework.tiers:
-            least = max(LEVELS) if tier.trigger.value == "expanded" else 1
             for name in tier.measures.Russia.value:
                 if spectrum[name].kinetic.value:
-                    level = max(least, int(self.scenario.values[f"measures.{name}.engages"]))
+                    level = max(tier.responds_from, int(self.scenario.values[f"measures.{name}.engages"]))
                     levels[spectrum[name].words] = min(level, levels.get(spectrum[name].words, level))
         return levels
 

@@ -47,7 +47,7 @@ ELSEWHERE = (
     "environment.rules.talks.",
 )
 """Prefixes of the functions that the random configurations do not call."""
-COVERING = (0, 4, 8, 12, 13, 16, 27, 28, 37, 38, 40, 44, 53, 746, 854)
+COVERING = (0, 4, 8, 12, 13, 16, 27, 28, 37, 38, 40, 44, 53, 746, 854, 944, 1041, 1089)
 """Configurations that together call every other compiled function. Add one if a new function is not reached."""
 
 
@@ -88,6 +88,7 @@ EXPECTED = (
     "tests/environment/test_complying_side.py",
     "tests/agents/test_memory.py",
     "tests/agents/test_doctrine.py::test_russia_learns_from_a_bluff_and_from_a_promise_kept",
+    "tests/agents/test_late_help.py::test_forces_that_are_on_their_way_at_a_collapse_join_the_war",
     "tests/experiments/settings/test_what_ifs.py::test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run",
 )
 """Tests with hand-written expectations for the events of a case, the end of a term and the US stance."""
@@ -138,7 +139,7 @@ def test_every_event_handler_runs_in_a_test_with_hand_written_expectations(proto
         "no:cacheprovider",
         *EXPECTED,
         "-k",
-        f"{protocol} or lapse or stance or complying or bluff",
+        f"{protocol} or lapse or stance or complying or bluff or on_their_way",
     )
     unreached = json.loads(run_plainly("-m", "tests.support.functions_reached", *words))
     exempt = ("environment.rules.", "environment.loop.read_status")
