@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from concurrent.futures import Future
 from dataclasses import replace
 from typing import Any
 
@@ -80,8 +81,38 @@ def changed_study(
     return changed, tried
 
 
-def run_changes(results: Results, changed: tuple[Study, list[Any]], execution: Execution) -> ChangeResults:
-    """Simulate the changes that `changed_study` returned into ``changed/``, and compare them with `results`."""
+def run_with_changes(
+    job: Sweep,
+    changed: tuple[Study, list[Any]],
+    execution: Execution,
+    on_answer: Callable[[ChangeResults], object],
+) -> ChangeResults:
+    """Run a comparison and its changes, and call `on_answer` before the runs and figures that the answer does not need.
+
+    The comparison is finished even if the changes fail.
+    """
+    what_if = Future[ChangeResults]()
+
+    def simulate(before: Results) -> None:
+        try:
+            what_if.set_result(run_changes(before, changed, execution, on_answer))
+        except Exception as error:  # noqa: BLE001 - raised below
+            what_if.set_exception(error)
+
+    results = job.run(simulate, pause=True)
+    return replace(what_if.result(), results=results)
+
+
+def run_changes(
+    results: Results,
+    changed: tuple[Study, list[Any]],
+    execution: Execution,
+    on_answer: Callable[[ChangeResults], object] = lambda what_if: None,
+) -> ChangeResults:
+    """Simulate the changes that `changed_study` returned into ``changed/``, and compare them with `results`.
+
+    Runs that a change cannot affect are copied from `results`. `on_answer` is called before any table is written.
+    """
     study, tried = changed
     folder = results.source.folder
     study = (
@@ -90,13 +121,18 @@ def run_changes(results: Results, changed: tuple[Study, list[Any]], execution: E
         else study
     )
     inside = replace(execution, out=folder / CHANGED)
+
+    def answer(after: Results) -> None:
+        if not after.failed:
+            on_answer(ChangeResults(results, after.table, tried))
+
     try:
-        after = Sweep(study, inside).run(figures=False)
+        after = Sweep(study, inside, reuse=folder).run(answer, figures=False, pause=True)
     except BadInput as fault:
         if fault.where != "--resume":
             raise
         notice(f"{folder / CHANGED} held another what-if, which is now in {quarantine(folder, CHANGED)}")
-        after = Sweep(study, inside).run(figures=False)
+        after = Sweep(study, inside, reuse=folder).run(answer, figures=False, pause=True)
     if after.failed:
         raise RunFailed(
             f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"

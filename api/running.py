@@ -127,6 +127,8 @@ class Sweep:
     ----------
     limited
         As for `continue_study`.
+    reuse
+        Another results folder. Runs that it holds are copied instead of simulated.
 
     Raises
     ------
@@ -134,7 +136,9 @@ class Sweep:
         If the study, the engine or the folder cannot be used.
     """
 
-    def __init__(self, study: Study, execution: Execution, limited: bool = True) -> None:
+    def __init__(
+        self, study: Study, execution: Execution, limited: bool = True, reuse: Path | None = None
+    ) -> None:
         from experiments.engines import DEFAULT_ENGINE, ENGINES, engine_path, refuse_custom
         from experiments.running.progress import MANY, say
         from experiments.running.warmup import is_compiled
@@ -146,7 +150,7 @@ class Sweep:
             raise BadInput(
                 "--engine", self._engine, " or ".join(ENGINES), nearest=nearest(self._engine, ENGINES)
             )
-        self._resume = execution.resume or execution.recheck
+        self._resume, self._reuse = execution.resume or execution.recheck, reuse
         self.folder = results_folder(execution.out, study, self._resume)  # before anything is loaded
         if study.size() >= MANY and execution.progress:
             each = f"{'at most ' if study.precision else ''}{study.runs:,} paired runs each"
@@ -191,6 +195,7 @@ class Sweep:
             cluster=how.cluster,
             recheck=how.recheck,
             design=self.design,
+            reuse=self._reuse,
             **more,
         )
 
@@ -202,7 +207,10 @@ class Sweep:
             self._load_ahead()
 
     def run(
-        self, on_answer: Callable[[Results], object] = lambda results: None, figures: bool = True
+        self,
+        on_answer: Callable[[Results], object] = lambda results: None,
+        figures: bool = True,
+        pause: bool = False,
     ) -> Results:
         """Run a study over a grid, write its tables and figures, and return its results.
 
@@ -212,6 +220,8 @@ class Sweep:
             Called once, as soon as the runs behind the answer are stored. Other runs may still be going on.
         figures
             Whether to draw the figures.
+        pause
+            Whether the other runs and the tables wait until `on_answer` has returned.
         """
         self._warm()  # the imports below take a second, in which the workers load their libraries
         from analysis.estimation.stopping_rule import PrecisionRule
@@ -235,7 +245,10 @@ class Sweep:
             drafts.append(whole)
 
         self.simulate(
-            stop=PrecisionRule(self.study) if self.study.precision else None, first=begin, finish=finish
+            stop=PrecisionRule(self.study) if self.study.precision else None,
+            first=begin,
+            finish=finish,
+            pause=pause,
         )
         return drafts[-1].results
 

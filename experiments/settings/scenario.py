@@ -30,7 +30,7 @@ from environment.spellings import one_value_each
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments.settings import what_ifs
-from experiments.settings.keys import nearest_key, patched, refuse_two_names
+from experiments.settings.keys import nearest_key, patched, refuse_two_names, rule_file
 from experiments.settings.plain_names import INCENTIVE, VIOLATOR, stored_framework, stored_settings
 from experiments.settings.ranges import SCORES, ranges_in, refuse_misspelt_ranges, refuse_ranges, with_values
 from experiments.versioning import earlier_versions
@@ -360,6 +360,20 @@ def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
     return replace(
         scenario, framework=framework, values=what_ifs.for_baseline(_without_arm(scenario.values)) | usual
     )
+
+
+def with_usual_responses(ukraine_alone: Scenario) -> Scenario:
+    """Return a Ukraine-alone scenario with the defaults for how partners respond, which gives the same runs.
+
+    The scenario is returned unchanged if it binds Ukraine, whose own violations the partners still answer, or if it has
+    a party from a user's file, which may read any parameter.
+    """
+    if "Ukraine" in ukraine_alone.framework.binds.value or any(map(rule_file, ukraine_alone.values.values())):
+        return ukraine_alone
+    every = version_defaults(ukraine_alone.model_version, defaults())
+    # war.per_exchange stays, because a framework can give Ukraine a measure that risks direct war.
+    usual = {key: x for key, x in every.items() if key.startswith(OF_RESPONSES) and key != "war.per_exchange"}
+    return replace(ukraine_alone, values={**ukraine_alone.values, **usual})
 
 
 def settings_without_partners(

@@ -1,0 +1,159 @@
+"""A what-if copies the runs that its change cannot affect, and answers before the runs that it does not need."""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import nullcontext
+from dataclasses import replace
+
+import numpy as np
+import pytest
+
+from analysis.answers.changes import ChangeResults
+from api.changes import changed_study, run_with_changes
+from api.running import Execution, Sweep, configured
+from environment.errors import RunFailed
+from experiments.compiled import simulate_many
+from experiments.designs.study import override
+from experiments.running.shards import run_shard
+from experiments.settings.scenario import OF_RESPONSES, with_usual_responses, without_partners
+from experiments.storage.checksums import read_ledger
+from experiments.storage.integrity import inspect_folder, inspect_with_changes
+from experiments.sweep import compare_study, run_sweep
+from tests.support.configurations import MEMBERS, configuration, scenario_of
+
+RUNS = 8
+STUDY = configured(compare_study(["multi-tier"]), runs=RUNS, days=20)
+SLOWER = {"response.preagreed_mean_hours": 36}
+
+
+class CountingPool:
+    """An in-process pool that counts the simulated runs by folder and arm, and can fail at one shard."""
+
+    def __init__(self):
+        self.runs, self.fails_at, self.error = Counter(), None, KeyboardInterrupt
+
+    def room(self):
+        return 1
+
+    def simulated(self, task, show):
+        place = "changed" if task.folder.endswith("changed") else "main", task.name[7:-9]
+        if place == self.fails_at:
+            raise self.error
+
+        def count(news):
+            if news[0] == "on" and news[1][1]:
+                self.runs[place] += news[1][1]
+
+        return run_shard(task, report=count)
+
+    def arms(self, folder):
+        return {arm: runs for (own, arm), runs in self.runs.items() if own == folder}
+
+
+@pytest.fixture
+def pool(monkeypatch):
+    pool = CountingPool()
+    monkeypatch.setattr("experiments.running.runner.Workers", lambda *_, size: nullcontext(pool))
+    monkeypatch.setattr("experiments.running.workers.load_ahead", lambda engine: False)
+    return pool
+
+
+def checksums(folder):
+    return {name: entry for name, entry in read_ledger(folder).items() if name != "provenance.json"}
+
+
+def what_if(folder, on_answer=lambda answer: None, resume=False):
+    execution = Execution(folder, resume=resume, progress=False)
+    return run_with_changes(
+        Sweep(STUDY, execution), changed_study(STUDY, SLOWER, False), execution, on_answer
+    )
+
+
+@pytest.mark.parametrize(
+    ("changes", "simulated"),
+    [
+        ({"settings": SLOWER}, {"full": RUNS}),
+        (
+            {"settings": {"reliability": 0.9}, "runs": RUNS + 3},
+            {"full": RUNS + 3, "observe-only": 3, "ukraine-acts": 3},
+        ),
+        ({"settings": {"response.local_mean_hours": 30}}, {"full": RUNS, "ukraine-acts": RUNS}),
+        (
+            {"settings": {"verification.delay_hours": 3}},
+            {"full": RUNS, "observe-only": RUNS, "ukraine-acts": RUNS},
+        ),
+        ({"seed": 2}, {"full": RUNS, "observe-only": RUNS, "ukraine-acts": RUNS}),
+    ],
+)
+def test_only_affected_runs_are_simulated_and_the_files_are_the_same(pool, tmp_path, changes, simulated):
+    before = override(STUDY, "test", violators=())
+    after, source = (
+        override(before, "test", **changes),
+        run_sweep(before, tmp_path / "before", progress=False),
+    )
+    reused = run_sweep(after, tmp_path / "changed", progress=False, reuse=source)
+    assert pool.arms("changed") == simulated
+    assert checksums(reused) == checksums(run_sweep(after, tmp_path / "afresh", progress=False))
+
+
+def test_damaged_runs_and_those_of_other_source_code_are_not_reused(pool, tmp_path, monkeypatch):
+    study = override(STUDY, "test", violators=())
+    source = run_sweep(study, tmp_path / "before", progress=False)
+    next((source / "baselines").iterdir()).write_bytes(b"damaged")
+    run_sweep(study, tmp_path / "changed", progress=False, reuse=source)
+    assert pool.arms("changed") == {"ukraine-acts": RUNS}
+    monkeypatch.setattr("environment.compiler.kernel.loop_digest", lambda: "another")
+    run_sweep(study, tmp_path / "code" / "changed", progress=False, reuse=source)
+    assert pool.arms("changed")["full"] == RUNS
+
+
+@pytest.mark.parametrize("group", [0, 1, 2, 11, 45])  # in the last two, the framework also binds Ukraine
+def test_ukraine_alone_has_the_same_runs_with_the_usual_responses_of_partners(group):
+    usual = without_partners(scenario_of(configuration(MEMBERS * group)))
+    other = {key: value / 2 + 0.1 for key, value in usual.values.items() if key.startswith(OF_RESPONSES)}
+    changed = replace(usual, values={**usual.values, **other})
+    np.testing.assert_equal(
+        *(simulate_many(each, 1, range(4)) for each in (changed, with_usual_responses(changed)))
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_the_answer_comes_before_other_incentives_tables_and_figures(pool, tmp_path):
+    seen = []
+
+    def note(answer):
+        files = [*read_ledger(tmp_path), *read_ledger(tmp_path / "changed")]
+        seen.append(
+            (str(answer), pool.runs.total(), [name for name in files if name.endswith(("csv", "svg"))])
+        )
+
+    final = what_if(tmp_path, note)
+    assert seen == [(str(final), 4 * RUNS, [])]
+    assert pool.runs.total() == 8 * RUNS and inspect_with_changes(tmp_path).complete
+    assert str(ChangeResults.load(tmp_path)) == str(final)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("place", [("main", "full"), ("changed", "ukraine-acts"), ("main", "full-strongly")])
+def test_an_interrupted_what_if_resumes(pool, tmp_path, place):
+    pool.fails_at = place
+    with pytest.raises(KeyboardInterrupt):
+        what_if(tmp_path / "interrupted")
+    pool.fails_at, answers = None, []
+    what_if(tmp_path / "interrupted", answers.append, resume=True)
+    assert pool.runs.total() == 8 * RUNS
+    assert [*map(str, answers)] == [str(what_if(tmp_path / "whole"))]
+    for name in ("", "changed"):
+        assert checksums(tmp_path / "interrupted" / name) == checksums(tmp_path / "whole" / name)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_the_comparison_is_finished_even_if_the_changed_runs_fail(pool, tmp_path):
+    pool.fails_at, pool.error = ("changed", "full"), RunFailed("no worker")
+    with pytest.raises(RunFailed, match="no worker"):
+        what_if(tmp_path)
+    assert inspect_folder(tmp_path).complete
