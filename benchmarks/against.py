@@ -57,10 +57,14 @@ PARTS = {
 
 @dataclass(frozen=True)
 class Watched:
-    """A process's first line of output, the seconds until that line and until it ended, and its peak memory."""
+    """A process's first line of output, the seconds until that line and until it ended, and its peak memory.
+
+    `first_cpu` is the processor time of the process and its children until the first line; 0 if it had ended by then.
+    """
 
     line: str
     first: float
+    first_cpu: float
     whole: float
     peak_mb: float
 
@@ -83,9 +87,9 @@ def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
     """Run Python in a checkout until it ends, and return its timings and peak memory."""
     start, peak = time.perf_counter(), 0.0
 
-    def listen(output: IO[str] | None) -> tuple[str, float]:
+    def listen(output: IO[str] | None) -> tuple[str, float, float]:
         assert output is not None
-        first = output.readline(), time.perf_counter() - start
+        first = output.readline(), time.perf_counter() - start, _processor_seconds(process.pid)
         output.read()
         return first
 
@@ -104,6 +108,18 @@ def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
             errors.seek(0)
             raise SystemExit(f"{' '.join(words)} failed in {folder}:\n{errors.read()}")
         return Watched(*heard.result(), whole, peak)
+
+
+def _processor_seconds(pid: int) -> float:
+    """Return the processor time that a process and its children have used so far; 0 if it has ended."""
+    total = 0.0
+    with suppress(psutil.Error):
+        parent = psutil.Process(pid)
+        for each in (parent, *parent.children(recursive=True)):
+            with suppress(psutil.NoSuchProcess):
+                used = each.cpu_times()
+                total += used.user + used.system + used.children_user + used.children_system
+    return total
 
 
 def _megabytes(pid: int) -> float:
@@ -200,6 +216,12 @@ def in_turn(measure: Callable[[Checkout], Figures], both: Sequence[Checkout], ro
     return found
 
 
+def print_ratio(name: str, figure: Figures) -> None:
+    """Print one of the figures that `in_turn` returns."""
+    line = "{ratio:.2f} ({least:.2f} to {most:.2f}): {this:.4g} here, {other:.4g} there"
+    print(f"{name:24}", line.format(**figure), flush=True)
+
+
 def benchmark(
     other: str, parts: Sequence[str] = (), rounds: int = ROUNDS, runs: int | None = None
 ) -> Figures:
@@ -220,8 +242,7 @@ def benchmark(
             for name, figure in in_turn(measure, both, turns).items():
                 if name in wanted:
                     found[name] = figure
-                    line = "{ratio:.2f} ({least:.2f} to {most:.2f}): {this:.4g} here, {other:.4g} there"
-                    print(f"{name:24}", line.format(**figure), flush=True)
+                    print_ratio(name, figure)
     return finish(found)
 
 

@@ -15,7 +15,7 @@ from contextlib import ExitStack
 from dataclasses import replace
 from pathlib import Path
 
-from benchmarks.against import Checkout, Watched, checked_out, in_turn, usual_cache, watch
+from benchmarks.against import Checkout, Watched, checked_out, in_turn, print_ratio, usual_cache, watch
 from benchmarks.common import Figures, finish, say_machine
 from environment.sources import ROOT
 
@@ -174,8 +174,7 @@ def benchmark(
         for part in parts:
             for name, figure in in_turn(PARTS[part], both, rounds).items():
                 found[name] = figure
-                line = "{ratio:.2f} ({least:.2f} to {most:.2f}): {this:.4g} here, {other:.4g} there"
-                print(f"{name:24}", line.format(**figure), flush=True)
+                print_ratio(name, figure)
         if "compare" in parts:
             found["contribution_error"] = error = contribution_error(both[0])
             print(f"{'contribution_error':24} {error:.2f} percentage points here")

@@ -294,6 +294,28 @@ def test_time_per_stored_run_includes_processes_that_outlive_the_command(tmp_pat
         assert library.sweep(library.Checkout(tmp_path, tmp_path, None, ending))["stored_run_ms"] >= 1.8
 
 
+ANSWERS_HALF_WAY = """
+import subprocess, sys
+BUSY = [sys.executable, "-c", "import time\\nwhile time.process_time() < 0.4: pass"]
+subprocess.run(BUSY)
+print("answer")
+subprocess.run(BUSY)
+"""
+"""A mock command whose children use as much processor time before its answer as after it."""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux reports the time of children that have ended")
+def test_the_time_until_an_answer_is_compared_with_the_whole_command(tmp_path, monkeypatch, capsys):
+    pytest.importorskip("psutil")
+    from benchmarks import answers
+
+    (tmp_path / "ceasefire.py").write_text(ANSWERS_HALF_WAY, "utf-8")
+    monkeypatch.setattr(answers, "ROOT", tmp_path)
+    answers.main([str(tmp_path), "--only", "what-if", "--rounds", "1"])
+    assert 0.4 < last_line(capsys.readouterr().out)["what_if_seconds"]["ratio"] < 0.8
+
+
 @pytest.mark.slow
 def test_the_set_up_of_parameter_sets_is_measured_in_runs(capsys):
     pytest.importorskip("psutil")
