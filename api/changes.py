@@ -60,7 +60,7 @@ def changed_study(
         named[str(number)] = overridden(
             {key: x for key, x in study.settings.items() if key not in replaced}, own
         )
-    fields = study.model_dump(exclude={"precision"}, exclude_none=True, mode="json")
+    fields = study.model_dump(exclude={"precision", "incentive_runs"}, exclude_none=True, mode="json")
     fields |= {"violators": [], "arms": ["full"]}
     fields |= {"settings": named["0"]} if changes else {"named": {CHANGE: named}, "settings": {}}
     fields["runs"] = min(study.runs, SCREENING_RUNS) if assumptions else study.runs

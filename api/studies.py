@@ -177,6 +177,7 @@ def replaced_fields(study: study_model.Study, changes: Mapping[str, Any]) -> dic
         fields["settings"].pop(horizon_key(study), None)
     if "runs" in changes:
         fields.pop("precision", None)
+        fields.pop("incentive_runs", None)
     return {name: value for name, value in (fields | dict(changes)).items() if value is not None}
 
 

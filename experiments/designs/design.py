@@ -185,13 +185,19 @@ class Design:
         groups = sorted(self.groups, key=lambda group: group.arm not in OWN_ARMS)
         for bounds in round_bounds(self.study):
             if self.study.precision is None:
-                yield (
-                    Shard(group, group.first + first, count)
-                    for group in groups
-                    for first, count in pieces(*bounds)
-                )
+                yield (shard for group in groups for shard in self._shards_of(group, *bounds))
             else:
-                yield (Shard(group, *piece) for piece in pieces(*bounds) for group in groups)
+                yield (
+                    shard
+                    for first, count in pieces(*bounds)
+                    for group in groups
+                    for shard in self._shards_of(group, first, first + count)
+                )
+
+    def _shards_of(self, group: Group, first: int, last: int) -> list[Shard]:
+        """Return a group's shards for a half-open range of replications, as far as its arm has them."""
+        last = min(last, runs_of_arm(self.study, group.arm))
+        return [Shard(group, group.first + start, count) for start, count in pieces(first, last)]
 
     def shards(self) -> Iterator[Shard]:
         """Iterate over the shards of all rounds, in the order in which they are run."""
@@ -199,7 +205,12 @@ class Design:
 
     def size(self) -> int:
         """Return the total number of runs, which is an upper bound if the study has a target precision."""
-        return len(self.groups) * self.study.runs
+        return sum(runs_of_arm(self.study, group.arm) for group in self.groups)
+
+
+def runs_of_arm(study: Study, arm: str) -> int:
+    """Return the number of replications of an arm at one design point."""
+    return study.runs if arm in OWN_ARMS else study.further_runs()
 
 
 def shard_name(group: int, arm: str, first: int) -> str:

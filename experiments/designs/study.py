@@ -174,7 +174,8 @@ def override(study: Study, where: str, **changes: Any) -> Study:
     where
         Where the changes came from, for the message, e.g. ``command line``.
     changes
-        New values by field name; None keeps a field. Giving ``runs`` or ``sample`` removes the target precision.
+        New values by field name; None keeps a field. Giving ``runs`` or ``sample`` removes the target precision,
+        and ``runs`` applies to every arm.
     """
     fields = {key: value for key, value in changes.items() if value is not None}
     given, horizon = flatten(plain_settings(fields.get("settings"))), horizon_key(study)
@@ -188,6 +189,8 @@ def override(study: Study, where: str, **changes: Any) -> Study:
         own["sample"]["keys"] = with_ranges_of(version, study.sample.keys)
     if {"runs", "sample"} & fields.keys():
         own.pop("precision", None)
+    if "runs" in fields:
+        own.pop("incentive_runs", None)
     return parse_study({**own, **fields}, where)
 
 

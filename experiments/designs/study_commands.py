@@ -20,13 +20,14 @@ def sweep_again(study: Study) -> str:
     if study.name not in shipped_studies():
         return FROM_FILE
     shipped = load_study(study.name)
-    changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "runs": study.runs}
+    changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision}
+    changes["runs"] = None if study.incentive_runs else study.runs
     changes["violators"] = study.violators  # additional incentives do not affect the other runs
     changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
     more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}
     if override(shipped, "shipped study", **changes, settings=more) != study:
         return FROM_FILE
-    words = ["ceasefire", "sweep", study.name, "--runs", str(study.runs), "--seed", str(study.seed)]
+    words = ["ceasefire", "sweep", study.name, *_runs_option(study), "--seed", str(study.seed)]
     words += ["--precision", f"{study.precision:g}"] if study.precision else []
     words += ["--days", repr(study.days).removesuffix(".0")] if study.days != shipped.days else []
     words += ["--fixed-parameters"] if study.fixed_parameters != shipped.fixed_parameters else []
@@ -38,12 +39,13 @@ def compare_again(study: Study, *more: str) -> str:
     if tuple(study.parameters) != ("framework",):
         return sweep_again(study)
     names = study.parameters["framework"]
-    free = {"runs", "seed", "days", "precision", "fixed_parameters", "arms", "files", "violators"}
+    free = {"seed", "days", "precision", "fixed_parameters", "arms", "files", "violators"}
+    free |= set() if study.incentive_runs else {"runs", "incentive_runs"}
     if compare_study(names, study.settings, study.scenario).model_dump(exclude=free) != study.model_dump(
         exclude=free
     ):
         return sweep_again(study)
-    words = ["ceasefire", "compare", *names, "--runs", str(study.runs), "--seed", str(study.seed)]
+    words = ["ceasefire", "compare", *names, *_runs_option(study), "--seed", str(study.seed)]
     if study.scenario != "baseline":
         words += ["--scenario", study.scenario]
     if study.precision:
@@ -55,6 +57,11 @@ def compare_again(study: Study, *more: str) -> str:
     if study.arms == NESTED:
         words.append("--split")
     return shell_join([*words, *as_options("--set", study.settings), *more])
+
+
+def _runs_option(study: Study) -> list[str]:
+    """Return the option that gives a study's runs; none if it limits the other incentives, which ``--runs`` undoes."""
+    return [] if study.incentive_runs else ["--runs", str(study.runs)]
 
 
 def without_folders(command: str, study: Study) -> str:

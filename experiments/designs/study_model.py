@@ -35,7 +35,13 @@ LITERALS = (
     "latin-hypercube", "sobol", "morris", "posterior", "gains", "losses", ASSUMPTIONS, *VIOLATORS,
 )  # fmt: skip
 
-NUMBERS: dict[str, type] = {"days": float, "runs": int, "seed": int, "precision": float}
+NUMBERS: dict[str, type] = {
+    "days": float,
+    "runs": int,
+    "incentive_runs": int,
+    "seed": int,
+    "precision": float,
+}
 
 type Value = bool | int | float | str
 type Comparison = Literal["same-monitoring", "shared", "observe-only"]
@@ -132,6 +138,8 @@ class Study(_Strict):
     violators
         Additional incentives to attack at which the full framework and monitoring only are run. Their results appear in
         `headline.csv`; all other effects use the scenario's own incentive.
+    incentive_runs
+        Upper limit on the replications of the `violators`. By default they have as many as the other arms.
     """
 
     name: Name = "study"
@@ -150,6 +158,7 @@ class Study(_Strict):
     comparison: Comparison = "same-monitoring"
     framework_settings: tuple[Text, ...] = FRAMEWORK_SETTINGS
     violators: tuple[Violator, ...] = ()
+    incentive_runs: Annotated[int, Field(strict=True, ge=1, le=MOST_RUNS)] | None = None
     settings: dict[str, Setting] = {}
     parameters: dict[str, Values] = {}
     points: tuple[dict[str, Scalar], ...] = ()
@@ -249,6 +258,10 @@ class Study(_Strict):
     def further_violators(self) -> tuple[str, ...]:
         """Return the additional incentives to run; none if the study samples, sets the incentive or has ranges."""
         return () if self.sample or self.sets_violator() or self.ranges() else self.violators
+
+    def further_runs(self) -> int:
+        """Return the number of replications per design point for each additional incentive."""
+        return min(self.runs, self.incentive_runs or self.runs)
 
     def size(self) -> int:
         """Return the number of design points."""

@@ -23,6 +23,7 @@ ALLOWED = {
     "question": "a text in quotes, up to 4,000 characters",
     "days": "a number above 0 and up to 36,525 (d)",
     "runs": f"a whole number from 1 to {MOST_RUNS:,}",
+    "incentive_runs": f"a whole number from 1 to {MOST_RUNS:,}",
     "seed": "a whole number from 0 to 2**64 - 1",
     "precision": "a number above 0 and up to 10",
 }

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, CeasefireError
-from experiments.designs.design import pieces, round_bounds, shard_name
+from experiments.designs.design import pieces, round_bounds, runs_of_arm, shard_name
 from experiments.designs.study import Study, stored_study
 from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
 from experiments.running.progress import if_long
@@ -282,4 +282,5 @@ def _expected(study: Study, provenance: Mapping[str, Any]) -> Iterator[set[str]]
             run_file(shard_name(group["group"], group["arm"], group.get("first", 0) + first))
             for group in provenance["scenarios"]
             for first, _ in pieces(*bounds)
+            if first < runs_of_arm(study, group["arm"])
         }

@@ -123,7 +123,7 @@ def _is_part(stored: Mapping[str, Any], requested: Mapping[str, Any]) -> bool:
 def _grows(difference: Difference) -> bool:
     """Return whether a difference only extends a sweep (runs, points, arms, incentives, precision) or rewords it."""
     field, stored, requested = difference
-    if field == "runs":
+    if field in ("runs", "incentive_runs"):
         return bool(requested > stored)
     if field == "precision":
         return stored is not None and (requested is None or requested < stored)
@@ -159,6 +159,8 @@ def _study_differences(stored: Study, requested: Study) -> Iterator[Difference]:
                 if stored_fields[field][name] != requested_fields[field].get(name, stored_fields[field][name])
             )
             pairs = [Difference(name, "the file as it was", "a file that has changed") for name in changed]
+        elif field == "incentive_runs" and stored.incentive_runs != requested.incentive_runs:
+            pairs = [Difference(field, stored.further_runs(), requested.further_runs())]
         elif isinstance(stored_fields[field], Mapping) and field != "figure":
             keys = dict.fromkeys((*stored_fields[field], *requested_fields[field]))
             pairs = [
