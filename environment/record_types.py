@@ -238,6 +238,7 @@ class WorldRecord(Protocol):
     scale_readiness_recovery_days: float
     line_length_km: float
     line_openings: float
+    sets_keep_others: int
     in_step: Array1[float]
     weight: Array1[int]
     usa: int
@@ -1141,3 +1142,4 @@ class Parameters(Protocol):
     scale_readiness_recovery_days: float
     line_length_km: float
     line_openings: float
+    sets_keep_others: int

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from environment.parameters import defaults, expanded
+from environment.parameters import BESIDE, Value, defaults, expanded, patched
 from experiments.settings.ranges import DRAWS, draw_scores, ends_of
 from experiments.settings.violators import LOSS
 from experiments.settings.what_ifs import with_code
@@ -40,6 +40,8 @@ SEED_STEP = 101
 It exceeds the 100 sets of a default study, so consecutive seeds use different sets. It is coprime to 500, so a loop
 over seeds visits every set.
 """
+KEEP_OTHERS = "sets.keep_others"
+"""Key of the switch with which a setting changes only the calibrated parameter that it names."""
 EDGE = 1e-3
 """Draws at the edge of a parameter's range are moved this far inside it before they are conditioned."""
 DIGITS = 9
@@ -111,22 +113,44 @@ def fixed_keys(scenario: Scenario) -> list[str]:
     """Return the calibrated parameters that a scenario sets itself, even to their default. They are not drawn."""
     version = scenario.model_version
     usual, named = version_defaults(version, defaults()), {*expanded(scenario.settings), *scenario.file_keys}
+    if scenario.values[KEEP_OTHERS]:
+        usual[LOSS] = _usual_loss(scenario, usual)
     return [key for key in ordered_draws(version)[0] if key in named or scenario.values[key] != usual[key]]
+
+
+def _usual_loss(scenario: Scenario, usual: Mapping[str, Value]) -> float:
+    """Return the default cost of a major attack, as it is adjusted to the scenario's value of `BESIDE`."""
+    beside = float(scenario.values[BESIDE])
+    if scenario.model_version:
+        return float(earlier_version(scenario.model_version).attack_loss(usual, {}, beside))
+    return float(patched(usual, {BESIDE: beside})[LOSS])
 
 
 def conditional_draws(scenario: Scenario) -> list[dict[str, float]]:
     """Return the posterior draws of the calibrated parameters that a scenario leaves open, given those that it sets.
 
-    The open parameters move with the given ones as far as they are correlated, on the scale on which the posterior is
-    nearly normal (regression adjustment: Beaumont, Zhang and Balding 2002, Genetics 162: 2025-2035). Without this
-    adjustment some combinations would contradict the evidence.
+    With `KEEP_OTHERS`, a setting is an intervention, and the open parameters stay as they were drawn. Otherwise it is
+    an observation: they move with the given ones as far as they are correlated, on the scale on which the posterior is
+    nearly normal (regression adjustment: Beaumont, Zhang and Balding 2002, Genetics 162: 2025-2035).
     """
     if "draws" not in scenario.cached_results:
         given = tuple((key, float(scenario.values[key])) for key in fixed_keys(scenario))
         version = scenario.model_version
-        scenario.cached_results["draws"] = _conditioned(given, version) if given else ordered_draws(version)
+        if scenario.values[KEEP_OTHERS]:
+            usual_loss = float(version_defaults(version, defaults())[LOSS])
+            found = _kept(tuple(dict(given)), float(scenario.values[LOSS]) / usual_loss, version)
+        else:
+            found = _conditioned(given, version) if given else ordered_draws(version)
+        scenario.cached_results["draws"] = found
     draws: list[dict[str, float]] = scenario.cached_results["draws"]
     return draws
+
+
+@lru_cache(maxsize=16)
+def _kept(fixed: tuple[str, ...], loss_factor: float, version: int | None) -> list[dict[str, float]]:
+    """Return the draws without the `fixed` keys. The cost of an attack is scaled as `BESIDE` scales its default."""
+    scaled = (draw | {LOSS: draw[LOSS] * loss_factor} for draw in ordered_draws(version))
+    return [{key: x for key, x in draw.items() if key not in fixed} for draw in scaled]
 
 
 @lru_cache(maxsize=16)

@@ -74,6 +74,7 @@ FIXED = {
     "script.window_hours",
     "halting.protected_hours",
     "planning.last_review_hours",
+    "sets.keep_others",
 }
 RULES = ("rational", "quantal", "prospect", "cautious", "hawkish", "types", "persist")
 RESPONSES = {
