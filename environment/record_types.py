@@ -239,6 +239,7 @@ class WorldRecord(Protocol):
     line_length_km: float
     line_openings: float
     sets_keep_others: int
+    sets_runs_per_pass: int
     in_step: Array1[float]
     weight: Array1[int]
     usa: int
@@ -1143,3 +1144,4 @@ class Parameters(Protocol):
     line_length_km: float
     line_openings: float
     sets_keep_others: int
+    sets_runs_per_pass: int

@@ -29,6 +29,7 @@ TOPICS = {
     "Measures": "measures",
     "Halting and endings": "halting tripwire war endings",
     "Treaties and earlier cease-fires": "scale carried",
+    "Parameter sets": "sets",
     "Negotiations": "talks worth forecast table",
     "Stakes in negotiations": "weight stakes red_line",
 }

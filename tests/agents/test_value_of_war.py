@@ -32,6 +32,23 @@ def test_r01_evenly_spread_numbers_are_uniform_over_seeds_and_uncorrelated_withi
     assert np.abs(np.corrcoef(blocks.T) - np.eye(4)).max() < 0.05
 
 
+def test_r01_new_shifts_keep_a_parameter_set_from_meeting_the_same_values_in_each_pass():
+    def spread_of_set_means(runs_per_pass):
+        shares = [
+            evenly_spread(seed, 0, k, WAR_VALUE, runs_per_pass) for seed in range(5) for k in range(8000)
+        ]
+        return np.reshape(shares, (5, 4, 500, 4)).mean(axis=(1, 3)).var(axis=1).mean()
+
+    independent = 1 / 12 / 16
+    assert spread_of_set_means(2000) < 1.5 * independent and spread_of_set_means(0) > 2 * independent
+
+
+def test_new_shifts_change_only_the_runs_after_the_first_pass():
+    off, on = (resolve(settings=DRAWN | {"sets.runs_per_pass": runs}) for runs in (0, 2000))
+    same = [war_value(off, 1, k) == war_value(on, 1, k) for k in (0, 1999, 2000, 2**32 - 1)]
+    assert same == [True, True, False, False]
+
+
 def test_every_run_draws_the_value_of_war_from_its_range_and_frameworks_share_it():
     plan, watched = (resolve(name, settings=DRAWN) for name in ("multi-tier", "observe-only"))
     values = [war_value(plan, 1, k) for k in range(40)]

@@ -75,6 +75,7 @@ FIXED = {
     "halting.protected_hours",
     "planning.last_review_hours",
     "sets.keep_others",
+    "sets.runs_per_pass",
 }
 RULES = ("rational", "quantal", "prospect", "cautious", "hawkish", "types", "persist")
 RESPONSES = {
