@@ -29,11 +29,13 @@ from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, 
 
 MEMBERS = 4
 """Configurations that share a scenario."""
-GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES = 1, 2, 38, 39, 40  # what an address is for
+GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS = 1, 2, 38, 39, 40, 41  # what an address is for
 OF_POLICY = ("doctrine.", "conduct.", "scale.")
 """Key prefixes of the settings that only some scenarios get, because a doctrine overrides the states' own rule."""
 LATER = tuple(later_parameters(10))
 """The parameters of rules that came after model version 10. They have dice of their own."""
+OF_SETS = tuple(key for key in LATER if key.startswith("sets."))
+"""Those of them that concern the parameter sets. Other scenarios get them than get the rest."""
 FIRST_WITH_LATER = 230
 """The first scenario that can have later rules. Earlier ones have stored fingerprints or expose planted faults."""
 
@@ -209,6 +211,9 @@ def _group(index: int) -> _Group:
     if index >= FIRST_WITH_LATER and index % 4 == 0:
         later = _later_rules(index, shipped_values(framework) if clauses is None else clauses)
         settings |= later | (FLEETING if FLEETING.items() <= settings.items() else {})
+    if index >= FIRST_WITH_LATER and index % 4 == 3:
+        own = Dice(SETS, index)
+        settings |= {key: _later_setting(own, key) for key in OF_SETS}
     return _Group(framework, clauses, scenario, settings, days, profiles)
 
 
@@ -221,12 +226,15 @@ def _policy(index: int) -> dict[str, Any]:
     return {spec.key: _setting(dice, spec) for spec in specs if dice.chance(0.7)}
 
 
+def _later_setting(dice: Dice, key: str) -> Any:
+    """Return any allowed value of a later parameter, whose range holds only the value that switches it off."""
+    return _setting(dice, replace(schema()[key], low=None))
+
+
 def _later_rules(index: int, clauses: Mapping[str, Any]) -> dict[str, Any]:
     """Return settings of the later rules, lowest levels for some tiers, and often a promise that is broken."""
     dice = Dice(LATER_RULES, index)
-    found = {
-        key: _setting(dice, replace(schema()[key], low=None)) for key in LATER
-    }  # not only their value when off
+    found = {key: _later_setting(dice, key) for key in LATER if key not in OF_SETS}
     for tier in frameworks.TIER_KEYS:
         if f"{tier}.trigger" in clauses and dice.chance(0.8 if tier == "tier_4" else 0.5):
             found[f"framework.{tier}.lowest_level"] = dice.whole(MILDEST, MAJOR_ATTACK)
