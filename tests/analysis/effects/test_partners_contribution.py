@@ -183,7 +183,8 @@ def test_a_changed_assumption_is_compared_on_the_same_random_numbers(tmp_path):
     assert rows["added"]["after"] == 0 < rows["added"]["before"]
     assert rows["holds"]["change"] == pytest.approx(-rows["added"]["before"])
     text = " ".join(printed(*words, "response.preagreed_mean_hours=12", cwd=tmp_path).split())
-    assert re.search(r"stays at about [\d.]+ percentage points, a change of 0\.0\b", text), text
+    assert re.search(r"stays at about [\d.]+ percentage points, with no clear difference", text), text
+    assert "The estimated difference is 0.0 percentage points" in text
 
 
 @pytest.mark.slow
@@ -204,7 +205,7 @@ def test_assumptions_are_ranked_and_each_can_be_repeated_as_a_change(tmp_path, m
     two = {"war.per_exchange": ("chance of war", ()), "reliability": ("reliability of partners", (0, 1))}
     for module in ("analysis.answers.changes", "api.changes"):
         monkeypatch.setattr(f"{module}.CANDIDATES", two)
-    words = ("compare", "multi-tier", "--runs", "12", *SHORT)
+    words = ("compare", "multi-tier", "--runs", "160", *SHORT)
     text = in_one_line(printed(*words, "--assumptions", cwd=tmp_path))
     assert text.index("partners reliability 0%") < text.index("chance of war war.per_exchange")
     [(percent, change)] = re.findall(
