@@ -193,7 +193,7 @@ def test_a_plan_is_designed_compared_downloaded_and_shared(opened: Page, default
     assert downloaded(other, "Download your plan") == downloaded(opened, "Download your plan")
     opened.get_by_label("Number of steps").select_option("one step")  # leaves Ukraine alone
     opened.click("#design-compare")
-    opened.wait_for_selector("#design-result h3:has-text('lower')")
+    opened.wait_for_selector("#design-result h3:has-text('survival falls, and the risk of direct war falls')")
     _, alone, plan = default_comparison.answer().rows
     result = opened.text_content("#design-result") or ""
     assert f"Your plan: {alone[1]}" in result and f"The plan: {plan[1]}" in result
@@ -293,7 +293,10 @@ def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, se
         "five years" in page.inner_text("#answer-title")
         and page.input_value("#beliefs [name=partners]") == "0.9"
     )
-    assert "with reliability.usa = 1 (" in page.inner_text("#which") and "run=1-0&hour=480" in page.url
+    assert (
+        "with reliability.usa = 1, scenario.days = 20 (" in page.inner_text("#which")
+        and "run=1-0&hour=480" in page.url
+    )
     assert all(name in page.inner_text("#notice") for name in ("day", "tempted", "nothing", "framework"))
 
 

@@ -343,7 +343,7 @@ def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, cap
 
     def watch(words, *_):
         size = load_study(words[2]).size() if words[1] == "sweep" else 1
-        return against.Watched("", 0.0, float(size), 1.0)
+        return against.Watched("", first=0.0, first_cpu=0.0, whole=float(size), peak_mb=1.0)
 
     monkeypatch.setattr(points, "watch", watch)
     points.main([])
