@@ -140,5 +140,5 @@ def run_changes(
     after.table.read_all_columns()
     what_if = ChangeResults(results, after.table, tried)
     with FolderLock(after.folder):
-        store_files(after.folder, {f"figures/{name}": data for name, data in what_if.chart().items()})
+        store_files(after.folder, {f"figures/{name}": data for name, data in what_if.figure_files().items()})
     return what_if

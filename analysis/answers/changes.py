@@ -544,7 +544,7 @@ class ChangeResults(Result):
         rival = next(
             each for each in (cases.ranked[0], *cases.rivals, *cases.ranked) if words(each)[0] != name
         )
-        tie = phrases.tie(cases.lead(largest, rival), "its effect", f"that of {words(rival)[0]}")
+        tie = cases.tie(largest, rival, f"its effect and that of {words(rival)[0]}")
         return [f"The largest clear effect is that of {name}: {move}.", f"{capital(tie)}."]
 
     def _cell(self, key: str, change: int) -> str:

@@ -202,8 +202,10 @@ class Ranking(StudyAnswer):
         noun = "loss" if self.of_losses else "gain"
         if others:
             second = f"The next clear {noun} is {self._size(others[0])} points, {self.at(others[0])}"
-            lead = self.cases.lead(first, others[0])
-            yield f"{second}." if lead.is_substantial else f"{second}; {phrases.tie(lead, 'the two')}."
+            if self.cases.leads(first, others[0]):
+                yield f"{second}."
+            else:
+                yield f"{second}; {self.cases.tie(first, others[0], 'the two')}."
         elif len(self.ranked) > 1:
             yield f"No other {noun} is clear."
 

@@ -17,6 +17,7 @@ from environment.framework_names import PLAN
 from environment.framework_text import clauses
 from environment.frameworks import TIER_KEYS, Framework
 from environment.platforms import shell_join
+from environment.user_files import numbered
 from experiments.designs.study import Study, override, parse_study
 from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
 from experiments.designs.toml_text import study_toml, toml_lines
@@ -184,10 +185,9 @@ class Reproduction:
 
     def add_file(self, stem: str, lines: Sequence[str]) -> str:
         """Add a file under a name that no other file has, and return that name."""
-        text, name, number = "\n".join(lines) + "\n", f"{stem}.toml", 1
-        while name == STUDY_FILE or self.files.get(name, text) != text:
-            number += 1
-            name = f"{stem}-{number}.toml"
+        text = "\n".join(lines) + "\n"
+        names = (path.name for path in numbered(stem, ".toml"))
+        name = next(each for each in names if each != STUDY_FILE and self.files.get(each, text) == text)
         self.files[name] = text
         return name
 
