@@ -175,7 +175,7 @@ def test_a_masked_action_changes_nothing() -> None:
 
 
 def test_the_manual_lists_every_observation_and_action() -> None:
-    named = set(re.findall(r"`(\w+)`", (ROOT / "docs/advanced/learning.md").read_text("utf-8")))
+    named = set(re.findall(r"`(\w+)`", (ROOT / "docs/game.md").read_text("utf-8")))
     assert {*FEATURES, *OPTIONS, *(option for options in OPTIONS.values() for option in options)} <= named
 
 

@@ -127,11 +127,13 @@ def test_a_shell_block_runs_only_if_it_has_output() -> None:
 
 
 def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> None:
-    folders = [ROOT / "docs" / name for name in ("gallery", "tutorials", "how-to", "advanced")]
+    folders = [ROOT / "docs" / name for name in ("gallery", "tutorials", "how-to")]
     pages = {page for folder in folders for page in folder.glob("*.md") if page.stem != "index"}
+    pages |= {ROOT / "docs" / f"{name}.md" for name in ("game", "report", "results-folders")}
     assert pages <= set(pages_with_output(ROOT / "docs"))
     gallery = [page.read_text("utf-8") for page in pages if page.parent.name == "gallery"]
-    assert len(gallery) == 12 and all("\n![" in each for each in gallery)
+    assert len(gallery) == 10 and all("\n![" in each for each in gallery)
+    assert text("docs/gallery/index.md").count("[![") == 12  # two of its questions are answered in guides
 
 
 def anchors(name: str) -> set[str]:

@@ -31,9 +31,9 @@ from tests.support.markdown import DOCUMENTS, commands, fences, text
 GUIDES = [
     name
     for name in DOCUMENTS
-    if re.match("docs/(gallery|how-to|advanced/stress|results-folders)", name) and commands(fences(name))
+    if re.match("docs/(gallery|how-to|results-folders)", name) and commands(fences(name))
 ]
-EXPENSIVE = "docs/advanced/stress-test.md"
+EXPENSIVE = "docs/how-to/stress-test.md"
 """Even a small exact solution is expensive. The solvers' own tests run these commands in CI."""
 SMALL_SOLUTION = (
     "--set opportunities.value_points=1 --set readiness.wear=0 --set readiness.initial=1 "

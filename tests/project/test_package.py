@@ -113,11 +113,13 @@ def test_the_description_renders_on_a_package_index_without_broken_links(built):
 @pytest.mark.long
 @pytest.mark.parametrize(
     "page",
-    [page for name in ("gallery", "tutorials") for page in pages_with_output(ROOT / "docs" / name)],
+    [page for name in ("gallery", "tutorials") for page in pages_with_output(ROOT / "docs" / name)]
+    + [ROOT / "docs" / f"{name}.md" for name in ("game", "report", "how-to/negotiations")],
     ids=lambda page: page.stem,
 )
 def test_a_page_runs_as_a_script_from_the_wheel_and_prints_what_it_shows(without_extras, tmp_path, page):
     blocks = [block for block in runnable(page.read_text("utf-8")) if block["language"] == "python"]
+    blocks = [block for block in blocks if "SeatEnv" not in block["code"]]  # needs the extra `game`
     (tmp_path / "example.py").write_text("\n".join(block["code"] for block in blocks), "utf-8")
     found = output_of([without_extras / "python", "example.py"], tmp_path)
     assert trimmed(found) == "\n".join(filter(None, map(stored_text, blocks)))

@@ -240,7 +240,8 @@ def test_an_answer_has_a_verdict_only_if_its_whole_interval_supports_it(key, qua
 
 
 def test_the_manual_shows_the_answers_of_the_plan():
-    (shown,) = (block.body for block in fences("docs/briefing.md") if block.language == "text")
+    blocks = [block for block in fences("docs/report.md") if block.heading == "Briefing"]
+    (shown,) = (block.body for block in blocks if block.language == "text")
     made = shipped.load("multi-tier")
     answers = printed_answers(made)
     assert shown.split() == " ".join(f"{each.question} {answers[each.key]}" for each in made.answers).split()
