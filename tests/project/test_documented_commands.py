@@ -31,7 +31,7 @@ from tests.support.markdown import DOCUMENTS, commands, fences, text
 GUIDES = [
     name
     for name in DOCUMENTS
-    if re.match("docs/(gallery|how-to|results-folders)", name) and commands(fences(name))
+    if re.match("docs/(gallery|tutorials|how-to|results-folders)", name) and commands(fences(name))
 ]
 EXPENSIVE = "docs/how-to/stress-test.md"
 """Even a small exact solution is expensive. The solvers' own tests run these commands in CI."""
