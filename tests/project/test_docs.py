@@ -68,8 +68,8 @@ def test_every_event_has_a_sentence() -> None:
     assert set(sentences.DESCRIPTIONS) == {event.name.lower() for event in Event}
 
 
-def test_each_term_is_defined_once_across_both_glossaries() -> None:
-    entries = rows("ODD.md", "10 Glossary") + rows("docs/explanation/glossary.md", "Glossary")
+def test_each_term_is_defined_once_in_the_glossary() -> None:
+    entries = rows("docs/explanation/glossary.md", "Glossary")
     terms = {term for term, meaning in entries if meaning}
     assert len(entries) == len(terms) >= 35
     assert {"violation", "incident", "breach", "case", "tier", "reliability", "R_k"} <= terms
