@@ -8,7 +8,7 @@ from analysis.results import Results
 from analysis.storage.results_folder import ukraine_alone_frame
 from environment.framework_names import UKRAINE_ACTS
 from experiments.designs.study import DEFAULT_SEED, Study
-from experiments.running.in_memory import group_records, simulate_groups
+from experiments.running.in_memory import group_records, provenance_of, simulate_groups
 from experiments.sweep import design_of
 
 
@@ -30,4 +30,5 @@ def results_in_memory(study: Study, known: MutableMapping[str, bytes] | None = N
         if is_ukraine_alone.any()
         else None
     )
-    return Results.from_runs(study, runs[~is_ukraine_alone].reset_index(drop=True), ukraine_alone)
+    other_runs = runs[~is_ukraine_alone].reset_index(drop=True)
+    return Results.from_runs(study, other_runs, ukraine_alone, provenance=provenance_of(design))

@@ -13,7 +13,7 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.plain_values import plain_arguments
-from experiments.designs.study_model import HEADLINE_RUNS
+from experiments.designs.study_model import HEADLINE_RUNS, Study
 from experiments.designs.targets import values_to_try
 
 if TYPE_CHECKING:
@@ -74,22 +74,10 @@ def threshold(
     >>> found.summary()["status"].item()
     'always met'
     """
-    fields = {
-        "name": "threshold",
-        "title": "The value at which a target is met",
-        "framework": framework,
-        "runs": HEADLINE_RUNS,
-        "comparison": "shared",
-        "parameters": {str(setting): values_to_try(setting, within)},
-        "target": {
-            "survival": survival,
-            "contribution": contribution,
-            "war_risk": war_risk,
-            "matches": matches,
-        },
-    }
+    target = {"survival": survival, "contribution": contribution, "war_risk": war_risk, "matches": matches}
     try:
-        return cast("Results", sweep(study_from_fields(fields), settings=settings, **keywords))
+        study = threshold_study(setting, target, within, framework)
+        return cast("Results", sweep(study, settings=settings, **keywords))
     except BadInput as fault:
         if fault.where != WHERE:
             raise
@@ -98,3 +86,19 @@ def threshold(
         if name == "framework" and fault.received == matches:
             name = "matches"
         raise BadInput(name, fault.received, fault.allowed, nearest=fault.nearest) from None
+
+
+def threshold_study(
+    setting: str, target: Mapping[str, Any], within: Any, framework: str | Path | Framework
+) -> Study:
+    """Return the sweep that `threshold` runs for these arguments."""
+    fields = {
+        "name": "threshold",
+        "title": "The value at which a target is met",
+        "framework": framework,
+        "runs": HEADLINE_RUNS,
+        "comparison": "shared",
+        "parameters": {str(setting): values_to_try(setting, within)},
+        "target": target,
+    }
+    return study_from_fields(fields)

@@ -164,7 +164,7 @@ class ChangeResults(Result):
 
     def _reproduction(self) -> Reproduction:
         if self._is_single:
-            return Reproduction.of_folder(self.results.source, self.changes[0])
+            return self.results._reproduction(self.changes[0])
         return Reproduction.of_folder(self.results.source, options=["--assumptions"])
 
     @property

@@ -6,7 +6,7 @@ Libraries are imported where they are used, so that printing an answer stays qui
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
@@ -179,8 +179,8 @@ class Result(ABC):
         """Return what the result's command prints with ``--format json``, or else the keys of every result."""
         return self._shared_keys()
 
-    def figure_files(self) -> dict[str, bytes]:
-        """Render `plot`, and return its SVG, PNG and PDF files by name."""
+    def figure_files(self, kinds: Sequence[str] = ("svg", "png", "pdf")) -> dict[str, bytes]:
+        """Render `plot`, and return its files in these formats by name."""
         from matplotlib.figure import Figure
 
         from analysis.figures.frame import house_style, rendered
@@ -189,7 +189,7 @@ class Result(ABC):
             figure = Figure(layout="constrained")
             figure.set_label(RESIZABLE)
             axes = self.plot(figure.subplots())
-            return rendered(figure, self.file_stem, title_of(axes), self.answer().paragraph)
+            return rendered(figure, self.file_stem, title_of(axes), self.answer().paragraph, kinds)
 
     def export_files(self) -> dict[str, bytes]:
         """Return the tidy table as CSV and the files of the chart, by name."""

@@ -6,9 +6,14 @@ can be resumed. The web app uses this module for a visitor's own settings.
 
 from __future__ import annotations
 
-from collections.abc import Collection, MutableMapping
+import math
+import threading
+import time
+from collections import UserDict
+from collections.abc import Collection, Iterable, MutableMapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -20,9 +25,36 @@ from experiments.running.plan import SweepPlan
 from experiments.running.shards import read_shard, run_shard
 from experiments.running.warmup import warm_at_first_use
 from experiments.running.workers import processors
+from experiments.versioning.identity import version_provenance
+from packaging_support.names import VERSION
 
 if TYPE_CHECKING:
     import pandas as pd
+
+PIECE_SECONDS = 0.7
+"""The time after which a piece of work starts no further step."""
+STEP_RUNS, STEP_RUNS_WITH_RANGES = 250, 100
+"""The runs of one year in one step. Each draw of a range takes as long to prepare as dozens of runs."""
+
+
+class RecentShards(UserDict[str, bytes]):
+    """A cache that keeps the most recently used shards, each of about half a megabyte. Threads may share it."""
+
+    def __init__(self, size: int = 400) -> None:
+        self.data, self._size, self._lock = {}, size, threading.Lock()
+
+    def get(self, name: str, default: Any = None) -> Any:
+        """Return a shard and mark it as used, or return the default."""
+        with self._lock:
+            if name in self.data:
+                self.data[name] = self.data.pop(name)
+            return self.data.get(name, default)
+
+    def __setitem__(self, name: str, shard: bytes) -> None:
+        with self._lock:
+            self.data[name] = shard
+            if len(self.data) > self._size:
+                del self.data[next(iter(self.data))]
 
 
 def simulate_groups(
@@ -45,13 +77,10 @@ def simulate_groups(
     plan, kept = _plan(design), {} if known is None else known
 
     def simulated(shard: Shard) -> pa.Table:
-        name = f"shard {shard.group.recipe.digest} {plan.seed} {shard.first} {shard.count}"
-        earlier = kept.get(name)
-        receipt, data = run_shard(replace(plan.task(Path(), shard), earlier=(earlier,) if earlier else ()))
-        if receipt.failed:
-            raise RunFailed(f"{receipt.failed} runs failed. The first: {receipt.failures.splitlines()[0]}")
-        if not earlier:
-            kept[name] = data
+        earlier = kept.get(_name(plan, shard))
+        data = _completed(plan, shard, earlier)
+        if _runs_in(earlier) < shard.count:
+            kept[_name(plan, shard)] = data
         return read_shard(data, drop_unused=True).replace_schema_metadata(None)
 
     warm_at_first_use()
@@ -62,6 +91,62 @@ def simulate_groups(
         pool.shutdown(cancel_futures=True)
     runs: pd.DataFrame = pa.concat_tables(tables, promote_options="permissive").to_pandas(use_threads=False)
     return runs
+
+
+def simulate_piece(designs: Iterable[Design], known: MutableMapping[str, bytes]) -> tuple[int, int]:
+    """Add about a second of the designs' missing runs to `known`, where `simulate_groups` finds them.
+
+    Returns
+    -------
+    tuple of int
+        The number of runs that are done, and the number of all runs.
+    """
+    shards = {
+        _name(plan, shard): (plan, shard) for plan in map(_plan, designs) for shard in plan.design.shards()
+    }
+    done = {name: _runs_in(known.get(name)) for name in shards}
+    warm_at_first_use()
+    deadline = time.monotonic() + PIECE_SECONDS
+    # One shard after another, because only the set-up of the latest scenario is reused.
+    while name := next((name for name, (_, shard) in shards.items() if done[name] < shard.count), ""):
+        plan, shard = shards[name]
+        scenario = shard.group.scenario
+        years = max(1, float(scenario.values["scenario.days"]) / 365)
+        step = math.ceil((STEP_RUNS_WITH_RANGES if scenario.ranges else STEP_RUNS) / years)
+        done[name] = min(shard.count, done[name] + step)
+        known[name] = _completed(plan, replace(shard, count=done[name]), known.get(name))
+        if time.monotonic() >= deadline:
+            break
+    return sum(done.values()), sum(shard.count for _, shard in shards.values())
+
+
+def _name(plan: SweepPlan, shard: Shard) -> str:
+    return f"shard {shard.group.recipe.digest} {plan.seed} {shard.first} {shard.count}"
+
+
+def _runs_in(shard: bytes | None) -> int:
+    import pyarrow as pa
+    import pyarrow.parquet as pq
+
+    return int(pq.read_metadata(pa.BufferReader(shard)).num_rows) if shard else 0
+
+
+def _completed(plan: SweepPlan, shard: Shard, earlier: bytes | None) -> bytes:
+    """Return a shard, simulating the runs that an earlier version of it lacks."""
+    receipt, data = run_shard(replace(plan.task(Path(), shard), earlier=(earlier,) if earlier else ()))
+    if receipt.failed:
+        raise RunFailed(f"{receipt.failed} runs failed. The first: {receipt.failures.splitlines()[0]}")
+    return data
+
+
+def provenance_of(design: Design) -> dict[str, Any]:
+    """Return the parts of a folder's provenance that answers and memos read."""
+    return {
+        **version_provenance(design.study.model_version()),
+        "created": datetime.now(UTC).isoformat(timespec="seconds"),
+        "versions": {"ceasefire": VERSION},
+        "first_scenario": design.points[0].scenario.canonical(),
+    }
 
 
 def group_records(design: Design) -> list[dict[str, Any]]:
