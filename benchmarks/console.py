@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 import psutil
 
 from benchmarks.common import Figures, finish, say_machine
-from tests.support.browsers import PATIENCE, launched, open_page
+from tests.support.browsers import PATIENCE, launched, open_page, visit
 from tests.support.page_server import running
 
 if TYPE_CHECKING:
@@ -35,6 +35,7 @@ def opened(browser: Browser, address: str, *, warm: bool) -> tuple[float, float]
     began = time.perf_counter()
     open_page(page, address)
     usable = time.perf_counter() - began
+    visit(page, "stage")
     began = time.perf_counter()
     page.click("#another")
     page.wait_for_selector("#play:has-text('Pause')", timeout=PATIENCE)

@@ -21,7 +21,7 @@ from experiments.talks import shipped as package_values
 from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import current_key
 from game.exercise import precomputed as exercise
-from page import answers
+from page import answers, ask_estimates
 from publishing.paper.committed import CommittedEstimates
 from publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 
@@ -58,6 +58,7 @@ def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:
     reasons = {name: estimates.why_outdated(name) for name in estimates.plan.steps}
     reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in frameworks.shipped()}
     reasons |= {"web answers": answers.why_outdated(), "package values": package_values.why_outdated()}
+    reasons["estimates of Ask"] = ask_estimates.why_outdated()
     reasons["exercise"] = exercise.why_outdated()
     return {name: reason for name, reason in reasons.items() if reason}
 
@@ -102,6 +103,8 @@ def remaining_steps(
         yield Step(command, 50 * len(outdated), partial(precomputed_briefings.main, *outdated))
     if answers.stale():
         yield Step("python -m page.answers", 240, answers.renew)
+    if ask_estimates.why_outdated():
+        yield Step("python -m page.ask_estimates", 2700, ask_estimates.renew)
     if exercise.why_outdated():
         yield Step("python -m game.exercise.precomputed", 500, exercise.renew)
     for name in unmade(results):

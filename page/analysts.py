@@ -1,4 +1,4 @@
-"""Endpoints of the web app's tools for analysts: settings, comparisons, framework files, logs and briefings."""
+"""Endpoints of the web app's tools for analysts: comparisons, framework files, logs and briefings."""
 
 from __future__ import annotations
 
@@ -27,78 +27,16 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.framework_text import clauses
 from environment.log import lines
-from environment.parameters import COMBINED, VIOLATORS, Spec, devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
 from experiments.compiled import run
 from experiments.designs.design import OBSERVE_ONLY
-from experiments.settings.scenario import shipped, title_and_summary
-from experiments.settings.violators import LOSS, violator_at
-from experiments.uncertainty.parameter_sets import ordered_draws
 from page.estimates import RUNS, compared
-from page.request import MOST_DAYS, CeasefireRequest, baseline_request, own_framework
+from page.request import CeasefireRequest, baseline_request, own_framework
+from page.setting_list import settings as settings
 
 MOST_PAIRS = 2000
 """Limit on the simulated years per arm of a comparison."""
-MAIN = (
-    "violator",
-    "reliability.coalition",
-    "reliability.usa",
-    "reliability.ukraine",
-    "us.initial_stance",
-    "verification.delay_hours",
-    "verification.success",
-    "monitoring.night",
-    "opportunities.russia_per_day",
-    "rules.russia",
-    "rules.ukraine",
-    "scenario.days",
-)
-"""Parameters that the form shows before anything is searched."""
-
-
-def settings() -> dict[str, Any]:
-    """Return every parameter's description, range and source, and the titles of built-in frameworks and scenarios."""
-    known = schema()
-    combined = {
-        "violator": Spec(
-            "violator",
-            violator_at(float(known[LOSS].value)),
-            "type",
-            "assumed",
-            known[LOSS].source,
-            COMBINED["violator"].partition(":")[0],
-            tuple(VIOLATORS),
-        ),
-        "reliability": replace(
-            known["reliability.coalition"], key="reliability", meaning=COMBINED["reliability"]
-        ),
-    }
-    days = {"scenario.days": replace(known["scenario.days"], max=MOST_DAYS)}
-    specs = [
-        {
-            "key": spec.key,
-            "value": spec.value,
-            "unit": spec.unit,
-            "meaning": spec.meaning,
-            "choices": list(spec.choices),
-            "allowed": spec.allowed,
-            "min": spec.min if np.isfinite(spec.min) else None,
-            "max": spec.max if np.isfinite(spec.max) else None,
-            "range": None if spec.low is None else [spec.low, spec.high],
-            "source": f"{spec.status}; {spec.source}",
-            "main": spec.key in MAIN,
-            "calibrated": spec.key == "violator" or spec.key in ordered_draws()[0],
-        }
-        for spec in (combined | devices_last(known) | days).values()
-    ]
-    titles = {name: frameworks.load(name).title for name in frameworks.shipped()}
-    return {
-        "parameters": specs,
-        "frameworks": titles,
-        "caveats": {name: frameworks.caveats([name]) for name in titles},
-        "scenarios": {name: title_and_summary(name)[0] for name in shipped()},
-    }
 
 
 def framework_text(data: Mapping[str, Any]) -> dict[str, Any]:

@@ -15,11 +15,10 @@ from analysis.estimation.estimate_table import WAR, EstimateTable
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.quantities import HOLDS
-from environment.formatting import format_points, percent_digits
 from page.estimates import RUNS, arms_of, compared, row_as_json
 from page.explainer import SHORT_TITLES, survival_text
 from page.request import CeasefireRequest
-from page.texts import risk
+from page.texts import paired_change, risk
 
 
 def compare_design(data: Mapping[str, Any]) -> dict[str, Any]:
@@ -50,8 +49,8 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
     arms = arms_of(own)["plan"], arms_of(plan)["plan"]
     survival, war = difference(HOLDS, *arms), difference(WAR, *arms).monte_carlo
     note = (
-        f"Your plan changes one-year survival by {_change(survival, 1)} and the risk of direct war by "
-        f"{_change(war, 2)}. Each plan was simulated {runs:,} times on the same random numbers."
+        f"Your plan changes one-year survival by {paired_change(survival, 1)} and the risk of direct war by "
+        f"{paired_change(war, 2)}. Each plan was simulated {runs:,} times on the same random numbers."
     )
     limits = monitoring_notes(asked_keys(request.undrawn, replace(request, text="").undrawn))
     return {
@@ -68,15 +67,6 @@ def verdict(survival: Estimate, war: Estimate) -> str:
     """Return a title on the paired differences in survival and in the risk of direct war."""
     lasts, risky = phrases.trend(survival), phrases.amount_trend(war)
     return f"With your plan, survival {lasts}, and the risk of direct war {risky}"
-
-
-def _change(row: Estimate, digits: int) -> str:
-    if row.is_clear:  # the title names this difference, so it must not read as zero
-        digits = percent_digits(abs(row.value), least=digits, most=digits + 2)
-    value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
-    return f"{value} percentage points" + (
-        f" (95% Monte Carlo interval {low} to {high})" if low != high else ""
-    )
 
 
 def _plan(label: str, table: EstimateTable) -> dict[str, Any]:

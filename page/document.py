@@ -15,11 +15,13 @@ import jinja2
 
 from environment import frameworks, tables
 from environment.framework_names import PLAN
-from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from packaging_support.names import VERSION
 from page import explainer
+from page.ask_controls import CONTROLS, HINTS, PRESETS
+from page.ask_screen import screen_data
 from page.design_form import design_form
-from page.first_section import ARM_LABELS, CONTROLS, DAYS, USUAL, headline, verdict
+from page.first_section import ARM_LABELS, DAYS, USUAL, headline, verdict
 from page.map import front_line as front_line
 from page.speed import contributions, speed_chart
 from page.theme import style_sheet
@@ -72,7 +74,7 @@ def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "")
     url
         Public address of that folder, if known.
     """
-    assets = _assets("main.js", "style", "replay", "seat")
+    assets = _assets("main.js", "style", "ask", "replay", "seat")
     return _render(data, files=True, documents=documents, url=url, **assets)
 
 
@@ -117,10 +119,13 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
     answers = data["answers"]
     positions, versions = answers["grid"]["positions"], answers["grid"]["versions"]
     scenes = {name: [headline(position, day) for day in DAYS] for name, position in positions.items()}
+    ask = screen_data(answers["questions"])
     return TEMPLATES.get_template("index.html.j2").render(
-        data={**data, "front": front_line(), "scenes": scenes, "design": design_form()},
+        data={**data, "front": front_line(), "scenes": scenes, "design": design_form(), "ask": ask},
         answers=answers,
         controls=CONTROLS,
+        hints=HINTS,
+        presets=PRESETS,
         days=DAYS,
         scene=headline(positions[USUAL]),
         default=USUAL,
@@ -147,6 +152,7 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
         reports=_references(REPORTS),
         version=RELEASE,
         model=SEMANTICS,
+        models=SELECTABLE,
         **values,
     )
 

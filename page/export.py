@@ -17,12 +17,13 @@ from analysis.storage.atomic_folder import place_whole, refuse_others
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from experiments.running.warmup import warm
-from page.analysts import briefing, settings
+from page.analysts import briefing
 from page.answers import write_json, write_stories
 from page.document import DATA, PAPER, exercise_page, findings_page, front_line, single_file, stored
 from page.explainer import COLOURS
 from page.first_section import ARM_LABELS, SQUARES, USUAL, headline
 from page.negotiation import talks
+from page.setting_list import settings
 from page.theme import MEANINGS, NEUTRAL
 
 STORIES = 16

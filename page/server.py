@@ -96,7 +96,7 @@ class Endpoint(NamedTuple):
 
 def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[str, Endpoint]:
     """Import the model and return the API endpoints by name."""
-    from page import analysts, folders, negotiation, seat
+    from page import analysts, ask_more, folders, negotiation, seat
     from page.answers import quick_answer
     from page.design_comparison import compare_design
     from page.exercise import Parts
@@ -119,6 +119,7 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "folders": Endpoint(lambda data: folders.folders(root)),
         "stored": Endpoint(lambda data: folders.stored(root, data), slow=True),
         "stored-run": Endpoint(lambda data: folders.stored_run(root, data), slow=True),
+        "ask": Endpoint(ask_more.ask, slow=True),
         "answer": Endpoint(quick_answer, slow=True),
         "compare": Endpoint(analysts.compare, slow=True),
         "design": Endpoint(compare_design, slow=True),
@@ -241,7 +242,7 @@ def _with_session(request: Request, page: str) -> Response:
 
 
 def _settings() -> dict[str, Any]:
-    from page.analysts import settings  # the page is shown before the model is loaded
+    from page.setting_list import settings  # the page is shown before the model is loaded
 
     return settings()
 

@@ -17,7 +17,7 @@ VARIANTS = {
     "kept": [["kept", "reliable partners"], ["broken", "unreliable partners"]],
     "cautious": [["cautious", "more cautious"], ["hawkish", "more combative"]],
 }
-"""Keys and labels of the "What if" questions that have two answers, by the key of their button."""
+"""Keys and labels of the "What if" questions that have two answers, as the released ``answers.json`` lists them."""
 MEANING = {
     "us": "The United States never takes part, nobody replaces it, and Russia knows it.",
     "europe": "Without the United States: it stays out, and European states take over the last tier.",
@@ -68,6 +68,16 @@ def risk(estimate: Sequence[float | None]) -> str:
     value, low, high = (None if each is None else format_points(each, 1) for each in estimate)
     shown = "<0.1" if estimate[0] and not float(value or 0) else value
     return f"{shown}%" + (f" ({low} to {high})" if low != high else "")
+
+
+def paired_change(row: Estimate, digits: int) -> str:
+    """Return a paired difference of shares in percentage points, with its Monte Carlo interval."""
+    if row.is_clear:  # a clear difference must not read as zero
+        digits = percent_digits(abs(row.value), least=digits, most=digits + 2)
+    value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
+    return f"{value} percentage points" + (
+        f" (95% Monte Carlo interval {low} to {high})" if low != high else ""
+    )
 
 
 def moved(

@@ -1,18 +1,19 @@
 // Convert between the state of the web app (the view) and the URL fragment. Values out of range are corrected.
 
+import { CONTROLS, DEFAULTS, PRESETS, assumptions, differing } from "./assumptions.js";
 import { decode, encode } from "./design.js";
-import { all, files, json } from "./dom.js";
+import { all, files, json, optional } from "./dom.js";
+import { goalOf } from "./more_form.js";
+import { specs } from "./settings.js";
 
 export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null, fixed_parameters: false };
 const [{ grid, questions, parameter_sets: sets }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
-export const CONTROLS = all("#beliefs select");
-/** Return the key under which results are precomputed for the assumptions of a view. */
-export const positionKey = (view) => CONTROLS.map((each) => view[each.name]).join(" ");
 const SECTIONS = all("main > section:not(#guess)").map((each) => each.id);
 export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
-/** The model version of this page, and that of links that name a run but no version. */
-const [MODEL, UNVERSIONED] = [document.documentElement.dataset.model, "9"];
-const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "" };
+/** The model version of this page, that of links that name a run but no version, and all that a server can replay. */
+const [MODEL, UNVERSIONED, MODELS] = [document.documentElement.dataset.model, "9", document.documentElement.dataset.models.split(" ")];
+const RANGE = /^-?[\d.e-]+\.\.-?[\d.e-]+$/;
+const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "" };
 
 /** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
@@ -22,20 +23,23 @@ export const isUsual = (choice) => !Object.keys(changes(choice)).length;
 /** Return the section at which a link opens if it has no `at`. */
 function section(given) {
   const anchor = SECTIONS.find((id) => given.get(id) === "");
+  if (given.has("questions")) return "ask"; // a section of release 0.5
   if (anchor || given.has("seat")) return anchor ?? "seat";
   if (given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key))) return "stage";
-  return given.has("q") ? "questions" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
+  return ["q", "own", "target"].some((key) => given.has(key)) ? "ask" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
 }
 
 export function write(view) {
   const found = new URLSearchParams(Object.keys(PLAIN).filter((key) => view[key] !== PLAIN[key]).map((key) => [key, view[key]]));
-  if (view.seed !== OPENING.seed || view.replication !== OPENING.replication || view.hour != null || !isUsual(view)) found.set("run", `${view.seed}-${view.replication}`);
+  const isImplied = JSON.stringify(one(view)) === JSON.stringify(one(files ? {} : assumptions(view)));
+  if (view.seed !== OPENING.seed || view.replication !== OPENING.replication || view.hour != null || !isImplied) found.set("run", `${view.seed}-${view.replication}`);
   if (view.hour != null) found.set("hour", Math.ceil(view.hour * 100 - 1e-6) / 100);
-  if (!isUsual(view)) found.set("cease-fire", JSON.stringify(changes(view)));
+  if (found.has("run") && !isUsual(view)) found.set("cease-fire", JSON.stringify(changes(view)));
   if (found.has("run")) found.set("model", MODEL);
-  if (view.q === "own") found.set("own", JSON.stringify(changes(view.own)));
-  if (view.beside) found.set("beside", JSON.stringify(changes(view.beside)));
-  if (found.size && view.at !== section(found)) found.set("at", view.at);
+  if (view.own) found.set("own", JSON.stringify(changes(view.own)));
+  if (view.target) found.set("target", JSON.stringify(view.target));
+  if (!found.size) return view.at === "answer" ? "" : view.at;
+  if (view.at !== section(found)) found.set("at", view.at);
   return String(found);
 }
 
@@ -65,10 +69,13 @@ export async function read(address) {
     if (!given.has(name)) return null;
     try {
       const found = one(JSON.parse(given.get(name)));
-      const { parameters, frameworks, scenarios } = await json("data/settings.json");
+      const known = await json("data/settings.json");
+      const { frameworks, scenarios } = known;
       const settings = Object.entries(found.settings).map(([key, value]) => {
-        const spec = parameters.find((each) => each.key === key);
-        if (!spec) return [key, key.startsWith("framework.") || key === "model_version" ? value : kept(key, value, undefined)];
+        const spec = specs(known).find((each) => each.key === key);
+        if (/^(framework|state|schedule)\.|^model_version$/.test(key)) return [key, value]; // the server checks these
+        if (!spec) return [key, kept(key, value, undefined)];
+        if (name === "own" && RANGE.test(value)) return [key, value];
         if (spec.choices.length) return [key, among(key, value, spec.choices, undefined)];
         if (value === spec.value || typeof spec.value === "string") return [key, value];
         const number = within(key, value, spec.min, spec.max, spec.value);
@@ -88,6 +95,11 @@ export async function read(address) {
     }
   }
 
+  function target() {
+    const found = optional(() => JSON.parse(given.get("target")));
+    return typeof found?.setting === "string" && goalOf(found) ? found : kept("target", given.get("target"), null);
+  }
+
   try {
     if (given.has("view")) given = former(JSON.parse(given.get("view")));
   } catch {
@@ -97,24 +109,30 @@ export async function read(address) {
   const watched = await choice("cease-fire") ?? one({});
   const view = {
     ...watched, seed: whole("seed", seed, 64n), replication: whole("replication", replication, 32n),
-    ...Object.fromEntries(CONTROLS.map(({ name, options }) => [name, among(name, given.get(name), [...options].map((each) => each.value), PLAIN[name])])),
+    ...Object.fromEntries(CONTROLS.map(({ name, words }) => [name, among(name, given.get(name), Object.keys(words), PLAIN[name])])),
     day: among("day", given.get("day"), grid.days, PLAIN.day),
     square: within("square", given.get("square"), 0, null, null),
     hour: within("hour", given.get("hour"), 0, null, null),
     q: among("q", given.get("q"), [...Object.keys(questions), "own"], PLAIN.q),
-    part: among("part", given.get("part"), ["", "sure", "talks", ...all("[data-part]").map((each) => each.dataset.part)], ""),
+    part: among("part", given.get("part"), ["", "sure", "talks", "compare", ...all("[data-part]").map((each) => each.dataset.part)], ""),
     ...Object.fromEntries(["seat", "v", "game", "choices", "orders"].map((key) => [key, given.get(key) ?? ""])), // seat.js checks them
     design: kept("design", given.get("design"), encode(decode(given.get("design")))),
     talks: given.get("talks") ? Math.floor(within("talks", given.get("talks"), 0, 2 ** 32 - 1, 0)) : null,
-    own: await choice("own") ?? watched,
-    beside: await choice("beside"),
-    at: among("at", given.get("at"), SECTIONS, section(given)),
+    own: await choice("own"),
+    target: target(),
+    at: among("at", given.get("at")?.replace("questions", "ask"), SECTIONS, section(given)),
   };
-  const model = among("model", given.get("model"), [MODEL, UNVERSIONED], UNVERSIONED);
+  const model = among("model", given.get("model"), [MODEL, ...MODELS], UNVERSIONED);
   if (given.has("run") && model !== MODEL) {
     if (files) mended.add("model version"); // an export has only the current version's runs
     else view.settings = { model_version: Number(model), ...view.settings };
   }
   if (view.part === "talks") Object.assign(view, { part: "", at: "talks", talks: given.has("run") ? Number(view.replication) : 0 }); // links of release 0.3
+  if (view.part === "compare") Object.assign(view, { part: "", at: "ask", own: one(watched) }); // links of release 0.5
+  if (given.has("beside")) mended.add("settings A, for which the defaults now stand");
+  if (view.part) view.at = { sure: "know", results: "folders" }[view.part] ?? "analysts";
+  if (view.q === "own") view.own ??= one(watched);
+  else if (view.q !== "plan" && view.at === "ask") Object.assign(view, DEFAULTS, PRESETS[view.q].controls);
+  else if (view.q !== "plan" && differing(view, { ...DEFAULTS, ...PRESETS[view.q].controls }).length) view.q = "plan";
   return { view, mended: [...mended] };
 }

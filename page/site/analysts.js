@@ -1,36 +1,23 @@
-// Tools for analysts: a form with every setting, comparisons, a framework editor, results folders and briefings.
+// Tools for analysts: a form with every setting, a framework editor, results folders and briefings.
 
 import { USUAL, one } from "./address.js";
+import { plainFramework, plainSetting } from "./assumptions.js";
 import { $, api, files, json, link, make, save, table, waiting } from "./dom.js";
-import { csv } from "./download.js";
-import { typedNumber } from "./numbers.js";
+import { checkFields, field, frameworkFields, labelled, search, select } from "./settings.js";
 
 const BASES = {
   calibrated: "These runs use the calibrated parameter sets.",
   fixed: "These runs use fixed parameters, so their numbers cannot be compared with the calibrated ones on the rest of this page.",
 };
 const quoted = (text) => (/^[\w./:=,+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-const select = (options, value, onchange, ariaLabel) => {
-  const made = make("select", { onchange: () => onchange(made.value), ariaLabel }, ...options.map(([each, textContent]) => make("option", { value: each, textContent })));
-  made.value = value;
-  return made;
-};
 const button = (textContent, onclick) => make("button", { type: "button", textContent, onclick });
 const row = (...inside) => make("div", { className: "row" }, ...inside);
-
-/** Return the party or topic that a setting belongs to, as a prefix for its label. */
-function group(key) {
-  const parts = key.replaceAll("_", " ").split(".");
-  const first = { us: "United States", ladder: parts[1], measures: parts[1] }[parts[0]] ?? parts[0];
-  return first[0].toUpperCase() + first.slice(1);
-}
 
 export function analysts({ watch, ask, place }) {
   let known, run;
   let mine = one({}); // the settings in the form
   let numbers = { seed: "1", replication: "0" }; // its seed and replication
   let isEdited = false; // whether the visitor has typed in the framework editor
-  let beside = null; // settings A of a comparison; null means the defaults
   const drawn = {};
   const asked = (choice) => ({ ...one(choice), seed: run.seed, replication: run.replication });
   const calibrated = (choice) => one({ ...choice, fixed_parameters: false }); // estimates are never at fixed parameters
@@ -40,52 +27,18 @@ export function analysts({ watch, ask, place }) {
 
   /** Return the settings, seed and replication in the form, or throw an error if one of its fields is invalid. */
   function formValues() {
-    const invalid = $("#form :invalid");
-    if (invalid) throw new Error(`Correct the field “${$("b", invalid.parentElement).textContent}”. ${invalid.validationMessage}`);
+    checkFields($("#form"));
     return { ...one(mine), ...numbers };
-  }
-  /** Update everything that depends on the form. */
-  function formChanged() {
-    commands();
-    comparedSettings();
   }
 
   function flags(choice) {
-    const file = choice.text ? `${/^name = "([^"]+)"/m.exec(choice.text)?.[1] ?? "my-framework"}.toml` : choice.framework;
+    const file = choice.text ? `${/^name = "([^"]+)"/m.exec(choice.text)?.[1] ?? "my-framework"}.toml` : plainFramework(choice.framework);
     const words = ["--framework", file, ...(choice.scenario === USUAL.scenario ? [] : ["--scenario", choice.scenario])];
-    return [...words, ...Object.entries(choice.settings).flatMap(([key, value]) => ["--set", `${key}=${value}`])].map(quoted).join(" ");
+    return [...words, ...Object.entries(choice.settings).flatMap((pair) => ["--set", plainSetting(pair).join("=")])].map(quoted).join(" ");
   }
   function commands() {
     $("#command").textContent = `ceasefire run ${flags(mine)} --seed ${numbers.seed} --replication ${numbers.replication}${mine.fixed_parameters ? " --fixed-parameters" : ""}\n`
       + `ceasefire compare ${flags(mine).replace("--framework ", "")}`;
-  }
-  function field(spec) {
-    const { key, value, unit, meaning, range, choices, allowed, min, max, source } = spec;
-    const drawn = spec.calibrated && !mine.fixed_parameters; // then any value, even the default, replaces the drawn one
-    const usual = drawn ? "" : String(value);
-    const options = [...(drawn ? [["", "calibrated"]] : []), ...choices.map((each) => [each, each])];
-    const input = choices.length ? make("select", {}, ...options.map(([each, textContent]) => make("option", { value: each, textContent })))
-      : make("input", { inputMode: (min ?? -1) < 0 ? "text" : "decimal", placeholder: drawn ? "calibrated" : "" });
-    input.value = mine.settings[key] ?? usual;
-    const evidence = range ? ` · evidence ${range[0]} to ${range[1]}` : "";
-    const item = make("label", {}, make("b", { textContent: `${group(key)}: ${meaning.replace(", or FILE.py:CLASS", "")}` }), input,
-      make("small", { textContent: `${key} · ${unit} · default ${value}${evidence}`, title: `${source}. Allowed: ${allowed}` }));
-    const mark = () => { item.className = key in mine.settings ? "changed" : ""; };
-    input.onchange = () => {
-      if (!choices.length) {
-        const rangeAdvice = `For a range, run: ceasefire compare --set ${key}=LOW..HIGH`;
-        const number = typedNumber(input, { min, max, isWhole: allowed.startsWith("a whole"), rangeAdvice });
-        if (!input.validity.valid) return;
-        input.value = number ?? usual;
-      }
-      if (input.value === usual) delete mine.settings[key];
-      else mine.settings[key] = choices.length ? input.value : Number(input.value);
-      if (key === "violator") delete mine.settings["ladder.expanded_attack.loss"]; // it would override the violator type
-      mark();
-      formChanged();
-    };
-    mark();
-    return item;
   }
   /** The field of the seed or the replication. They stay text, as JavaScript rounds large integers. */
   function digitsField(name, usual) {
@@ -95,79 +48,26 @@ export function analysts({ watch, ask, place }) {
       input.setCustomValidity(/^\d+$/.test(input.value) ? "" : `“${input.value}” is not a whole number. Type only digits.`);
       if (!input.reportValidity()) return;
       numbers[name] = input.value;
-      formChanged();
+      commands();
     };
     return input;
-  }
-  function fields(word = "") {
-    const wanted = word.trim().toLowerCase();
-    const found = known.parameters.filter((s) => (wanted ? `${s.key} ${s.meaning}`.toLowerCase().includes(wanted) : s.main || s.key in mine.settings));
-    $("#fields").replaceChildren(...found.slice(0, 60).map(field), ...(found.length ? [] : ["No setting matches this search."]));
   }
   /** A paragraph for each caveat on the built-in frameworks among some choices. */
   const caveats = (...choices) => [...new Set(choices.flatMap(({ framework, text }) => (text ? [] : known.caveats[framework])))]
     .map((textContent) => make("p", { className: "caveat", textContent }));
   function settings() {
-    const names = (kind) => Object.entries(known[kind]);
-    const search = make("input", { type: "search", placeholder: `Search all ${known.parameters.length} settings`, ariaLabel: "Search settings", oninput: () => fields(search.value) });
-    const frameworks = select([...names("frameworks"), ...(mine.text ? [["", "your own framework"]] : [])], mine.text ? "" : mine.framework,
-      (framework) => { Object.assign(mine, { framework, text: "" }); settings(); });
-    const scenarios = select(names("scenarios"), mine.scenario, (scenario) => { mine.scenario = scenario; formChanged(); });
-    const [seed, number] = [digitsField("seed", "1"), digitsField("replication", "0")];
+    const [box, fields] = search(known, "Search settings", (spec) => field(known, spec, mine, { changed: commands }), (spec) => spec.main || spec.key in mine.settings);
+    fields.id = "fields";
     $("#form").replaceChildren(
-      make("div", { className: "fields" }, ...[["Framework", frameworks], ["Scenario", scenarios], ["Seed", seed], ["Replication", number]]
-        .map(([name, input]) => make("label", {}, make("b", { textContent: name }), input))),
-      ...caveats(mine), search, make("div", { className: "fields", id: "fields" }),
+      make("div", { className: "fields" }, ...frameworkFields(known, mine, settings), labelled("Seed", digitsField("seed", "1")), labelled("Replication", digitsField("replication", "0"))),
+      ...caveats(mine), box, fields,
       row(
-        button("Run this cease-fire", () => busy("settings", async () => { await watch(formValues()); return "The cease-fire is shown on the map above."; })),
-        button("How often does it last?", () => busy("settings", async () => { await ask(calibrated(formValues())); return "The answer is above, under “What if”."; })),
+        button("Run this cease-fire", () => busy("settings", () => watch(formValues()))),
+        button("How often does it last?", () => busy("settings", () => ask(calibrated(formValues())))),
         button("Default settings", () => { mine = one({}); settings(); })),
       make("p", { textContent: "The same on the command line:" }), make("pre", { id: "command", tabIndex: 0 }));
-    fields();
-    formChanged();
+    commands();
     if (drawn.framework && !isEdited) fill("framework");
-  }
-
-  function words(choice) {
-    const set = Object.entries(choice.settings).map(([key, value]) => `${key}=${value}`);
-    const title = choice.text ? "your own framework" : known.frameworks[choice.framework];
-    return [title, ...(choice.scenario === USUAL.scenario ? [] : [choice.scenario]), ...set].join(", ");
-  }
-  const comparedPair = () => [beside ?? one({}), mine].map(calibrated);
-  function comparedSettings() {
-    const [a, b] = comparedPair();
-    $("#compared")?.replaceChildren(
-      make("p", {}, make("b", { textContent: "A: " }), words(a)), make("p", {}, make("b", { textContent: "B, from the form: " }), words(b)), ...caveats(a, b));
-  }
-  function compare() {
-    const result = make("div");
-    const both = async (alone) => {
-      const { seed } = formValues();
-      const [a, b] = comparedPair().map((choice) => ({ ...choice, seed }));
-      if (!alone && words(a) === words(b) && a.text === b.text) throw new Error("A and B are the same. Change B under “All settings”.");
-      const found = await api("compare", { a: alone ? null : a, b });
-      const rows = found.rows.map((each) => [each.name, each.a, each.b, each.change]);
-      const [nameA, nameB] = [alone ? "monitoring only" : words(a), words(b)];
-      const file = csv([["quantity", "a", "b", "change", "settings_a", "settings_b", "seed"], ...rows.map((cells) => [...cells, nameA, nameB, seed])]);
-      const number = { seed, replication: found.example };
-      const first = async () => watch({ ...(alone ? await api("alone", b) : a), ...number });
-      const parting = found.example ? [
-        make("p", {}, "Watch the first of them ", link("with A", () => busy("compare", first)), " or ", link("with B", () => watch({ ...b, ...number })),
-          ". These are the first events in which the two runs differ:"),
-        make("ul", {}, ...found.parting.map((line, k) => make("li", { textContent: `${"AB"[k]}: ${line.trim()}` })))] : [];
-      result.replaceChildren(
-        table([`${found.runs.toLocaleString("en")} calibrated runs each, seed ${seed} [95% Monte Carlo interval]`, `A: ${nameA}`, `B: ${nameB}`, "B minus A, paired"], rows),
-        make("p", { textContent: `${found.apart.toLocaleString("en")} of ${found.runs.toLocaleString("en")} end differently.` }), ...parting,
-        row(button("Download (CSV)", () => save("comparison.csv", file))));
-    };
-    part("compare").lastChild.replaceChildren(
-      make("div", { id: "compared" }),
-      row(
-        button("Compare A with B", () => busy("compare", () => both(false))),
-        button("Compare monitoring only with B", () => busy("compare", () => both(true))),
-        button("Keep B as A", () => busy("compare", () => { beside = one(formValues()); place("compare", beside); compare(); }))),
-      result);
-    comparedSettings();
   }
 
   async function framework() {
@@ -195,8 +95,7 @@ export function analysts({ watch, ask, place }) {
       const replay = (point, more) => busy("results", async () => {
         const answer = await api("stored-run", { folder, point, ...more });
         if (answer.words) return answer.words;
-        await watch(answer);
-        return "The cease-fire is shown on the map above.";
+        return watch(answer);
       });
       const keys = Object.keys(found.heads);
       const report = found.report ? [make("a", { href: `results/${encodeURIComponent(folder)}/report/report.html`, target: "_blank", textContent: "Open its report" })] : [];
@@ -223,7 +122,7 @@ export function analysts({ watch, ask, place }) {
     const name = () => `ceasefire-${run.seed}-${run.replication}`;
     const log = () => busy("downloads", async () => { save(`${name()}.jsonl`, await api("log", asked(run))); });
     part("downloads").lastChild.replaceChildren(
-      row(...(files ? [] : [button("Event log of the cease-fire above (JSON Lines)", log)]), button("Its replay (JSON)", () => save(`${name()}.json`, JSON.stringify(run))),
+      row(...(files ? [] : [button("Event log of the replay (JSON Lines)", log)]), button("Its replay (JSON)", () => save(`${name()}.json`, JSON.stringify(run))),
         ...["answers", "settings"].map((each) => button(`All ${each} (JSON)`, async () => save(`${each}.json`, JSON.stringify(await json(`data/${each}.json`)))))),
       make("p", { textContent: "Tables, figures and workbooks come from the command line:" }),
       make("pre", { tabIndex: 0, textContent: "ceasefire sweep reliability\nceasefire effects results/FOLDER\nceasefire report results/FOLDER\nceasefire --help" }),
@@ -231,7 +130,7 @@ export function analysts({ watch, ask, place }) {
       make("pre", { tabIndex: 0, textContent: "ceasefire app --panel FILE.py:NAME" }));
   }
 
-  const parts = { settings, compare, framework, results, briefing, downloads };
+  const parts = { settings, framework, results, briefing, downloads };
   async function fill(name) {
     known ??= await json("data/settings.json");
     await busy(name, () => parts[name](), "Loading");
@@ -239,27 +138,22 @@ export function analysts({ watch, ask, place }) {
   for (const name of Object.keys(parts)) {
     part(name).append(make("p", { role: "status" }), make("div", { id: name === "settings" ? "form" : "" }));
     part(name).addEventListener("toggle", () => {
-      place(part(name).open ? name : $("[data-part][open]")?.dataset.part ?? "", beside);
+      if (!$("#analysts").hidden) place(part(name).open ? name : $("#analysts [open]")?.dataset.part ?? "");
       if (!part(name).open) return;
-      if (!drawn[name] || name === "compare" || name === "downloads") drawn[name] = fill(name);
+      if (!drawn[name] || name === "downloads") drawn[name] = fill(name);
     });
   }
   const tools = {
-    /** Fill the form with the settings of the cease-fire on the map. */
+    /** Fill the form with the settings of the replay. */
     follow(view, found) {
       run = found;
       mine = one({ ...view, version: null, fixed_parameters: view.fixed_parameters || view.version !== null, settings: { ...found.fitted, ...view.settings } });
       numbers = { seed: run.seed, replication: run.replication };
       if (drawn.settings) fill("settings");
-      else comparedSettings();
     },
     /** Open one of the tools. */
-    async show(name, other) {
-      beside = other ?? beside;
-      if (!parts[name]) return;
-      $("#analysts > details").open = true;
+    show(name) {
       part(name).open = true;
-      part(name).scrollIntoView();
       $("summary", part(name)).focus();
     },
   };

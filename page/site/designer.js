@@ -1,9 +1,9 @@
 // The plan designer: sentences with drop-downs, and a comparison of the result with the reported plan.
 
+import { assumptions, assumptionsText, plainFramework, plainSetting } from "./assumptions.js";
 import { MEASURES, PLAN, TIERS, changed, decode, encode, field, form, same, toml } from "./design.js";
 import { $, all, api, files, latest, make, save, shape, waiting } from "./dom.js";
 import { downloads } from "./download.js";
-import { assumptionsText } from "./explainer.js";
 
 const FILE = "my-plan.toml";
 const LAST_HOUR = form.choices.deadline_hours.at(-1)[0];
@@ -20,20 +20,21 @@ function bars(title, plans, key, scale) {
     shape("text", { y: 14, class: "b" }, title), shape("line", { y1: 24, y2: 24, x2: "100%", class: "ink" }), ...rows);
 }
 
-function result({ title, note: differences, plans }) {
+function result({ title, note: differences, plans }, assumed) {
   const charts = [bars("Cease-fires that last a year", plans, "survival", 1),
     bars("Risk of direct war, per year", plans, "war", Math.max(0.01, ...plans.flatMap((each) => each.war.numbers)))];
-  const note = `Lines and brackets are 90% intervals. ${differences} ${assumptionsText()}`;
+  const note = `Lines and brackets are 90% intervals. ${differences} ${assumed}`;
   const rows = [["plan", ...["survival", "direct_war"].flatMap((each) => [each, `${each}_p05`, `${each}_p95`]), "assumptions"],
-    ...plans.map((each) => [each.label, ...each.survival.numbers, ...each.war.numbers, assumptionsText()])];
+    ...plans.map((each) => [each.label, ...each.survival.numbers, ...each.war.numbers, assumed])];
   return [make("h3", { className: "finding" }, title), make("div", { className: "two" }, ...charts), make("p", { className: "note" }, note),
     downloads("your-plan", () => ({ title, note, charts, rows }))];
 }
 
-export function designer(view, { remember, assumptions, watch }) {
+export function designer(view, { remember, watch }) {
   let plan = PLAN;
   const updates = []; // each function brings one element up to date, so that keyboard focus is never lost
-  const request = () => ({ ...assumptions(), text: toml(plan) });
+  const withPlan = () => ({ ...view, response: "plan" }); // a design is always compared with the plan
+  const request = () => ({ ...assumptions(withPlan()), text: toml(plan) });
 
   function use(next) {
     plan = next;
@@ -96,10 +97,10 @@ export function designer(view, { remember, assumptions, watch }) {
   /** Update the form. The last comparison is shown only while it matches the plan and the assumptions. */
   function draw() {
     for (const update of updates) update();
-    const { framework, settings } = assumptions();
-    $("#design-command").textContent = ["ceasefire compare", FILE, framework, ...Object.entries(settings).map((pair) => `--set ${pair.join("=")}`)].join(" ");
+    const { framework, settings } = assumptions(withPlan());
+    $("#design-command").textContent = ["ceasefire compare", FILE, plainFramework(framework), ...Object.entries(settings).map((pair) => `--set ${plainSetting(pair).join("=")}`)].join(" ");
     const current = latest.design?.question === JSON.stringify(request());
-    $("#design-result").replaceChildren(...(current ? result(latest.design.answer) : []));
+    $("#design-result").replaceChildren(...(current ? result(latest.design.answer, assumptionsText(withPlan())) : []));
     const status = latest.design && !current && !files ? "Your plan or your assumptions have changed. Compare again to see the effect." : "";
     Object.assign($("#design-status"), { className: "", textContent: status });
     return status;

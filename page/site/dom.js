@@ -55,8 +55,9 @@ export const json = async (address) => embedded(address) ?? read(await fetch(add
 /** In a downloaded page: the address of its view, and the model's answers that the view needs. */
 export const sent = embedded("sent");
 /** The latest request and response of the endpoints that a downloaded page needs. */
-export const latest = { run: null, why: null, answer: null, design: null, talks: null, ...sent?.answers };
-const post = async (name, data = {}) => read(await fetch(`api/${name}`, { method: "POST", body: JSON.stringify(data) }));
+export const latest = { run: null, why: null, ask: null, design: null, talks: null, ...sent?.answers };
+const unreachable = () => { throw new Error("The server does not answer. Check that it is still running."); };
+const post = async (name, data = {}) => read(await fetch(`api/${name}`, { method: "POST", body: JSON.stringify(data) }).catch(unreachable));
 
 let ready;
 async function prepared() {
@@ -75,7 +76,8 @@ export async function api(name, data) {
   ready ??= prepared().catch((error) => { ready = undefined; throw error; });
   await ready;
   const answer = await post(name, data);
-  if (name in latest) latest[name] = { question: JSON.stringify(data), answer };
+  const isComplete = name !== "ask" || answer.answer?.chart; // "ask" also returns progress and provisional answers
+  if (name in latest && isComplete) latest[name] = { question: JSON.stringify(data), answer };
   return answer;
 }
 

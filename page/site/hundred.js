@@ -1,6 +1,6 @@
 // Three blocks of the same 100 cease-fires, with a time slider. A square can be followed through all three blocks.
 
-import { positionKey } from "./address.js";
+import { positionKey } from "./assumptions.js";
 import { $, all, files, link, make } from "./dom.js";
 
 /** Each arm, the index of its duration in a precomputed square (its ending follows), and its name. */

@@ -1,13 +1,14 @@
 // Start the web app: connect its sections to one shared view, which is kept in the URL fragment.
 
-import { isUsual, positionKey, read, write } from "./address.js";
+import { read, write } from "./address.js";
 import { analysts } from "./analysts.js";
-import { $, all, api, files, json, link, optional, sent, waiting } from "./dom.js";
+import { ask, shownAnswer } from "./ask.js";
+import { $, all, json, optional, sent } from "./dom.js";
 import { designer } from "./designer.js";
 import { explainer } from "./explainer.js";
+import { more } from "./more.js";
 import { negotiation } from "./negotiation.js";
 import { typedNumber } from "./numbers.js";
-import { questions } from "./questions.js";
 import { replay } from "./replay.js";
 import { seat } from "./seat.js";
 import { share } from "./share.js";
@@ -17,66 +18,79 @@ const [data, scenes] = await Promise.all(["answers", "scenes"].map((name) => jso
 document.documentElement.dataset.live = "";
 
 const view = {};
+/** Show the view that contains a section, and hide the others. Sections without `data-view` form the main page. */
+function reveal(at) {
+  const name = $(`#${at}`).dataset.view ?? "main";
+  for (const each of all("#opening, main > section")) each.hidden = (each.dataset.view ?? "main") !== name;
+  for (const each of all("nav a")) each.ariaCurrent = each.hash === `#${name === "main" ? "answer" : name}` ? "page" : null;
+  document.body.classList.toggle("tool", name !== "main");
+  if (name !== "main") screens.stop();
+  if (name !== "stage") player.pause();
+}
 /** Write the view into the address; `at` is the section that was used last, where a link opens. */
 function remember(way, at) {
-  if (at) { Object.assign(view, { at, part: "" }); $("#notice").textContent = ""; }
+  if (at) {
+    Object.assign(view, { at, part: "" });
+    $("#notice").textContent = "";
+    reveal(at);
+  }
   if (location.hash === "#guess") return;
   optional(() => history[`${way}State`]("visited", "", `${location.href.split("#")[0]}${write(view) && "#"}${write(view)}`));
 }
+/** Scroll to a section, or to the top of the page if the section is a view of its own. */
+const scrollToSection = (at) => ($(`#${at}`).dataset.view ? scrollTo(0, 0) : $(`#${at}`).scrollIntoView());
 
-/** Return the visitor's assumptions as the plan's framework and settings. */
-const assumptions = () => data.grid.positions[positionKey(view)].asked.plan;
-const player = replay(view, { remember, assumptions, follow: (run) => tools.follow(view, run) });
-const game = seat(view, { remember, assumptions });
+const player = replay(view, { remember, follow: (run) => tools.follow(view, run) });
+const game = seat(view, { remember });
 const { watch } = player;
 
-const design = designer(view, { remember, assumptions, watch });
+const design = designer(view, { remember, watch });
 const talks = negotiation(view, { remember });
-const screens = explainer(data.grid, scenes, view, {
-  assumed(section) {
-    for (const each of [player, game, design]) each.assume();
-    remember("replace", section);
-  },
-  moved: () => remember("replace", "answer"),
+const screens = explainer(data.grid, scenes, view, { moved: () => remember("replace", "answer"), watch });
+const ownQuestion = more(view, { remember });
+let restarting = Promise.resolve(); // games restart one at a time: the server limits each visitor's pending requests
+const question = ask(data.questions, view, {
   watch,
+  choose(change, way) {
+    const before = shownAnswer(view).asked;
+    Object.assign(view, change);
+    question.show();
+    ownQuestion.follow(before);
+    screens.show();
+    player.assume();
+    design.assume();
+    restarting = restarting.then(game.assume);
+    remember(way, "ask");
+  },
 });
-const answer = questions(data, (q) => { view.q = q; remember("push", "questions"); reply(); });
-
-async function reply() {
-  const said = answer.show(view.q);
-  const set = data.questions[view.q]?.asked;
-  if (view.q === "own") await waiting(said, async () => (await api("answer", view.own)).text);
-  else if (!files && !isUsual(set)) {
-    said.append(" ", link("Watch one", () => watch({ ...set, replication: view.replication }), { ariaLabel: "Watch a cease-fire with this setting" }));
-  }
-}
 
 const tools = analysts({
   watch,
-  async ask(own) {
-    await api("answer", own);
-    Object.assign(view, { q: "own", own });
-    remember("push", "questions");
-    await reply();
-    $("#questions").scrollIntoView();
+  ask(own) {
+    Object.assign(view, { q: "own", own, target: null });
+    remember("push", "ask");
+    question.show();
+    ownQuestion.show();
   },
-  place(part, beside) { Object.assign(view, { part, beside }); remember("replace"); },
+  place(part) { view.part = part; remember("replace"); },
 });
+const FIRST_TOOL = { analysts: "settings", folders: "results" };
 
 share(() => write(view), player.complete);
 
 theme();
 
-for (const each of all(':is(nav, #beliefs) a[href^="#"]')) { // following these links would overwrite the view in the URL
-  each.onclick = (event) => {
-    event.preventDefault();
-    const target = $(each.getAttribute("href"));
-    if (target.id === "analysts") { tools.show("settings"); return; }
-    if (target.matches("details")) target.open = true;
-    target.scrollIntoView();
-    target.focus();
-  };
-}
+addEventListener("click", (event) => { // following a link within the page would overwrite the view in the URL
+  const anchor = event.target.closest('a[href^="#"]:not(#reveal)');
+  if (!anchor || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  const target = $(anchor.getAttribute("href"));
+  remember("push", target.closest("section").id);
+  if (target.matches("details")) target.open = true;
+  scrollToSection(target.id);
+  target.focus({ preventScroll: true });
+  if (FIRST_TOOL[target.id]) tools.show(FIRST_TOOL[target.id]);
+});
 $("#reveal").onclick = (event) => {
   const guess = typedNumber($("#guess input"), { min: 0, max: 100 });
   if (!$("#guess input").validity.valid) event.preventDefault();
@@ -88,20 +102,20 @@ $("#guess input").onkeydown = ({ key }) => { if (key === "Enter") $("#reveal").c
 async function begin(address, isNew) {
   const { view: found, mended } = await read(address);
   Object.assign(view, found);
+  reveal(view.at);
+  question.show();
   screens.show();
   design.show();
   if (view.square !== found.square) mended.push("square");
   $("#notice").textContent = mended.length ? `This link had unknown or out-of-range values, which were corrected: ${mended.join(", ")}.` : "";
   if (view.part === "sure") $("#sure").open = true;
-  const arrive = () => isNew && address && address !== "guess" && $(`#${found.at}`).scrollIntoView();
-  arrive();
-  reply();
+  if (isNew && address && address !== "guess") scrollToSection(view.at);
+  ownQuestion.show();
   talks.show();
   await Promise.all([player.show(), game.show()]);
-  if (found.at !== "answer") arrive(); // the sections above it may have grown
   remember("replace");
   if (view.part === "sure") $("#sure").scrollIntoView();
-  else if (view.part) await tools.show(view.part, view.beside);
+  else if (FIRST_TOOL[view.at]) tools.show(view.part || FIRST_TOOL[view.at]);
 }
 addEventListener("popstate", ({ state }) => begin(location.hash.slice(1), !state));
 await begin(location.hash.slice(1) || (sent?.address ?? ""), true);

@@ -2,27 +2,46 @@
 
 const NUMBER = /^[+-]?(\d+[.,]?\d*|[.,]\d+)(e[+-]?\d+)?$/i;
 const RANGE = /\d\s*(\.\.+|[-–—…:]|to)\s*-?[.,]?\d/;
+const ENDS = /^(.*?\d)\s*(?:\.\.+|[-–—…]|to)\s*(-?[.,]?\d.*)$/;
 const THOUSANDS = /^[+-]?[1-9]\d{0,2},\d{3}$/;
 
+/** Remove the rounding error of a change of units. */
+const tidy = (number, digits = 12) => Number(number.toPrecision(digits));
+
 /** Return the number in a text, which may have a decimal comma, or throw an error that says what to type. */
-function parsed(text, { min = null, max = null, isWhole = false, rangeAdvice = "" }) {
+function parsed(text, { min = null, max = null, isWhole = false, scale = 1 }) {
   if (THOUSANDS.test(text)) throw new Error(`“${text}” is ambiguous. Type ${text.replace(",", "")} or ${text.replace(",", ".")}.`);
   const number = NUMBER.test(text) ? Number(text.replace(",", ".")) : NaN;
   if (!Number.isFinite(number)) {
-    throw new Error(RANGE.test(text) ? `“${text}” is a range. Type one number. ${rangeAdvice}`.trim() : `“${text}” is not a number. Type one without units or spaces.`);
+    throw new Error(RANGE.test(text) ? `“${text}” is a range. Type one number.` : `“${text}” is not a number. Type one without units or spaces.`);
   }
   if (isWhole && !Number.isInteger(number)) throw new Error(`“${text}” is not a whole number.`);
-  if (min !== null && number < min) throw new Error(`“${text}” is below the minimum of ${min}.`);
-  if (max !== null && number > max) throw new Error(`“${text}” is above the maximum of ${max}.`);
-  return number;
+  if (min !== null && tidy(number / scale) < min) throw new Error(`“${text}” is below the minimum of ${typedText(min, scale, 4)}.`);
+  if (max !== null && tidy(number / scale) > max) throw new Error(`“${text}” is above the maximum of ${typedText(max, scale, 4)}.`);
+  return tidy(number / scale);
 }
+
+/** Return the number in a text or, if `allowed.ranges`, its range as the library writes it: "0.2..0.7". */
+function numberOrRange(text, allowed) {
+  const ends = allowed.ranges && ENDS.exec(text);
+  if (!ends) return parsed(text, allowed);
+  const [low, high] = ends.slice(1).map((end) => parsed(end, allowed));
+  if (low >= high) throw new Error(`“${text}” is not a range. Type the smaller number first.`);
+  const bound = [low, high].find((end) => end === allowed.min || end === allowed.max);
+  if (bound !== undefined) throw new Error(`A range cannot end at ${typedText(bound, allowed.scale)}, because one value in twenty lies beyond each of its ends.`);
+  return `${low}..${high}`;
+}
+
+/** Return a number or a range as a visitor would type it. A `scale` of 100 gives per cent. */
+export const typedText = (value, scale = 1, digits = 12) => (value == null ? ""
+  : String(value).split("..").map((end) => (scale === 1 ? end : tidy(end * scale, digits))).join(" to "));
 
 /** Return the number in a field, or null if it is empty or invalid. An invalid field shows the reason. */
 export function typedNumber(input, allowed) {
-  const text = input.value.trim().replaceAll("−", "-");
+  const text = (allowed.scale === 100 ? input.value.replaceAll("%", "") : input.value).trim().replaceAll("−", "-");
   input.setCustomValidity("");
   try {
-    return text ? parsed(text, allowed) : null;
+    return text ? numberOrRange(text, allowed) : null;
   } catch (error) {
     input.setCustomValidity(error.message);
     input.reportValidity();

@@ -1,9 +1,9 @@
 // The replay section: which cease-fire is shown, why it ended, and its reruns.
 
 import { OPENING, USUAL, isUsual, one } from "./address.js";
+import { assumptions, assumptionsText, plainSetting } from "./assumptions.js";
 import { $, api, files, json, link, make } from "./dom.js";
 import { downloads } from "./download.js";
-import { assumptionsText } from "./explainer.js";
 import { stage } from "./stage.js";
 
 const [data, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
@@ -14,9 +14,9 @@ const ENDS = {
   abrogation: ["is renounced", "end", "been renounced"],
 };
 
-export function replay(view, { remember, assumptions, follow }) {
+export function replay(view, { remember, follow }) {
   let assumed; // the assumptions that were last applied, as JSON
-  const isAssumed = () => JSON.stringify(one(view)) === JSON.stringify(one(assumptions()));
+  const isAssumed = () => JSON.stringify(one(view)) === JSON.stringify(one(assumptions(view)));
   const usual = () => isUsual(view);
   const asked = (more) => ({ ...one(view), seed: view.seed, replication: view.replication, ...more });
   let run = null;
@@ -69,26 +69,27 @@ export function replay(view, { remember, assumptions, follow }) {
 
   function watch(choice) {
     Object.assign(view, one(choice), { seed: choice.seed ?? "1", replication: choice.replication });
+    const opening = open("push");
     $("#stage").scrollIntoView();
     $("#stage").focus();
-    return open("push");
+    return opening;
   }
 
   /** Describe the cease-fire that is shown. */
   function which() {
     const model = run.parameter_set === null ? "fixed parameters" : `parameter set ${run.parameter_set}`;
-    const changed = Object.entries({ ...(view.scenario === USUAL.scenario ? {} : { scenario: view.scenario }), ...view.settings }).map((pair) => pair.join(" = "));
-    const custom = isAssumed() ? "With the plan, under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${changed.length ? `, with ${changed.join(", ")}` : ""}`;
+    const changed = Object.entries({ ...(view.scenario === USUAL.scenario ? {} : { scenario: view.scenario }), ...view.settings }).map((pair) => plainSetting(pair).join(" = "));
+    const custom = isAssumed() ? "Simulated under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${changed.length ? `, with ${changed.join(", ")}` : ""}`;
     const rerun = isUsual({ ...view, settings: {}, fixed_parameters: false }) ? `The same cease-fire if ${run.changed}` : `The same cease-fire if ${run.changed}. ${custom}`;
     const words = run.changed ? rerun : usual() ? "With the plan" : custom;
     const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked for its events and is not typical." : "";
     const fate = run.ending === "survived" ? `lasts all ${run.horizon} days` : `${ENDS[run.ending][0]} on day ${Math.floor(run.end / 24)}`;
     $("#stage-title").textContent = `Hour by hour: a simulated cease-fire that ${fate}`;
-    $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, isAssumed() && !usual() ? assumptionsText() : "", picked, ...(run.caveats ?? [])].join(" ");
+    $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, isAssumed() && !usual() ? assumptionsText(view) : "", picked, ...(run.caveats ?? [])].join(" ");
     const back = (text, choice) => link(text, () => { Object.assign(view, one(choice)); open("push"); });
     $("#stage-assumptions").replaceChildren(...(files
       ? ["This replay is precomputed; your assumptions do not change it. ", usual() ? "" : back("Back to the plan", {})]
-      : isAssumed() ? ["This replay uses your assumptions."] : ["This replay has its own settings, not your assumptions. ", back("Use my assumptions", assumptions())]));
+      : isAssumed() ? ["This replay uses your assumptions."] : ["This replay has its own settings, not your assumptions. ", back("Use my assumptions", assumptions(view))]));
   }
 
   /** Explain why the cease-fire ended, and list its reruns. */
@@ -158,16 +159,17 @@ export function replay(view, { remember, assumptions, follow }) {
   $("#collapses").onclick = () => another("lost");
   return {
     show() {
-      assumed = JSON.stringify(assumptions());
+      assumed = JSON.stringify(assumptions(view));
       const namesNoRun = usual() && view.hour == null && view.seed === OPENING.seed && view.replication === OPENING.replication;
-      if (namesNoRun && !files) Object.assign(view, one(assumptions()));
+      if (namesNoRun && !files) Object.assign(view, one(assumptions(view)));
       return open("", view.hour);
     },
     watch,
+    pause: player.pause,
     assume() {
-      if (files || assumed === JSON.stringify(assumptions())) return;
-      assumed = JSON.stringify(assumptions());
-      Object.assign(view, one(assumptions()));
+      if (files || assumed === JSON.stringify(assumptions(view))) return;
+      assumed = JSON.stringify(assumptions(view));
+      Object.assign(view, one(assumptions(view)));
       open();
     },
     async complete() { if (run && run.ending !== "survived") run.why ??= await api("why", asked()); },

@@ -2,6 +2,7 @@
 // every choice and every standing order.
 
 import { isUsual } from "./address.js";
+import { assumptions } from "./assumptions.js";
 import { $, all, api, files, json, link, make } from "./dom.js";
 import { capital, lanes } from "./lanes.js";
 import { map, sectorLabel } from "./map.js";
@@ -80,11 +81,11 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
   ];
 }
 
-export function seat(view, { remember, assumptions }) {
+export function seat(view, { remember }) {
   let [turn, assumed, queue] = [0, "", Promise.resolve()];
   const choices = () => view.choices.split(".").filter(Boolean);
   const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && stored.versions.includes(Number(view.v))
-    && !view.orders && (files || isUsual(assumptions()));
+    && !view.orders && (files || isUsual(assumptions(view)));
   /** Return the standing orders that apply up to a decision, as pairs of the decision after which each was given and the order. */
   const orders = (last = Infinity) => view.orders.split(".").filter(Boolean).map((each) => each.split("-")).filter(([after]) => !(after > last));
   const joined = (pairs) => pairs.map((pair) => pair.join("-")).join(".");
@@ -92,7 +93,7 @@ export function seat(view, { remember, assumptions }) {
 
   function request(made, more) {
     const [seed, replication] = view.game.split("-");
-    const { framework, settings } = assumptions();
+    const { framework, settings } = assumptions(view);
     const given = Object.fromEntries(orders(made.length + 1));
     return { seat: view.seat, game_version: Number(view.v), seed, replication, framework, settings, choices: made, orders: given, ...more };
   }
@@ -130,7 +131,7 @@ export function seat(view, { remember, assumptions }) {
     const retake = (made) => go({ choices: made.join("."), orders: joined(orders(made.length + 1)) });
     $("#seat-screen").replaceChildren(...(decision ? decisionView(screen, (key) => retake([...screen.choices, key]))
       : ending ? debriefView(screen, { estimate, retake, precomputed: isStored() }) : []));
-    const absent = !files && assumptions().framework !== "multi-tier";
+    const absent = !files && view.us === "without";
     $("[data-seat=usa]").disabled = absent;
     $("#seat-assumptions").textContent = [
       screen?.game === FIRST_GAME ? PICKED : screen?.picked,
@@ -142,7 +143,7 @@ export function seat(view, { remember, assumptions }) {
   /** Show the screen that the view names, and return whether that succeeded. On failure, restore the view `before`. */
   async function show(finish = false, before = null) {
     const own = ++turn;
-    assumed = JSON.stringify(assumptions());
+    assumed = JSON.stringify(assumptions(view));
     status(view.seat && "Simulating …");
     try {
       const screen = view.seat ? await load(finish) : null;
@@ -195,8 +196,8 @@ export function seat(view, { remember, assumptions }) {
   return {
     show: () => show(),
     async assume() {
-      if (files || assumed === JSON.stringify(assumptions())) return;
-      const isAbsent = !view.seat || (view.seat === "usa" && assumptions().framework !== "multi-tier");
+      if (files || assumed === JSON.stringify(assumptions(view))) return;
+      const isAbsent = !view.seat || (view.seat === "usa" && view.us === "without");
       Object.assign(view, isAbsent ? NO_SEAT : { ...FRESH, orders: joined(orders(0)) });
       await show();
       remember("replace");

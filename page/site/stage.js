@@ -176,6 +176,11 @@ export function stage({ ended, moved }) {
     if (on) requestAnimationFrame(frame);
     else moved(t);
   }
+  /** Stop playing without recording the hour in the address. */
+  function pause() {
+    playing = false;
+    $("#play").textContent = "▶ Play";
+  }
   function frame(time) {
     if (!playing) return;
     const seconds = Math.min(0.1, Math.max(0, time - last) / 1000) * Number($("#speed").value);
@@ -220,8 +225,7 @@ export function stage({ ended, moved }) {
     /** Open a cease-fire at an hour; without one, late in its most severe breach, and "Play" then starts at day 0. */
     open(found, hour) {
       run = found;
-      playing = false;
-      $("#play").textContent = "▶ Play";
+      pause();
       said = reveal = undefined;
       run.end = run.moments.at(-1).t;
       $("#hour").max = Math.ceil(run.end);
@@ -235,5 +239,6 @@ export function stage({ ended, moved }) {
       $("#log ol").replaceChildren(...run.moments.map(row));
     },
     play,
+    pause,
   };
 }

@@ -111,7 +111,7 @@ def test_an_export_leads_to_the_exercise_and_back(context: BrowserContext, expor
     page.click("#exercise a.main")
     page.wait_for_selector("html[data-ready] #begin")
     page.get_by_role("link", name="Main page").click()
-    page.wait_for_selector("#exercise + #seat")
+    page.wait_for_selector("#hundred")
 
 
 def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> None:

@@ -18,7 +18,7 @@ from environment.framework_text import differences
 from environment.frameworks import Framework
 from experiments.versioning.identity import SEMANTICS
 from page.request import own_framework
-from tests.support.browsers import PATIENCE, hosted, open_page
+from tests.support.browsers import PATIENCE, assume, downloaded, hosted, open_page, visit
 from tests.support.page_server import ROOT, Served
 
 if TYPE_CHECKING:
@@ -37,18 +37,6 @@ def counted(page: Page) -> list[int]:
     return [block.locator(".lasts").count() for block in page.locator("#hundred svg").all()]
 
 
-def assume(page: Page, **values: str) -> None:
-    for name, value in values.items():
-        page.select_option(f"#beliefs [name={name}]", value)
-
-
-def downloaded(page: Page, name: str) -> bytes:
-    """Click the button with this accessible name and return the file that it downloads."""
-    with page.expect_download() as download:
-        page.get_by_role("button", name=name).click()
-    return Path(download.value.path()).read_bytes()
-
-
 def test_the_headline_equals_compare(opened: Page, default_comparison: Results) -> None:
     rows = default_comparison.answer().rows
     assert [f"{count}%" for count in numbers(opened)] == [row[1].split()[0] for row in rows]
@@ -62,13 +50,9 @@ def test_assumptions_change_each_section_or_it_says_otherwise(opened: Page) -> N
     opened.set_viewport_size({"width": 390, "height": 844})
     before = {name: opened.inner_text(f"#{name}") for name in ("answer", "options", "survival", "design")}
     assert not opened.locator("[data-unaffected]:visible").count()
-    opened.evaluate("() => document.querySelector('#survival').scrollIntoView()")
     assume(opened, partners="0.9")
-    for part in ("#beliefs", "#survival .curves"):  # a phone shows the control and its effect together
-        box = opened.locator(part).bounding_box()
-        assert box and 0 <= box["y"] < 844 - box["height"] / 2
     assert all(opened.inner_text(f"#{name}") != text for name, text in before.items())
-    for name in ("arrival", "frameworks", "limits", "talks", "questions"):
+    for name in ("arrival", "frameworks", "limits", "talks"):
         assert "Your assumptions do not change" in opened.inner_text(f"#{name}")
 
 
@@ -179,6 +163,7 @@ def test_a_plan_is_designed_compared_downloaded_and_shared(opened: Page, default
     def designed() -> Framework:
         return own_framework(downloaded(opened, "Download your plan").decode())
 
+    visit(opened, "design")
     assert not differences(designed(), Framework.load("multi-tier"))
     opened.get_by_label("Step 3: who is asked").select_option("Britain and France")
     opened.get_by_label("Step 2: first hour").select_option("hour 96")
@@ -222,7 +207,7 @@ def test_an_export_shows_a_negotiation_and_downloads_a_plan(context: BrowserCont
     assert "This negotiation ends" in first and "precomputed" in first and "talks=0" in page.url
     page.click("#negotiate")
     page.wait_for_selector("#negotiation:has-text('--replication 1')")
-    assert own_framework(downloaded(page, "Download your plan").decode()).name == "my-plan"
+    assert own_framework(downloaded(visit(page, "design"), "Download your plan").decode()).name == "my-plan"
     assert "cannot simulate" in page.inner_text("#design")
 
 
@@ -237,7 +222,10 @@ def test_filled_squares_match_the_numbers_and_a_link_restores_them(opened: Page)
     assert counted(opened) == numbers(opened) and numbers(opened)[2] < tempted[2]
     other = open_page(opened.context.new_page(), opened.url)
     assert other.inner_text("#answer") == opened.inner_text("#answer")
-    opened.click("#reset")
+    opened.locator("#years").fill("3")
+    opened.select_option("#follow select", "")
+    visit(opened, "ask").click("#reset")
+    visit(opened, "answer")
     assert numbers(opened) == usual and "#" not in opened.url
 
 
@@ -262,26 +250,13 @@ def test_a_class_guesses_before_it_sees_the_answer(context: BrowserContext, serv
     assert page.is_visible("#hundred") and not page.is_visible("#guess")
 
 
-def test_a_question_is_answered_by_a_click_and_back_returns(opened: Page) -> None:
-    first = opened.inner_text("#reply")
-    for question in opened.locator("[data-q]").all():
-        question.click()
-        assert "in 100 last a year" in opened.inner_text("#reply")
-        question.click()
-        assert opened.inner_text("#reply") == first
-    opened.click("[data-q=us]")
-    opened.go_back()
-    opened.wait_for_selector("[data-q=us][aria-pressed=false]")
-    assert opened.inner_text("#reply") == first
-
-
 def test_the_us_question_opens_with_no_replacement_for_the_us(
     context: BrowserContext, served: Served
 ) -> None:
     page = open_page(context.new_page(), f"{served.address}#q=us")
-    assert "never takes part, nobody replaces it" in page.inner_text("#reply p")
-    page.get_by_role("button", name="European states replace it").click()
-    assert page.inner_text("#reply p").startswith("Without the United States") and "q=europe" in page.url
+    assert "never takes part, nobody replaces it" in page.inner_text("#reply")
+    page.get_by_role("button", name="Europe replaces the United States").click()
+    assert page.inner_text("#reply").startswith("Without the United States") and "q=europe" in page.url
 
 
 def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, served: Served) -> None:
@@ -291,7 +266,7 @@ def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, se
     page = open_page(context.new_page(), f"{served.address}#{wrong}")
     assert (
         "five years" in page.inner_text("#answer-title")
-        and page.input_value("#beliefs [name=partners]") == "0.9"
+        and page.input_value("[name=partners]:checked") == "0.9"
     )
     assert (
         "with reliability.usa = 1, scenario.days = 20 (" in page.inner_text("#which")
@@ -302,16 +277,15 @@ def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, se
 
 def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_path: Path) -> None:
     assume(opened, partners="0.6")
-    opened.wait_for_selector("#which:has-text('your assumptions')")  # the form starts from this replay
-    assert "Reliability of the partners: 60%" in opened.inner_text("#which")
-    opened.click('a[href="#analysts"]')
-    opened.get_by_label("Search settings").fill("violator")
-    opened.locator("#fields label:has-text('violator ·') select").select_option("strongly")
-    opened.get_by_role("button", name="How often does it last?").click()
-    opened.wait_for_selector("[data-part=settings] [role=status]:has-text(': about')")  # how long it takes
-    opened.wait_for_selector("#reply:has-text('simulated on request')")
+    visit(opened, "stage").wait_for_selector("#which:has-text('Reliability of the partners: 60%')")
+    visit(opened, "analysts")  # its form starts from this replay
+    opened.locator("#fields label:has-text('scenario.days ·') input").fill("14.6")
+    opened.get_by_label("Search settings").fill("incentive")
+    opened.locator("#fields label:has-text('incentive ·') select").select_option("high")
     opened.get_by_role("button", name="Run this cease-fire").click()
-    opened.wait_for_selector("#which:has-text('violator = strongly')")
+    opened.wait_for_selector("#which:has-text('incentive = high')")
+    visit(opened, "analysts").get_by_role("button", name="How often does it last?").click()
+    opened.wait_for_selector("#more-status:has-text('simulated on request')")
     opened.locator("[data-share]").first.click()
     assert "this machine only" in opened.inner_text("#sharing")
     with opened.expect_download() as download:
@@ -319,11 +293,11 @@ def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_p
     download.value.save_as(tmp_path / "index.html")
     with hosted(tmp_path) as address:
         friend = open_page(opened.context.new_page(), address)
-    for part in ("#answer-title", "#reply", "#which"):
+    for part in ("#answer-title", "#more-lead", "#which"):
         assert friend.inner_text(part) == opened.inner_text(part)
-    question = friend.inner_text("#reply").partition("?")[0]
+    question = friend.inner_text("#more-answer h4")
     assert "60%" in question and "incentive to attack is high" in question
-    assert "starts from the default" not in friend.inner_text("#questions")
+    assert friend.is_visible("#more-answer img")
 
 
 def test_a_link_of_the_earlier_page_opens_the_nearest_view(context: BrowserContext, served: Served) -> None:
@@ -331,10 +305,8 @@ def test_a_link_of_the_earlier_page_opens_the_nearest_view(context: BrowserConte
     a |= {"seed": "7", "replication": "3"}
     view = {"a": a, "b": {**a, "settings": {"verification.delay_hours": 6}}, "tab": "ask", "hours": 48.0}
     page = open_page(context.new_page(), f"{served.address}#view={quote(json.dumps(view))}")
-    compared = page.locator("[data-part=compare]")
-    compared.get_by_text("verification.delay_hours=6").wait_for(timeout=PATIENCE)
-    page.get_by_role("button", name="Compare monitoring only with B").click()
-    compared.get_by_text("the risk of direct war a year").wait_for(timeout=PATIENCE)
+    assert page.locator("#more label:has-text('verification.delay_hours') input").input_value() == "6"
+    assert page.is_visible("#simulate") and "settings A" in page.inner_text("#notice")
     assert "run=7-3" in page.url and "hour=48" in page.url and "view=" not in page.url
 
 
@@ -370,7 +342,7 @@ def test_the_documented_iframe_embeds_an_export(
     assume(inner, partners="0.9")
     assert counted(inner) == numbers(inner) != usual
     inner.click("#theme")
-    inner.click("#another")
+    visit(inner, "stage").click("#another")
     inner.wait_for_selector("#play:has-text('Pause')")
 
 
@@ -385,19 +357,33 @@ def test_no_horizontal_overflow_and_no_axe_violations(
     page = open_page(context.new_page(), served.address)
     folded = page.locator(":is(#know, #frameworks, #design) details")
     folded.evaluate_all("(all) => all.forEach((each) => { each.open = true; })")
-    page.click("#negotiate")
+
+    def check() -> None:
+        assert page.evaluate("() => document.documentElement.scrollWidth") <= width, page.url
+        faults = Axe().run(page).response["violations"]
+        assert not faults, [(fault["id"], fault["nodes"][0]["html"][:200]) for fault in faults]
+
+    page.locator("#hundred rect").last.click()
+    check()
+    visit(page, "talks").click("#negotiate")
     page.wait_for_selector("#negotiation h3")
-    page.get_by_label("Number of steps").select_option("one step")
+    check()
+    visit(page, "design").get_by_label("Number of steps").select_option("one step")
     page.click("#design-compare")
     page.wait_for_selector("#design-result svg")
-    page.locator("#hundred rect").last.click()
-    page.click("[data-q=kept]")
-    page.get_by_role("button", name="Why does it").click()
-    page.wait_for_selector("#saves li", timeout=PATIENCE)
+    check()
+    visit(page, "stage").get_by_role("button", name="Why does it").click()
+    page.wait_for_selector("#saves li")
     page.click("#log summary")
-    page.click('a[href="#analysts"]')
-    page.wait_for_selector("#fields label", timeout=PATIENCE)
-    assert page.evaluate("() => document.documentElement.scrollWidth") <= width
-    faults = Axe().run(page).response["violations"]
-    assert not faults, [(fault["id"], fault["nodes"][0]["html"][:200]) for fault in faults]
+    check()
+    visit(page, "analysts").wait_for_selector("#fields label")
+    check()
+    visit(page, "ask").click("[data-q=kept]")
+    page.click("#open-more")
+    page.get_by_label("Horizon, in years").fill("0.04")
+    page.click("#simulate")
+    page.wait_for_selector("#more-answer img")
+    page.check("[name=kind][value=target]")
+    page.select_option("#more-absent", "DEU")
+    check()
     context.close()

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import csv
-from pathlib import Path
 from typing import TYPE_CHECKING
 
-from environment.frameworks import load
-from tests.support.browsers import open_page
+from tests.support.browsers import open_page, visit
 from tests.support.page_server import Served
 
 if TYPE_CHECKING:
@@ -60,34 +57,18 @@ def test_the_day_and_the_guess_refuse_a_range(context: BrowserContext, served: S
     type_into(page.get_by_label("Your guess"), "62,5")
     page.click("#reveal")
     assert page.inner_text("#guessed") == "You guessed 62.5."
-    assert "is a range" in type_into(page.locator("#day"), "2..5")
+    assert "is a range" in type_into(visit(page, "stage").locator("#day"), "2..5")
     assert page.input_value("#hour") == "48"
 
 
-def test_the_comparison_and_the_editor_use_the_form_as_it_stands(opened: Page) -> None:
+def test_the_question_and_the_editor_use_the_form_as_it_stands(opened: Page) -> None:
     opened.click('a[href="#analysts"]')
     type_into(setting(opened, "scenario.days"), "20")
-    for name in ("compare", "framework"):
-        opened.click(f"[data-part={name}] summary")
+    opened.click("[data-part=framework] summary")
     opened.wait_for_selector("[data-part=framework] textarea")
-    opened.get_by_role("button", name="Keep B as A").click()
-    opened.get_by_role("button", name="Compare A with B").click()
-    opened.wait_for_selector("[data-part=compare] .error:has-text('A and B are the same')")
-
     opened.locator("#form select").first.select_option("ad-hoc")
-    type_into(opened.get_by_label("Seed", exact=True), "7")
-    names = [f"{load(name).title}, scenario.days=20" for name in ("multi-tier", "ad-hoc")]
-    assert f"B, from the form: {names[1]}" in opened.inner_text("#compared")
-    with opened.expect_request("**/api/compare") as sent:
-        opened.get_by_role("button", name="Compare A with B").click()
+    opened.wait_for_function("() => document.querySelector('textarea').value.includes('my-ad-hoc')")
+    with opened.expect_request("**/api/ask") as sent:
+        opened.get_by_role("button", name="How often does it last?").click()
     asked = sent.value.post_data_json
-    assert (asked["a"]["framework"], asked["b"]["framework"], asked["b"]["seed"]) == (
-        "multi-tier",
-        "ad-hoc",
-        "7",
-    )
-    with opened.expect_download() as download:
-        opened.get_by_role("button", name="Download (CSV)").click()
-    row = next(csv.DictReader(Path(download.value.path()).read_text("utf-8").splitlines()))
-    assert [row["settings_a"], row["settings_b"], row["seed"]] == [*names, "7"]
-    assert 'name = "my-ad-hoc"' in opened.input_value("[data-part=framework] textarea")
+    assert (asked["framework"], asked["settings"]) == ("ad-hoc", {"scenario.days": 20})

@@ -10,7 +10,7 @@ import pytest
 
 from experiments.uncertainty.parameter_sets import set_index
 from experiments.versioning.identity import SEMANTICS
-from tests.support.browsers import PATIENCE, open_page
+from tests.support.browsers import PATIENCE, open_page, visit
 from tests.support.page_server import Served
 
 if TYPE_CHECKING:
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 def test_one_click_explains_a_collapse_and_a_rerun_can_be_shared(opened: Page) -> None:
-    opened.get_by_role("button", name="Why does it").click()
+    visit(opened, "stage").get_by_role("button", name="Why does it").click()
     opened.wait_for_selector("#why:has-text('Why did it')")
     opened.locator("#saves li button").first.click()
     opened.wait_for_selector("#which:has-text('The same cease-fire if')", timeout=PATIENCE)
@@ -34,7 +34,7 @@ def test_each_rerun_is_described_in_sentences_that_its_replay_bears_out(
 ) -> None:
     address = request.getfixturevalue(where)
     page = open_page(context.new_page(), getattr(address, "address", address))
-    page.get_by_role("button", name="Why does it").click()
+    visit(page, "stage").get_by_role("button", name="Why does it").click()
     page.wait_for_selector("#why:has-text('The cease-fire collapsed on day')")
     rows = page.locator("#saves li").all_inner_texts()
     form = (
@@ -82,7 +82,7 @@ def test_a_link_without_a_model_version_shows_the_cease_fire_of_version_9(
 
 def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exported: str) -> None:
     page = open_page(context.new_page(), exported)
-    page.get_by_role("button", name="Why does it").click()
+    visit(page, "stage").get_by_role("button", name="Why does it").click()
     page.locator("#saves li button").first.click()
     page.wait_for_selector("#which:has-text('The same cease-fire if')")
     page.locator("#hour").press("ArrowRight")
@@ -93,7 +93,7 @@ def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exporte
 
 
 def test_the_keyboard_plays_and_steps_through_events(opened: Page) -> None:
-    opened.locator("#play").press("Enter")
+    visit(opened, "stage").locator("#play").press("Enter")
     opened.wait_for_selector("#play:has-text('Pause')")
     opened.keyboard.press("Enter")
     opened.locator("#hour").press("Home")
@@ -123,7 +123,8 @@ def test_the_replay_follows_the_assumptions_and_finds_an_early_end(
     context: BrowserContext, served: Served
 ) -> None:
     page = open_page(context.new_page(), f"{served.address}#tempted=strongly")
-    assert "under your assumptions" in page.inner_text("#which") and "violator" in page.url
-    page.click("#collapses")
+    assert "under your assumptions" in page.inner_text("#which")
+    visit(page, "stage").click("#collapses")
     page.get_by_role("button", name="Pause").last.click()
+    assert "violator" in page.url
     assert "picked" not in page.inner_text("#which") and "Why d" in page.inner_text("#why")

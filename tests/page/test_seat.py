@@ -149,7 +149,7 @@ def play_to_the_debrief(page: Page) -> None:
 def test_a_served_seat_uses_the_assumptions_and_its_link_restores_the_debrief(
     context: BrowserContext, served: Served
 ) -> None:
-    page = open_page(context.new_page(), f"{served.address}#tempted=strongly")
+    page = open_page(context.new_page(), f"{served.address}#tempted=strongly&at=seat")
     with page.expect_request("**/api/debrief") as asked:
         play_to_the_debrief(page)
     assert asked.value.post_data_json["settings"] == {"violator": "strongly"}
@@ -198,6 +198,7 @@ def test_a_link_that_is_pasted_into_an_open_tab_shows_its_section(
     page = open_page(context.new_page(), exported)
     for link, section in (("seat=usa&choices=force", "seat"), ("talks=1", "talks"), ("seat=usa", "seat")):
         page.goto(f"{exported}#{link}")
+        page.wait_for_selector(f"#{section}")
         page.wait_for_function(
             "id => Math.abs(document.getElementById(id).getBoundingClientRect().top) < 200", arg=section
         )

@@ -26,7 +26,7 @@ ROUTES = {
 }
 ENDPOINTS = """
 run why next alone log framework check folders stored stored-run answer compare talks design exercise
-exercise-estimates seat debrief
+exercise-estimates seat debrief ask
 """
 """The names under ``/api/``, except ``status``, which the server answers without the model."""
 

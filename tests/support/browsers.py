@@ -74,3 +74,27 @@ def open_page(page: Page, address: str) -> Page:
     page.goto(address)
     page.wait_for_selector("html[data-ready]")
     return page
+
+
+def visit(page: Page, section: str) -> Page:
+    """Follow the web app's links to one of its sections or views."""
+    link = page.locator(f"a[href='#{section}']:visible")
+    if not link.count():
+        page.click("nav a[href='#exercise']")
+    link.first.click()
+    return page
+
+
+def assume(page: Page, **values: str) -> None:
+    """Set some controls of Ask, and return to the main page."""
+    visit(page, "ask")
+    for name, value in values.items():
+        page.check(f"#ask-controls [name={name}][value='{value}']")
+    visit(page, "answer")
+
+
+def downloaded(page: Page, name: str) -> bytes:
+    """Click the button with this accessible name and return the file that it downloads."""
+    with page.expect_download() as download:
+        page.get_by_role("button", name=name).click()
+    return Path(download.value.path()).read_bytes()

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, expect
 
 from game.exercise.precomputed import stakes
 from page.document import exercise_page, single_file, stored
-from tests.support.browsers import PATIENCE, hosted, launched, open_page
+from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
@@ -23,7 +23,7 @@ PICTURES = {
     "forced-colours": (1280, {"forced_colors": "active", "color_scheme": "dark"}),
     "printed": (720, {"media": "print", "color_scheme": "dark"}),
 }
-FIRST = "first-screen.png"  # for the README
+ASK = "ask.png"  # for the README
 DRAFT = "1010"  # a first draft in the exercise to which both sides object
 COLOURS = 256
 
@@ -85,9 +85,9 @@ def main(folder: Path = FOLDER) -> None:
             page.screenshot(path=path, clip=clip, full_page=True, animations="disabled")
             smaller(path)
             if name == "1280-light":
-                page.evaluate("() => scrollTo(0, document.querySelector('#beliefs').offsetTop)")
-                page.screenshot(path=folder / FIRST, clip=clip | {"height": 830})
-                smaller(folder / FIRST)
+                visit(page, "ask").check("[name=arrival_hours][value='72']")
+                page.screenshot(path=folder / ASK, clip=clip | {"height": 750})
+                smaller(folder / ASK)
             context.close()
             print(path, flush=True)
         exercise(browser, folder / "exercise.png")

@@ -1,0 +1,93 @@
+// Form fields for the model's settings, and a search over all of them. `known` is data/settings.json.
+
+import { plainSetting } from "./assumptions.js";
+import { $, make } from "./dom.js";
+import { typedNumber, typedText } from "./numbers.js";
+
+const MOST_SHOWN = 60;
+
+export const specs = (known) => [...known.parameters, ...known.optional];
+export const labelled = (name, input, hint = "") => make("label", {}, make("b", {}, name), input, make("small", {}, hint));
+
+export function select(options, value, onchange, ariaLabel) {
+  const made = make("select", { onchange: () => onchange(made.value), ariaLabel }, ...options.map(([each, text]) => new Option(text, each)));
+  made.value = value;
+  return made;
+}
+
+/** Throw an error that names the first invalid field of a form, if there is one. */
+export function checkFields(form) {
+  const invalid = $("input:invalid", form);
+  if (invalid) throw new Error(`Correct the field “${$("b", invalid.parentElement).textContent}”. ${invalid.validationMessage}`);
+}
+
+/** Return a setting's description, after the party or topic that it belongs to. */
+export function title(known, { key, meaning }) {
+  const parts = key.replaceAll("_", " ").split(".");
+  const state = known.states[parts.at(-2)];
+  const topics = { us: "United States", violator: "Incentive", ladder: parts[1], measures: parts[1], state, schedule: state && `Schedule, ${state}` };
+  const topic = topics[parts[0]] ?? parts[0];
+  return `${topic[0].toUpperCase()}${topic.slice(1)}: ${meaning.replace(", or FILE.py:CLASS", "")}`;
+}
+
+/**
+ * Return a field that edits one of `choice.settings` and then calls `changed`.
+ * With `ranges` it accepts a range. `name`, `hint` and `scale` give it plain words and units.
+ */
+export function field(known, spec, choice, { changed, ranges = false, name = title(known, spec), hint, scale = 1 }) {
+  const { key, value, unit, range, choices, allowed, min, max, source } = spec;
+  // If a field starts blank, then any value in it, even the default, replaces what the model would use.
+  let blank = value === null || choice.scenario !== "baseline" ? "unchanged" : "";
+  if (spec.calibrated && !choice.fixed_parameters) blank = "calibrated";
+  const usual = blank ? null : value;
+  const text = (setting) => (choices.length ? String(setting ?? "") : typedText(setting, scale));
+  const options = [...(blank ? [["", blank]] : []), ...choices.map((each) => [each, plainSetting([key, each])[1]])];
+  const input = choices.length ? select(options) : make("input", { inputMode: ranges || (min ?? -1) < 0 ? "text" : "decimal", placeholder: blank });
+  input.value = text(choice.settings[key] ?? usual);
+  const [plainKey, plainValue] = plainSetting([key, value]);
+  const facts = [plainKey, unit, value !== null && `default ${plainValue}`, range && `evidence ${range.join(" to ")}`];
+  const item = labelled(name, input, hint ?? facts.filter(Boolean).join(" · "));
+  item.lastChild.title = `${source}. Allowed: ${allowed}`;
+  const mark = () => item.classList.toggle("changed", key in choice.settings);
+  input.onchange = () => {
+    const typed = choices.length ? choices.find((each) => String(each) === input.value)
+      : typedNumber(input, { min, max, scale, ranges, isWhole: allowed.startsWith("a whole") });
+    if (!input.validity.valid) return;
+    input.value = text(typed ?? usual);
+    if ((typed ?? usual) === usual) delete choice.settings[key];
+    else choice.settings[key] = typed;
+    if (key === "violator") delete choice.settings["ladder.expanded_attack.loss"]; // it would override the incentive
+    mark();
+    changed();
+  };
+  mark();
+  return item;
+}
+
+/** Return a search box and the fields that it finds. Without a search, the settings for which `isListed` holds are shown. */
+export function search(known, label, fieldOf, isListed) {
+  const box = make("input", { type: "search", ariaLabel: label, placeholder: `${label}: France, drone, …` });
+  const fields = make("div", { className: "fields" });
+  box.onkeydown = ({ key }) => key !== "Enter"; // Enter would submit the form
+  box.oninput = () => {
+    const words = box.value.toLowerCase().split(/[\s,]+/).filter(Boolean).map((word) => [word].concat(known.related[word] ?? []));
+    const matches = (spec) => words.every((terms) => terms.some((term) => `${spec.key} ${title(known, spec)}`.toLowerCase().includes(term)));
+    const found = specs(known).filter(words.length ? matches : isListed);
+    fields.replaceChildren(...found.slice(0, MOST_SHOWN).map(fieldOf));
+    if (words.length && !found.length) fields.append("No setting matches this search.");
+    if (found.length > MOST_SHOWN) fields.append(`These are the first ${MOST_SHOWN} of ${found.length} settings. Add a word to narrow the search.`);
+  };
+  box.oninput();
+  return [box, fields];
+}
+
+/** Return the fields that choose the framework and the scenario of `choice`. */
+export function frameworkFields(known, choice, changed) {
+  const use = (change) => { Object.assign(choice, change); changed(); };
+  const frameworks = [...Object.entries(known.frameworks), ...(choice.text ? [["", "your own framework"]] : [])];
+  const withoutClauses = () => Object.fromEntries(Object.entries(choice.settings).filter(([key]) => !key.startsWith("framework.")));
+  return [
+    labelled("Framework", select(frameworks, choice.text ? "" : choice.framework, (framework) => use({ framework, text: "", settings: withoutClauses() }))),
+    labelled("Scenario", select(Object.entries(known.scenarios), choice.scenario, (scenario) => use({ scenario }))),
+  ];
+}

@@ -1,0 +1,175 @@
+"""The estimates behind the screen Ask and its form "More", tested without a browser."""
+
+import base64
+import io
+import json
+import random
+import runpy
+
+import pytest
+from docx import Document
+
+from analysis.formats.table_files import csv_text
+from api.sweeps import compare
+from environment.errors import BadInput
+from experiments.running import in_memory
+from page import analysts, ask_estimates, ask_more
+from page.answers import questions
+from page.ask_controls import CONTROLS, PRESETS, combinations
+from page.ask_screen import ESTIMATES, wording
+from page.request import CeasefireRequest
+from page.setting_list import settings
+
+STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
+MONTH = {"scenario.days": 30}
+
+
+def key_of(**values):
+    return " ".join(values.get(name, control.usual) for name, control in CONTROLS.items())
+
+
+def answered(question):
+    while "answer" not in (reply := ask_more.ask(question)):
+        pass
+    return reply["answer"]
+
+
+@pytest.fixture
+def few_runs(monkeypatch):
+    """Answer with 24 runs, simulated in steps that split the blocks of a parameter set."""
+    monkeypatch.setattr(ask_more, "RUNS", 24)
+    monkeypatch.setattr(ask_more, "_SHARDS", in_memory.RecentShards())
+    monkeypatch.setattr(in_memory, "STEP_RUNS", 10)
+    monkeypatch.setattr(in_memory, "STEP_RUNS_WITH_RANGES", 10)
+    yield
+    ask_more._question.cache_clear()
+
+
+def test_every_combination_is_stored_and_current(tmp_path):
+    assert len(combinations()) == 1080 and STORED.keys() == {*combinations(), *PRESETS}
+    assert ESTIMATES.stat().st_size < 1_000_000
+    assert not ask_estimates.why_outdated() and ask_estimates.why_outdated(tmp_path / "missing.json")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("key", random.Random(1).sample([*combinations()], 5))
+def test_a_stored_combination_equals_a_fresh_comparison(key, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    fresh = compare(**combinations()[key], workers=1, progress=False).tidy().set_index("quantity")
+    for name, quantity in {
+        "plan": "survival",
+        "acts": "survival_ukraine_alone",
+        "monitors": "survival_monitoring_only",
+        "added": "contribution",
+        "war": "war_risk",
+    }.items():
+        assert STORED[key][name] == pytest.approx(
+            [*fresh.loc[quantity, ["estimate", "p05", "p95"]]], abs=1e-6
+        )
+
+
+def test_regenerating_stores_paired_changes_and_its_key(tmp_path, monkeypatch):
+    monkeypatch.setattr(ask_estimates, "all_questions", lambda: {"plan": {}, "kept": questions()["kept"]})
+    ask_estimates.renew(tmp_path / "own.json", runs=8)
+    plan, kept = json.loads((tmp_path / "own.json").read_text("utf-8"))["estimates"].values()
+    assert kept["survival_change"][0] == pytest.approx(kept["plan"][0] - plan["plan"][0], abs=1e-5)
+    assert kept["acts"] == plan["acts"]
+    assert "number of runs" in ask_estimates.why_outdated(tmp_path / "own.json")
+
+
+@pytest.mark.parametrize("response", [option.value for option in CONTROLS["response"].options])
+def test_without_the_united_states_it_is_neither_called_nor_gives_backing(response):
+    for role, takes_part in (("agreed", True), ("without", False)):
+        framework = CeasefireRequest.parse(
+            combinations()[key_of(response=response, us=role)]
+        ).undrawn.framework
+        assert any("usa" in tier.called.value for tier in framework.tiers) == takes_part
+        assert framework.us.participates.value == takes_part
+
+
+def test_a_preset_that_moves_controls_has_their_estimates():
+    assert PRESETS.keys() == questions().keys()
+    for key, preset in PRESETS.items():
+        if preset.controls is not None:
+            assert STORED[key] == STORED[key_of(**preset.controls)]
+
+
+def test_only_a_clear_change_is_called_a_rise():
+    default = STORED["plan"] | {"plan": [0.74, 0.5, 0.9], "war": [0.004, 0.001, 0.01]}
+    changed = default | {"plan": [0.76, 0.5, 0.9], "war": [0.005, 0.001, 0.01]}
+    clear = changed | {"survival_change": [0.02, 0.01, 0.03], "war_change": [0.001, 0.0005, 0.002]}
+    unclear = changed | {"survival_change": [0.02, -0.01, 0.05], "war_change": [0.001, None, None]}
+    assert wording(clear, default, 2000)["change"].count("rises from") == 2
+    assert wording(unclear, default, 2000)["change"].count("no clear difference") == 2
+    assert not wording(default, default, 2000)["change"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "question",
+    [
+        {"scenario": "minsk", "settings": MONTH},
+        {"settings": MONTH | {"state.DEU.takes_part": 0, "reliability": "0.2..0.7", "violator": "strongly"}},
+        {"settings": MONTH | {"bad_faith": 0.2}, **analysts.framework_text({"framework": "snapback"})},
+        {
+            "framework": "snapback",
+            "settings": MONTH | {"reliability": 0.9, "violator": "strongly"},
+            "target": {"setting": "reliability", "matches": "multi-tier", "within": "0.2..0.8"},
+        },
+    ],
+    ids=["comparison", "what-if", "own framework", "threshold"],
+)
+def test_the_downloaded_code_gives_the_same_answer_table_chart_and_memo(
+    question, few_runs, tmp_path, monkeypatch
+):
+    monkeypatch.chdir(tmp_path)
+    shown = answered(question)
+    (tmp_path / "question.py").write_text(shown["code"], "utf-8")
+    results = runpy.run_path("question.py")["results"]
+    answer = results.answer()
+    assert [shown[key] for key in ("lead", "rows", "notes")] == [answer.lead, answer.rows, answer.notes]
+    assert shown["csv"] == csv_text(results.tidy())
+    assert [shown["chart"].encode()] == [*results.figure_files(["svg"]).values()]
+    served = io.BytesIO(base64.b64decode(answered(question | {"memo": True})))
+    memos = [[paragraph.text for paragraph in Document(each).paragraphs] for each in (served, "memo.docx")]
+    assert memos[0] == memos[1]
+
+
+def test_two_questions_advance_in_turns_and_share_their_baselines(few_runs, monkeypatch):
+    monkeypatch.setattr(in_memory, "PIECE_SECONDS", 0)
+    first, second = ({"settings": MONTH | {"reliability": value}} for value in (0.1, 0.9))
+    replies = [ask_more.ask(each) for each in (first, second, first)]
+    assert replies == [{"done": done, "of": 4 * 24} for done in (10, 20, 24)]
+
+
+def test_the_cache_drops_the_shard_that_was_used_longest_ago():
+    shards = in_memory.RecentShards(2)
+    shards.update(first=b"1", second=b"2")
+    shards.get("first")
+    shards["third"] = b"3"
+    assert sorted(shards) == ["first", "third"]
+
+
+@pytest.mark.parametrize(
+    ("question", "words"),
+    [
+        ({"settings": {"reliability": "0.7..0.2"}}, "smaller one first"),
+        ({"settings": {"scenario.days": 9999}}, "at most 3653"),
+        ({"settings": {"rules.usa": "own.py:Partner"}}, "built-in"),
+        ({"settings": {"framework": "own.toml"}}, "framework"),
+        ({"target": {"setting": "reliability", "matches": "own.toml"}}, "snapback"),
+        ({"target": {"setting": "reliability", "survival": 0.8, "out": "folder"}}, "war_risk"),
+        ({"target": {"setting": "speed", "survival": 0.8}}, "numeric setting"),
+    ],
+)
+def test_a_bad_question_or_one_that_names_a_file_is_refused(question, words):
+    with pytest.raises(BadInput, match=words):
+        ask_more.ask(question)
+
+
+def test_the_optional_settings_of_the_forms_are_valid_keys():
+    keys = {spec["key"] for spec in settings()["optional"]}
+    chosen = {"state.FRA.strength": 50, "schedule.later.day": 9, "schedule.later.state.DEU.reliability": 0}
+    chosen["framework.deployment.on_line"] = True
+    assert chosen.keys() <= keys
+    assert CeasefireRequest.parse({"settings": chosen}).undrawn.framework.deployment.on_line.value
