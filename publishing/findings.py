@@ -87,10 +87,16 @@ def _quote(paper: Paper) -> str:
     return f"> **{paper.text('quote')}** {paper.text(*TEXTS['main']['conditions'])}"
 
 
-def _details(paper: Paper, verdict: str) -> str:
-    """Return survival and risk in a three-row table, and how the result changes with its assumptions."""
+def _main_table(paper: Paper, verdict: str) -> str:
+    """Return survival and risk in a three-row table, with its note."""
     main = TEXTS["main"]
-    parts = [_table(paper, main["table"]), f"{main['note']} {verdict}".strip()]
+    return f"{_table(paper, main['table'])}\n\n{main['note']} {verdict}".strip()
+
+
+def _details(paper: Paper, verdict: str) -> str:
+    """Return the main table, and how the result changes with its assumptions."""
+    main = TEXTS["main"]
+    parts = [_main_table(paper, verdict)]
     cases = {label: paper.text(*claims) for label, claims in main["depends"].items()}
     if listed := "\n".join(f"- **{label}.** {text}" for label, text in cases.items() if text):
         parts += [main["other_cases"], listed]
@@ -100,13 +106,15 @@ def _details(paper: Paper, verdict: str) -> str:
 def with_headline(readme: str, paper: Paper, command: str, verdict: str = "") -> str:
     """Return the text of a README with the current main result between its marker comments.
 
-    If the README has a second pair of comments for the details, the first pair gets only the result to quote.
+    If the README has a second pair of comments, the first pair gets the result to quote, and the second gets the main
+    table and how cease-fires usually end.
     """
     note = f"<!-- Written by `{command}` with model version {SEMANTICS}. -->"
     if not 0 <= readme.find(DETAILS_BEGIN) < readme.find(DETAILS_END):
         return _replaced(readme, HEADLINE_BEGINS, f"{answer(paper, verdict)}\n\n{note}", HEADLINE_ENDS)
     readme = _replaced(readme, HEADLINE_BEGINS, f"{_quote(paper)}\n", HEADLINE_ENDS)
-    return _replaced(readme, DETAILS_BEGIN, f"{_details(paper, verdict)}\n\n{note}", DETAILS_END)
+    parts = [_main_table(paper, verdict), paper.text(TEXTS["main"]["ending"]), note]
+    return _replaced(readme, DETAILS_BEGIN, "\n\n".join(parts), DETAILS_END)
 
 
 def _replaced(text: str, begin: str, content: str, end: str) -> str:

@@ -123,7 +123,12 @@ def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     first, second = found.split("\nbetween\n")
     assert "within about a day" in first and "six days" in first and "|" not in first
-    assert "| The plan" in second and "- **Speed.**" in second and "In the model" not in second
+    assert (
+        "| The plan" in second
+        and "renounces" in second
+        and "[" not in second
+        and "In the model" not in second
+    )
     assert second.endswith(f"{DETAILS_END}\nafter\n") and "\nold\n" not in found
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
