@@ -334,15 +334,16 @@ def test_examples_import_only_through_the_ceasefire_package(name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", SCRIPTS)
-def test_an_example_runs(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_example_runs(name: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     """Run the example in this process, which has already loaded the libraries and the compiled model."""
     monkeypatch.setattr(
         "multiprocessing.set_start_method", lambda *_, **__: None
     )  # Mesa's batch runner sets it
+    monkeypatch.chdir(tmp_path)
     runpy.run_path(str(ROOT / "examples" / name), run_name="__main__")
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", SCRIPTS)
-def test_an_example_runs_in_a_fresh_process(name: str) -> None:
-    python(ROOT / "examples" / name)
+def test_an_example_runs_in_a_fresh_process(name: str, tmp_path: Path) -> None:
+    python(ROOT / "examples" / name, cwd=tmp_path)
