@@ -157,17 +157,22 @@ class Cases[Key]:
         value = round(self.cases[key].estimate.value, 8)
         return {"highest": value, "lowest": -value, "largest": abs(value)}[self.order]
 
-    def war_clause(self) -> str:
-        """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""
+    @cached_property
+    def riskiest_and_safest(self) -> tuple[Key, ...]:
+        """The tied leaders with the highest and the lowest risk of direct war; empty unless they clearly differ."""
         tied = [key for key in (self.ranked[0], *self.rivals) if self.cases[key].war_risk.is_known]
         if self.war_difference is None or len(tied) < 2:
-            return ""
+            return ()
         safest, *_, riskiest = sorted(tied, key=lambda key: self.cases[key].war_risk.value)
         difference = self.war_difference(riskiest, safest).corrected(self._comparisons)
         # Every run contributes its hazard to this estimate, so it is not a count of runs that could be too small.
-        if not (difference.monte_carlo.is_clear and difference.value > 0):
+        return (riskiest, safest) if difference.monte_carlo.is_clear and difference.value > 0 else ()
+
+    def war_clause(self) -> str:
+        """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""
+        if not self.riskiest_and_safest:
             return ""
-        high, low = self.cases[riskiest], self.cases[safest]
+        high, low = (self.cases[key] for key in self.riskiest_and_safest)
         return phrases.higher_risk(high.in_sentence, high.war_risk.value, low.in_sentence, low.war_risk.value)
 
     @property

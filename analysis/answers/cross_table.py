@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cached_property
 from statistics import fmean
 from typing import NamedTuple
@@ -10,16 +11,19 @@ import numpy as np
 
 from analysis.answers import phrases
 from analysis.answers.answer import Answer
+from analysis.answers.cases import Case
 from analysis.answers.phrases import capital
 from analysis.answers.study_answer import MOST_ROWS, Line, StudyAnswer
 from analysis.estimation.estimate_table import OWN, EstimateTable
 from analysis.estimation.estimators import linear_combination
 from analysis.estimation.reported import Estimate
-from environment.formatting import filled, format_points
+from environment.formatting import filled, format_points, listed
 from experiments.designs.study import Study
 
 MOST_COLUMNS = 4
 HEAD_LETTERS = 20
+SHORT_NOUNS = {"bad_faith": "the chance of bad faith"}
+"""Shorter names of settings, for titles and labels that have to name two factors."""
 AVERAGED = "Each effect is averaged over the other factor."
 
 type Level = list[int]
@@ -83,12 +87,26 @@ class CrossTable(StudyAnswer):
 
     def _named_label(self, key: str, level: Level) -> str:
         label = self._label(key, level)
-        is_plain = key == "framework" or (key in self.study.named and self.parameter_name(key) in label)
-        return label if is_plain else f"{self.parameter_name(key)}: {label}"
+        labels = self.study.named.get(key, ())
+        is_plain = key == "framework" or any(self.parameter_name(key) in each for each in labels)
+        return label if is_plain else f"{self._short_noun(key).removeprefix('the ')}: {label}"
+
+    def _short_noun(self, key: str) -> str:
+        return SHORT_NOUNS.get(key) or self._noun(key)
 
     def title(self, line: Line) -> str:
         """Return the label of a line for figures, which names both factors."""
         return line.arm or "; ".join(self._named_label(key, [line.point]) for key in self._levels)
+
+    def grouped_cases(self) -> list[Case]:
+        """Return the rows of the chart: a heading without an estimate for each value of one factor, then its cases."""
+        outer, inner = sorted(self._levels, key=lambda key: len(self._levels[key]))
+        rows = [self.case(line) for line in self.lines if line.arm]
+        for level in self._levels[outer]:
+            if shown := [point for point in level if point in self.cases.cases]:
+                rows.append(Case(self._named_label(outer, level), Estimate()))
+                rows += [replace(self.cases.cases[k], label=self._named_label(inner, [k])) for k in shown]
+        return rows
 
     @cached_property
     def effects(self) -> list[MainEffect]:
@@ -107,39 +125,63 @@ class CrossTable(StudyAnswer):
         plus, minus = ([self.table.points[point].arms[OWN] for point in side] for side in (added, subtracted))
         return linear_combination(self.table.survival, plus, minus)
 
-    def _clause(self, effect: MainEffect, with_interval: bool) -> str:
-        """Return what survival does with one factor, to follow its name."""
+    def _clause(self, effect: MainEffect, is_title: bool) -> str:
+        """Return what survival does with one factor, to follow its name. A title leaves the reference to a note."""
         key, level, reference, difference = effect
         own, other = self.at(level[0], key), self.at(reference[0], key)
         count = len(self._levels[key])
         if key != "framework" and not self._is_label(key):
-            own = f"if {self._noun(key)} is {self._label(key, level)}"
+            noun = self._short_noun(key) if is_title else self._noun(key)
+            own = f"if {noun} is {self._label(key, level)}"
             other = f"if it is {self._label(key, reference)}"
         if not difference.is_clear:
             if key == "framework":
                 both = f"{self.subject(level[0])} and {self.subject(reference[0])}"
-                return f"{phrases.trend(difference)} between the leading frameworks, {both}"
+                if count > 2:
+                    both = f"the leading frameworks, {both}"
+                return f"{phrases.trend(difference)} between {both}"
+            if key in self.study.named and count == 2:
+                both = f"“{self._label(key, reference)}” and “{self._label(key, level)}”"
+                return f"{phrases.trend(difference)} between {both}"
             return f"{phrases.trend(difference)} across the values of {self._noun(key)}"
         if key == "framework" and count > 2:
             other = f"under the next best framework, {self.subject(reference[0])}"
         size = difference.times(1 if difference.value > 0 else -1)
         digits = int(size.value < 0.015)
-        interval = self.brackets(size, digits, named=True) if with_interval else ""
         direction = "higher" if difference.value > 0 else "lower"
+        if is_title:
+            return f"is {format_points(size.value, digits)} points {direction} {own}"
+        interval = self.brackets(size, digits, named=True)
         return f"is {format_points(size.value, digits)} percentage points {direction}{interval} {own} than {other}"
+
+    @property
+    def reference_note(self) -> str:
+        """The sentences that say what the effects in the `finding` are compared with."""
+        references = [self._reference(each) for each in self.effects if each.difference.is_clear]
+        return f"Effects are relative to {listed(references)}. {AVERAGED}" if references else AVERAGED
+
+    def _reference(self, effect: MainEffect) -> str:
+        key, label = effect.key, self._label(effect.key, effect.reference)
+        if key == "framework":
+            return self.subject(effect.reference[0])
+        return f"“{label}”" if key in self.study.named else f"{self._short_noun(key)} at {label}"
+
+    @property
+    def _topic(self) -> str:
+        if len(self._subjects) > 1:
+            return self.survival_name
+        return f"{self.survival_name} under {self.subject(0)}"
 
     def finding(self) -> str:
         """Return both main effects as a clause; it is also the title of the main figure."""
-        first, second = (self._clause(effect, with_interval=False) for effect in self.effects)
-        return f"{self.survival_name} {first}, and {second}"
+        first, second = (self._clause(effect, is_title=True) for effect in self.effects)
+        return f"{self._topic} {first}, and {second}"
 
     def sentences(self) -> list[str]:
         """Return a sentence on each main effect, and one on the risk of direct war."""
-        first, second = (
-            self._clause(each, with_interval=True) + self._variation(each) for each in self.effects
-        )
+        first, second = (self._clause(each, is_title=False) + self._variation(each) for each in self.effects)
         return [
-            f"{self.opening}, {self.survival_name} {first}.",
+            f"{self.opening}, {self._topic} {first}.",
             f"It {second}.",
             *filter(None, [capital(self._trade_off())]),
         ]

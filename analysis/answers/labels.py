@@ -137,10 +137,27 @@ def framework_title(framework: str, study: Study | None = None) -> str:
     return frameworks.load(framework).title if framework in frameworks.shipped() else str(framework)
 
 
+SHORT_NAMES = {
+    "ad-hoc": "ad hoc responses",
+    "collective-defence": "collective defence",
+    "delegated-command": "delegated command",
+    "forward-tripwire": "the forward tripwire",
+    "snapback": "snapback",
+}
+"""The names of the built-in frameworks whose titles do not fit into a sentence."""
+DEFINITIONS = {
+    "collective-defence": "Collective defence is a guarantee like NATO's Article 5.",
+    "delegated-command": "Delegated command is the plan with a commander who may act at once.",
+    "forward-tripwire": "The forward tripwire is the plan with the force on the contact line.",
+    "snapback": "Snapback is a response with sanctions and arms, which are assumed not to start a direct war.",
+}
+"""What a chart says about the short names that a reader may not know."""
+
+
 def framework_subject(framework: str, study: Study) -> str:
     """Return one of a study's frameworks as a sentence names it."""
-    if framework == "ad-hoc":  # its title, "The same measures, ...", makes no sense alone
-        return "ad hoc responses"
+    if framework in SHORT_NAMES and framework not in study.files:
+        return SHORT_NAMES[framework]
     plan, title = framework_title(PLAN), framework_title(framework, study)
     is_variant = framework not in study.files and title.startswith(plan)
     return f"the plan{title.removeprefix(plan)}" if is_variant else f"“{title}”"

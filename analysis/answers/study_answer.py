@@ -14,6 +14,7 @@ from analysis.answers import phrases
 from analysis.answers.answer import Answer, Clauses
 from analysis.answers.cases import COLOURS, Case, Cases
 from analysis.answers.labels import (
+    DEFINITIONS,
     RELIABILITY,
     describe_key,
     framework_subject,
@@ -62,6 +63,8 @@ from experiments.uncertainty.parameter_sets import COLUMN, KEEP_OTHERS
 
 MOST_ROWS = 12
 """Maximum number of design points in the table. Larger studies show those with the highest and lowest survival."""
+MOST_NAMED = 3
+"""Maximum number of frameworks whose survival a sentence states."""
 YEARS = {
     number * YEAR: word
     for number, word in enumerate(("two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"), 2)
@@ -115,7 +118,8 @@ class StudyAnswer:
         keys = self.table.parameters
         if self.study.question != default_question({"parameters": dict.fromkeys(keys)}):
             return self.study.question
-        return f"How does cease-fire survival depend on {listed([*map(self._noun, keys)])}?"
+        factors = [f"on {self._noun(key)}" for key in sorted(keys, key=self._is_label, reverse=True)]
+        return f"How does cease-fire survival depend {listed(factors)}?"
 
     @property
     def settings(self) -> Clauses:
@@ -402,21 +406,10 @@ class StudyAnswer:
             further = [self._gain(point, ""), self._risk(point)]
         elif self.table.parameters != ("framework",):
             first, further = self.finding(), self._on_named_point()
-        elif count == 2:
-            first = f"{self._two_levels(*self.cases.ranked)}{self._baselines(point)}"
-            further = self._two_frameworks(*self.cases.ranked)
-        elif self.cases.best is not None:
-            first = f"{self.finding()}{self._baselines(point)}"
-            second = self.cases.ranked[1]
-            rival = self.subject(second)
-            lead = self.in_points(self.cases.lead(point, second))
-            further = [
-                f"That framework leads the next best, {rival}, by {lead}.",
-                self._risks([point, second]),
-            ]
         else:
-            first = f"{self._lasting(point)}{self._baselines(point)}"
-            further = [self._tied_frameworks(), self._risks_of_tied()]
+            leading = self.cases.ranked[:MOST_NAMED]
+            first = f"{self._lasting(*leading)}{self._baselines(point)}"
+            further = [self._leader(), self._risks_of_leading()]
         return [f"{self.opening}, {first}.", *(capital(text) for text in further if text)]
 
     def finding(self) -> str:
@@ -426,16 +419,24 @@ class StudyAnswer:
             return self._lasting(self.named)
         if self.table.parameters != ("framework",):
             return self._trend or self._spread()
-        first, second, *_ = self.cases.ranked
-        if count > 2 and self.cases.best is not None:
+        cases = self.cases
+        first, second, *_ = cases.ranked
+        if count > 2 and cases.best is not None:
             return f"{self._lasting(first)}, the best of {count} frameworks"
-        return self._two_levels(first, second) + phrases.qualifier(self.cases.lead(first, second))
+        pair = sorted(cases.riskiest_and_safest, key=cases.ranked.index)
+        if pair and not cases.leads(*pair):
+            own, other = (self.table.get(WAR, point).value for point in pair)
+            both = listed([*map(self.subject, pair)])
+            return (
+                f"{self.survival_name} {phrases.trend(cases.lead(*pair))} between {both}, "
+                f"but their yearly risks of direct war are {listed(told_apart(own, other, 1))}"
+            )
+        rival = cases.rivals[0] if cases.rivals else second
+        return self._lasting(first, rival) + phrases.qualifier(cases.lead(first, rival))
 
-    def _lasting(self, point: int) -> str:
-        return f"{self._share(point)} of cease-fires last {self.period} under {self.subject(point)}"
-
-    def _two_levels(self, first: int, second: int) -> str:
-        return f"{self._lasting(first)} and {self._share(second)} under {self.subject(second)}"
+    def _lasting(self, first: int, *others: int) -> str:
+        level = f"{self._share(first)} of cease-fires last {self.period} under {self.subject(first)}"
+        return listed([level, *(f"{self._share(point)} under {self.subject(point)}" for point in others)])
 
     @cached_property
     def _trend(self) -> str:
@@ -476,11 +477,16 @@ class StudyAnswer:
             return [gain, f"however, {war}."]
         return [gain, f"among the cases that are tied for the highest survival, {war}."]
 
-    def _tied_frameworks(self) -> str:
-        first, second = self.cases.ranked[0], self.cases.rivals[0]
-        rival = f"{self.subject(second)} ({self._share(second)})"
-        tie = phrases.tie(self.cases.lead(first, second), "that framework", rival)
-        return f"{phrases.NO_LEADER}: {tie}."
+    def _leader(self) -> str:
+        """Return a sentence that names the leading framework, or says that there is none."""
+        cases, count = self.cases, len(self.table.points)
+        first, second = cases.ranked[0], cases.rivals[0] if cases.rivals else cases.ranked[1]
+        lead, leader, rival = cases.lead(first, second), self.subject(first), self.subject(second)
+        if cases.best is None:
+            return f"{phrases.NO_LEADER}: {phrases.tie(lead, leader, rival)}."
+        if count > 2:
+            return f"That makes {leader} the best of {count} frameworks, ahead of {rival} by {self.in_points(lead)}."
+        return f"That puts {leader} ahead by {self.in_points(lead)}."
 
     def _risks(self, points: Sequence[int]) -> str:
         """Return a sentence on the risk of direct war under some frameworks; empty if none of them has any."""
@@ -542,18 +548,19 @@ class StudyAnswer:
             return "zero in these runs"
         return f"{format_percent(row.value, 1)} per year{self.brackets(row, 1)}"
 
-    def _two_frameworks(self, first: int, second: int) -> list[str]:
-        lead, risks = self.cases.lead(first, second), self._risks([first, second])
-        if lead.is_substantial:
-            return [f"The first leads by {self.in_points(lead)}.", risks]
-        return [f"{phrases.NO_LEADER}: {phrases.tie(lead, 'the two')}.", self._risks_of_tied()]
-
-    def _risks_of_tied(self) -> str:
-        """Return a sentence on the risk of direct war under the frameworks that are tied for the lead."""
-        war, tied = self.cases.war_clause(), [self.cases.ranked[0], *self.cases.rivals]
-        if war and len(tied) != 3:  # three risks are listed, whereas of many only the extremes are named
-            return f"However,{self._over_period} {war}."
-        return self._risks(tied[:3])
+    def _risks_of_leading(self) -> str:
+        """Return a sentence on the risk of direct war under the leading frameworks, which may decide a tie."""
+        war, leading = self.cases.war_clause(), self.cases.ranked[:MOST_NAMED]
+        if not war:
+            return self._risks(leading)
+        others = [
+            f"{self._yearly(self.table.get(WAR, point))} under {self.subject(point)}"
+            for point in leading
+            if point not in self.cases.riskiest_and_safest
+        ]
+        if others:
+            return f"However,{self._over_period} {war}; it is {listed(others)}."
+        return f"However,{self._over_period} {war}."
 
     def notes(self, marks: str = "Brackets") -> list[str]:
         """Return the notes below the table: intervals, Monte Carlo error, assumptions and framework caveats."""
@@ -570,6 +577,12 @@ class StudyAnswer:
         """The notes on settings that apply to only some of the frameworks, which a chart repeats."""
         has_several = len({*map(self.subject, self.table.points)}) > 1
         return [note for note in self.limit_notes if DOES_NOT_APPLY in note] if has_several else []
+
+    @property
+    def definitions(self) -> str:
+        """The sentences with which a chart explains the short names of its frameworks."""
+        built_in = self._subjects.keys() - self.study.files.keys()
+        return " ".join(sentence for name, sentence in DEFINITIONS.items() if name in built_in)
 
     def early_period_notes(self) -> list[str]:
         """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""

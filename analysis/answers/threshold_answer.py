@@ -9,6 +9,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from analysis.answers.labels import RELIABILITY
 from analysis.answers.phrases import RUNS_FOR_AN_INTERVAL, capital
 from analysis.answers.setting_words import is_share, setting_name, value_words
 from analysis.answers.study_answer import Line, StudyAnswer
@@ -180,9 +181,14 @@ class ThresholdAnswer(StudyAnswer):
     @property
     def threshold_interval(self) -> str:
         """The interval of the threshold in words. It may reach an end of the tested range."""
-        found, (first, last) = self.threshold.estimate, self._tested_words(0, -1)
-        low = self.rounded(found.low) if math.isfinite(found.low) else f"{first} or less"
-        high = self.rounded(found.high) if math.isfinite(found.high) else f"{last} or more"
+        found = self.threshold.estimate
+        if math.isinf(found.low) and math.isinf(found.high):
+            return "wider than the tested range"
+        if math.isinf(found.low):
+            return f"from below the tested range to {self.rounded(found.high)}"
+        if math.isinf(found.high):
+            return f"from {self.rounded(found.low)} to beyond the tested range"
+        low, high = self.rounded(found.low), self.rounded(found.high)
         number, _, unit = low.partition(" ")
         return f"{number if unit and high.endswith(unit) else low} to {high}"
 
@@ -195,10 +201,13 @@ class ThresholdAnswer(StudyAnswer):
         span = " to ".join(self._tested_words(0, -1))
         held = ""
         if self.rival is not None:
-            held = f", with that setting left at {self._default or 'its default'} {self.at(self.rival)}"
+            held = f", against {self._default or 'the default'} {self.at(self.rival)}"
         if status == REACHED:
             limit = f"{self.rounded(found.value)} or {'more' if rising else 'less'}"
-            return f"{self._topic} is {self._condition()} if {name} is {limit}{interval}{held}"
+            if self.rival is None:
+                return f"{self._topic} is {self._condition()} if {name} is {limit}{interval}"
+            match = f"{self.subject(0)} can match {self.subject(self.rival)} on {self.survival_name}"
+            return f"{match} if {name} is {limit}{interval}{held}"
         if status in (ALWAYS, NEVER):
             state = self._condition(status == ALWAYS)
             verdict = f"the target is {status}"
@@ -224,13 +233,16 @@ class ThresholdAnswer(StudyAnswer):
     def _levels(self) -> str:
         """Return a sentence on the quantity at both ends of the tested range, and under any rival."""
         (first, *_, last), (low, high) = self.tested, self._tested_words(0, -1)
+        if self.setting == RELIABILITY:
+            low, high = f"{low} reliability", f"{high} reliability"
         noun = {"survival": "Survival", "contribution": "The contribution", "war_risk": "The risk"}[
             self.quantity
         ]
-        ends = f"{noun} is {self._amount(first)} at {low} and {self._amount(last)} at {high}"
+        ends = f"{self._amount(first)} at {low} and {self._amount(last)} at {high}"
         if self.rival is None:
-            return f"{ends}."
-        return f"{ends}, compared with {self._amount(self.rival)} {self.at(self.rival)}."
+            return f"{noun} is {ends}."
+        rival = f"{self._amount(self.rival)} {self.at(self.rival)}"
+        return f"{noun} under {self.subject(0)} is {ends}, compared with {rival}."
 
     def _amount(self, point: int) -> str:
         level = self._level(point).value
@@ -262,7 +274,11 @@ class ThresholdAnswer(StudyAnswer):
             met = self._tested_words(*(k for k, each in enumerate(self._surpluses) if each.value >= 0))
             return f"There is no single threshold: of the values tested, the target is met only at {listed(met)}."
         unclear = self._tested_words(*(k for k, gap in enumerate(self.gaps) if not gap.is_clear))
-        return f"At {listed(unclear)}, it is within Monte Carlo error of the target." if unclear else ""
+        return (
+            f"At {listed(unclear)}, the estimate is within Monte Carlo error of the target."
+            if unclear
+            else ""
+        )
 
     def basis_note(self, marks: str = "Brackets") -> str:
         """Return the sentences on the runs and on what the intervals cover."""

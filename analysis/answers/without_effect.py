@@ -237,9 +237,8 @@ def _sentence(settings: Mapping[str, Sequence[Any]], reason: str) -> str:
     varied = [
         f"{setting_name(key)} is {listed([value_words(key, value) for value in values], 'or')}"
         for key, values in settings.items()
-        if len(values) > 1
     ]
-    if varied:
+    if any(len(values) > 1 for values in settings.values()):
         return f"It makes no difference whether {listed(varied, 'or')}, because {reason}."
     assumed = describe_settings({key: values[0] for key, values in settings.items()})
     return f"The assumption that {assumed} has no effect, because {reason}."

@@ -14,7 +14,7 @@ from analysis.answers.cases import COLOURS, Case, End
 from analysis.answers.phrases import capital
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.figures.colours import GREY
-from analysis.figures.frame import in_percent, plain
+from analysis.figures.frame import NOT_A_FORECAST, in_percent, plain
 from environment.formatting import format_percent, significant
 
 if TYPE_CHECKING:
@@ -90,8 +90,14 @@ def height_for(labels: Sequence[str], spacing: float = 0.42) -> float:
 
 def heading_lines(finding: str, notes: Sequence[str]) -> int:
     """Return the number of lines that a title and its notes take in a figure of the usual width."""
-    lines = [line for note in notes for line in textwrap.wrap(note, NOTE_LETTERS)]
-    return len(lines) + len(textwrap.wrap(finding, TITLE_LETTERS))
+    return len(_note_lines(notes, NOTE_LETTERS)) + len(textwrap.wrap(finding, TITLE_LETTERS))
+
+
+def _note_lines(notes: Sequence[str], letters: int) -> list[str]:
+    """Wrap the notes of a chart as one paragraph, which says once that the results are not a forecast."""
+    if not any("not a forecast" in note for note in notes):
+        notes = [*notes, NOT_A_FORECAST]
+    return textwrap.wrap(plain(" ".join(filter(None, notes))), letters, break_on_hyphens=False)
 
 
 def heading_height(lines: int) -> float:
@@ -110,9 +116,7 @@ def add_heading(axes: Axes, finding: str, notes: Sequence[str]) -> Axes:
     across = axes.figure.transSubfigure if is_alone else axes.transAxes
     share = (axes.figure.bbox if is_alone else axes.bbox).width / axes.figure.dpi / WIDTH
     above = blended_transform_factory(across, axes.transAxes)
-    lines = [
-        line for note in notes for line in textwrap.wrap(plain(note), max(30, int(NOTE_LETTERS * share)))
-    ]
+    lines = _note_lines(notes, max(30, int(NOTE_LETTERS * share)))
     style: dict[str, Any] = {"fontsize": 8, "color": GREY, "in_layout": False, "gid": NOTES}
     axes.annotate("\n".join(lines), (0.01, 1), (0, 8), above, "offset points", **style)
     pad = 14 + 10 * len(lines)

@@ -10,7 +10,7 @@ from matplotlib.figure import Figure
 
 from analysis.answers.answer import RESIZABLE, assuming_briefly, axes_or_new
 from analysis.answers.cases import COLOURS
-from analysis.answers.cross_table import AVERAGED, CrossTable
+from analysis.answers.cross_table import CrossTable
 from analysis.answers.limits import monitoring_notes
 from analysis.answers.phrases import capital
 from analysis.answers.ranking import Ranking
@@ -57,9 +57,9 @@ def plot_estimates(answer: StudyAnswer, ax: Axes | None) -> Axes:
         label = f"change in {answer.survival_name}, percentage points"
         notes = [*answer.notes("Bars"), *settings]
         return plot_cases(ax, cases, finding, label, notes, RANKING_HEADS, "change")
-    notes = [*settings, answer.basis_note("Band" if answer.axis else "Bars")]
+    notes = [*settings, answer.definitions, answer.basis_note("Band" if answer.axis else "Bars")]
     if isinstance(answer, CrossTable):
-        notes.append(AVERAGED)
+        notes.append(answer.reference_note)
     if answer.interval(answer.table.row(answer.table.survival, answer.named))[0] >= 0:
         notes.append("All cases use the same random numbers, so intervals can overlap despite a clear gain.")
     notes += [*monitoring_notes(answer.table.parameters), *answer.framework_notes, *answer.study.caveats()]
@@ -68,15 +68,12 @@ def plot_estimates(answer: StudyAnswer, ax: Axes | None) -> Axes:
         _plot_curves(answer, axes)
         label_axis(axes, axes.yaxis, answer.survival_name)
         return add_heading(axes, finding, notes)
-    axes = plot_cases(
-        ax,
-        [*map(answer.case, answer.lines)],
-        finding,
-        answer.survival_name,
-        notes,
-        [capital(answer.war_head)],
-    )
-    if answer.table.parameters != ("framework",) and not isinstance(answer, CrossTable):
+    cases = answer.grouped_cases() if isinstance(answer, CrossTable) else [*map(answer.case, answer.lines)]
+    axes = plot_cases(ax, cases, finding, answer.survival_name, notes, [capital(answer.war_head)])
+    if isinstance(answer, CrossTable):
+        for case, tick in zip(cases, axes.get_yticklabels(), strict=True):
+            tick.set_fontweight("normal" if case.estimate.is_known else "bold")
+    elif answer.table.parameters != ("framework",):
         axes.set_ylabel(textwrap.fill(plain(capital(answer.first_heading)), 20 + 4 * len(answer.lines)))
     return axes
 

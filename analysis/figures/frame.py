@@ -23,6 +23,7 @@ from matplotlib.axes import Axes
 from matplotlib.axis import Axis
 from matplotlib.figure import Figure, SubFigure
 from matplotlib.ticker import PercentFormatter
+from matplotlib.transforms import ScaledTranslation
 
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from environment.formatting import exact_digits
@@ -39,6 +40,7 @@ VIOLATOR_LINES = {
     "hardly": (GREEN, "-.", "D"), "marginally": (BLACK, "-", "o"), "strongly": (Colour.HARM, "--", "s"),
 }  # fmt: skip
 """Colour, line style and marker for each level of Russia's incentive to attack."""
+NOT_A_FORECAST = "These are model results, not a forecast."
 POINT = "point-"
 """Prefix of the id of an SVG group that represents one data point."""
 STYLE: Any = {
@@ -112,6 +114,13 @@ def caption_below(figure: Figure, text: str, letters: int = 0, size: float = 7) 
     figure.supxlabel(lines, fontsize=size, ha="left", x=0.01, color=GREY)
 
 
+def mark_as_model(axes: Axes) -> Axes:
+    """Write `NOT_A_FORECAST` below the x label of a plot that has no notes, and return the axes."""
+    below = ("axes fraction", axes.xaxis.label)
+    axes.annotate(NOT_A_FORECAST, (0, 0), (0, -4), below, "offset points", va="top", fontsize=8, color=GREY)
+    return axes
+
+
 def note_lines(text: str, width: float) -> list[str]:
     """Wrap a note to fit below a figure that is `width` inches wide."""
     return textwrap.wrap(plain(text), int(width * 17))
@@ -136,7 +145,9 @@ def panels(figure: Figure | SubFigure, count: int, across: int, **layout: Any) -
     return [*grid.flat[:count]]
 
 
-def label_ends(axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: float = 0.075) -> None:
+def label_ends(
+    axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: float = 0.075, leaders: bool = False
+) -> None:
     """Label each line at its right end, moving labels apart where they would overlap.
 
     Parameters
@@ -145,6 +156,8 @@ def label_ends(axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: f
         For each line, the x and y of its last point, its label and its colour.
     gap
         The minimum distance between labels, as a share of the height of the axes.
+    leaders
+        Whether a thin line joins each label to the end of its line.
     """
     low, high = axes.get_ylim()
     least = gap * (high - low)
@@ -158,11 +171,15 @@ def label_ends(axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: f
             break
         places[number] -= over
         over = 0 if number == 0 else places[number - 1] + least - places[number]
-    for (x, _, name, colour), y in zip(order, places, strict=True):
+    for (x, end, name, colour), y in zip(order, places, strict=True):
+        if leaders:
+            beside = axes.transData + ScaledTranslation(14 / 72, 0, axes.figure.dpi_scale_trans)
+            line = {"arrowstyle": "-", "color": colour, "lw": 0.6}
+            axes.annotate("", (x, end), (x, y), textcoords=beside, arrowprops=line, annotation_clip=False)
         axes.annotate(
             plain(name),
             (x, y),
-            (5, 0),
+            (15 if leaders else 5, 0),
             textcoords="offset points",
             va="center",
             color=colour,

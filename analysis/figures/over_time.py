@@ -34,7 +34,8 @@ def plot_over_time(answer: StudyAnswer, ax: Axes | None) -> Axes:
     labels = [_label(answer, line) for line in lines]
     notes = [
         *assuming_briefly(answer.settings),
-        f"Bands: 95% Monte Carlo intervals. {answer.basis_note()}",
+        answer.definitions,
+        answer.basis_note(),
         "The risk of direct war is the mean per year in force, over the whole period.",
         *answer.limit_notes,
         *answer.study.caveats(),
@@ -48,19 +49,18 @@ def plot_over_time(answer: StudyAnswer, ax: Axes | None) -> Axes:
     for line, label in zip(lines, labels, strict=True):
         arm = points[line.point].arms[line.arm]
         days = np.union1d(np.linspace(0, arm.days, STEPS + 1), [min(YEAR, arm.days)])
-        share, low, high = adjusted_curves(arm, days)[ALIVE]
+        share, _, _ = adjusted_curves(arm, days)[ALIVE]
         colour, dashes = BASELINE_LINES[line.arm.lower()] if line.arm else next(styles)
         axes.plot(
             days / days_per_unit, share, color=colour, linestyle=dashes, label=plain(answer.title(line))
         )
-        axes.fill_between(days / days_per_unit, low, high, color=colour, alpha=0.12, lw=0)
         ends.append((horizon / days_per_unit, share[-1], label, colour))
     axes.set(xlim=(0, horizon / days_per_unit), xlabel=f"{unit} since the cease-fire took effect")
     axes.xaxis.set_major_locator(MaxNLocator(6, integer=True))
     gap = label_height / height
     top = 1 - gap / 2  # of the highest label's centre, so that it stays below the notes
     axes.set_ylim(0, top)
-    label_ends(axes, ends, gap / top)
+    label_ends(axes, ends, gap / top, leaders=True)
     axes.set_ylim(0, 1)
     label_axis(axes, axes.yaxis, "cease-fires still in force")
     return add_heading(axes, finding, notes)
@@ -68,8 +68,10 @@ def plot_over_time(answer: StudyAnswer, ax: Axes | None) -> Axes:
 
 def _label(answer: StudyAnswer, line: Line) -> str:
     survival, war = answer.row(line, answer.table.survival), answer.row(line, WAR)
-    name = textwrap.fill(capital(answer.title(line)), LABEL_LETTERS)
-    label = f"{name}\n{format_percent(survival.value)}{answer.brackets(survival)} last {answer.period}"
+    *lines, last = textwrap.wrap(f"{capital(answer.title(line))}:", LABEL_LETTERS)
+    level = format_percent(survival.value) + answer.brackets(survival)
+    lines += [f"{last} {level}"] if len(last + level) < LABEL_LETTERS else [last, level]
+    label = "\n".join(lines)
     if not line.arm and war.is_known:
         label += f"\nDirect war: {format_percent(war.value, 1)} per year{answer.brackets(war, 1)}"
     return label

@@ -12,7 +12,7 @@ from analysis.answers.phrases import capital
 from analysis.answers.setting_words import axis_label, is_share
 from analysis.answers.threshold_answer import ThresholdAnswer
 from analysis.figures.case_chart import WIDTH, add_heading, heading_height, heading_lines, label_axis
-from analysis.figures.colours import BLACK, Colour
+from analysis.figures.colours import BLACK, GREY, Colour
 from analysis.figures.frame import in_percent, label_ends, plain
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
     """Plot the crossing and return the axes. The threshold's interval is where the band covers the target."""
     band = "Band" if answer.rival is None else "Band, for the difference between the frameworks"
     notes = [*assuming_briefly(answer.settings), answer.basis_note(band), *answer.limit_notes]
-    notes += answer.study.caveats()
+    notes += [answer.definitions, *answer.study.caveats()]
     axes = axes_or_new(ax, (WIDTH, 4.6 + heading_height(heading_lines(answer.finding(), notes))))
     colour = Colour.HARM if answer.quantity == "war_risk" else Colour.PLAN
     values, goal, found = [*answer.tested.values()], answer.goal, answer.threshold.estimate
@@ -36,11 +36,23 @@ def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
     axes.set_xlim(values[0], values[-1])
     if found.is_known:
         ends = np.clip([found.low, found.high], values[0], values[-1])
-        axes.plot(ends, [goal, goal], color=BLACK, lw=3, solid_capstyle="butt")
-        label = plain(f"Threshold: {answer.rounded(found.value)} ({answer.threshold_interval})")
-        axes.plot(found.value, goal, "D", color=BLACK, mfc="white", markersize=7, label=label)
+        label = plain(f"Threshold: {answer.rounded(found.value)}")
+        axes.plot(found.value, goal, "D", color=BLACK, mfc="white", markersize=7, label=label, zorder=3)
         axes.axvline(found.value, color=BLACK, lw=0.8, ls=":")
-        axes.legend(edgecolor="none", framealpha=1, fontsize=9)
+        label = plain(f"Its 95% interval: {answer.threshold_interval}")
+        axes.plot(
+            ends,
+            [0.02, 0.02],
+            color=GREY,
+            lw=4,
+            solid_capstyle="butt",
+            label=label,
+            transform=axes.get_xaxis_transform(),
+        )
+        low, high = axes.get_ylim()
+        axes.set_yticks([y for y in axes.get_yticks() if low <= y <= high])
+        axes.set_ylim(low - 0.03 * (high - low), high + 0.2 * (high - low))  # room for the bar and the key
+        axes.legend(loc="upper left", edgecolor="none", framealpha=1, fontsize=8, borderaxespad=0)
 
     rival = "target" if answer.rival is None else answer.subject(answer.rival).strip("“”")
     own, target = (

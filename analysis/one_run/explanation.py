@@ -115,10 +115,12 @@ class Explanation(NamedTuple):
     @property
     def remedy(self) -> str:
         """A sentence on which change saves the cease-fire, or that none does."""
-        none = "No single change would have saved it"
+        none = f"None of the {len(self.reruns)} changes tried would have saved it"
         if self.saved is None:
-            return f"{none}{', nor would any two together' if self.pairs_tried else ''}."
-        how = f"{none}, but it would have lasted with both" if self.pair else "It would have lasted with"
+            return f"{none}{', nor would any two of them together' if self.pairs_tried else ''}."
+        how = (
+            f"{none} alone, but it would have lasted with both" if self.pair else "It would have lasted with"
+        )
         return f"{how} {self.saved.change.given}. {self.saved.fate}".rstrip()
 
 

@@ -104,7 +104,7 @@ class TypicalFailure(Result):
         wording, point = self._wording, self._point
         if "framework" in wording.table.parameters:
             return wording.at(point)
-        return f"under {wording.subject(point)} {wording.at(point)}"
+        return f"under {wording.subject(point)} {wording.at(point)}".rstrip()
 
     @cached_property
     def _shares(self) -> dict[str, Estimate]:
@@ -131,16 +131,16 @@ class TypicalFailure(Result):
 
     def answer(self) -> Answer:
         """Return how common this kind of failure is, and the story of the run."""
-        wording, (kind, share) = self._wording, next(iter(self._shares.items()))
+        wording = self._wording
         survival = wording.table.row(wording.table.survival, self._point).value
         sentences = [
             f"{wording.opening}, {format_percent(survival)} of cease-fires last {wording.period} {self._place}.",
-            f"The commonest ending of the others is {kind}, which accounts for {_percent(share)} of them.",
-            f"The run below has that ending and its median duration, {counted(int(self._history.days), 'day')}.",
+            *self._commonest(),
         ]
         notes = [
             f"Brackets: 95% Monte Carlo intervals, from {counted(len(self._failures), 'failure')} in "
             f"{counted(self._count, 'run')} {wording.basis_words}.",
+            "Survival is adjusted to reduce Monte Carlo error, so it can differ from the share of runs that lasted. "
             "Only the ending and the duration are typical; the other events belong to this one run.",
             wording.assumption_note(),
         ]
@@ -154,19 +154,29 @@ class TypicalFailure(Result):
             self._story,
         )
 
+    def _commonest(self) -> list[str]:
+        """Return the sentences on how common this kind of failure is, and when it comes."""
+        kind, day = next(iter(self._shares)), int(self._history.days)
+        if len(self._failures) == 1:
+            return [f"Only one run failed, so it may not be typical: it ended in {kind} on day {day}."]
+        count, *others = self._failures["kind"].value_counts()
+        rank = "One of the commonest failures" if count in others else "The commonest failure"
+        return [
+            f"{rank} is {kind}, which ends {count:,} of the {len(self._failures):,} runs that fail.",
+            f"The median failure of this kind comes on day {day}, as in the run described below.",
+        ]
+
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield the share of each kind of ending among the failures."""
         for kind, share in self._shares.items():
             yield EstimateRow({"ending": kind}, "share_of_failures", share)
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot both sides' violations in this run by level over time, and return the Matplotlib axes."""
+        """Plot both sides' violations and the responses in this run over time, and return the Matplotlib axes."""
         from analysis.figures.one_run import plot_violations
 
-        title = f"In a typical simulated failure {self._place}, the {ending_sentence(self._history)}"
-        axes = plot_violations(axes_or_new(ax), self._history, title)
-        axes.set_xlim(right=min(1.1 * self._history.days + 1, axes.get_xlim()[1]))
-        return axes
+        title = f"In a typical failure {self._place}, the {ending_sentence(self._history)}"
+        return plot_violations(axes_or_new(ax), self._history, title, 1.1 * self._history.days + 1)
 
     def _reproduction(self) -> Reproduction:
         reproduction = self._repeat_study()

@@ -19,7 +19,7 @@ from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_study, setting_name
 from analysis.estimation.estimates import FEWEST_CHANGED_RUNS, Estimate
 from analysis.figures.colours import GREY, Colour
-from analysis.figures.frame import plain
+from analysis.figures.frame import mark_as_model, plain
 from analysis.formats.point_columns import places
 from analysis.results import Results
 from analysis.sensitivity.conclusion import Concluded
@@ -220,7 +220,7 @@ class SampledResults(Result):
         if self.pooled:
             return self.pooled.plot(ax)
         table = self.summary().head(MOST_ROWS)
-        axes, y = axes_or_new(ax, (7.4, 1.8 + 0.36 * len(table))), range(len(table))
+        axes, y = mark_as_model(axes_or_new(ax, (7.4, 1.8 + 0.36 * len(table)))), range(len(table))
         axes.hlines(y, table["low"], table["high"], color=Colour.PLAN, lw=5, alpha=0.3)
         axes.plot(table["estimate"], y, "o", color=Colour.PLAN)
         axes.axvline(0, color=GREY, lw=0.8)

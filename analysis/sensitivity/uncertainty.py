@@ -23,7 +23,7 @@ from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.estimation.quantities import HOLDS, Arm, common_replications
 from analysis.figures.colours import GREY, Colour
-from analysis.figures.frame import house_style, plain, rendered
+from analysis.figures.frame import house_style, mark_as_model, plain, rendered
 from analysis.formats.table_files import csv_text
 from analysis.sensitivity.harm import (
     ENDINGS,
@@ -289,7 +289,7 @@ class Uncertainty(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        axes = axes_or_new(ax, SIZE)
+        axes = mark_as_model(axes_or_new(ax, SIZE))
         axes.set(xlabel="Percentile of the parameter sets, Monte Carlo noise removed", xlim=(0, 100))
         axes.set_ylabel(f"{capital(CONTRIBUTION)}, percentage points")
         axes.spines[["top", "right"]].set_visible(False)

@@ -216,9 +216,12 @@ class Negotiation(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
+        from analysis.figures.frame import mark_as_model
         from analysis.figures.talks_space import plot_talks_space, talks_space
 
-        return plot_talks_space(axes_or_new(ax, (7.4, 6.0)), talks_space(self.setting, self.course))
+        return plot_talks_space(
+            mark_as_model(axes_or_new(ax, (7.4, 6.0))), talks_space(self.setting, self.course)
+        )
 
 
 COLUMNS = {
@@ -410,9 +413,12 @@ class TalksResults(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
+        from analysis.figures.frame import mark_as_model
         from analysis.figures.talks import plot_agreement
 
-        return plot_agreement(axes_or_new(ax), self.table, self._finding, self.study.figure.x_label)
+        return plot_agreement(
+            mark_as_model(axes_or_new(ax)), self.table, self._finding, self.study.figure.x_label
+        )
 
 
 def _in_percent(row: Mapping[Any, Any], name: str) -> str:

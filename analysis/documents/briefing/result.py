@@ -26,6 +26,7 @@ from analysis.documents.briefing.cases import AGREED, CASE
 from analysis.documents.briefing.measurements import brief_csv
 from analysis.estimation.estimate_table import ATTACKS, WAR
 from analysis.estimation.quantities import HOLDS
+from analysis.figures.frame import mark_as_model
 from analysis.formats.named_numbers import JSON, finite, numbers_json
 from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
@@ -155,7 +156,7 @@ class BriefingResult(Result, BriefingFiles):
         >>> briefing.plot().get_xlabel()
         'One-year survival (%)'
         """
-        axes = axes_or_new(ax)
+        axes = mark_as_model(axes_or_new(ax))
         if self.briefing.partners:
             plot_reliability(self.briefing, axes)
             notes = (textwrap.fill(caveat, 72) for caveat in self.briefing.measured.study.caveats())

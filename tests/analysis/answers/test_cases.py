@@ -111,13 +111,15 @@ def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lo
     results = invented({"frameworks": FRAMEWORKS[:count]}, *cases)
     paragraph, title = results.answer().paragraph, title_of(results.plot(Figure().subplots()))
     assert words in paragraph and words in title and "best" not in paragraph + title
-    assert "risk of direct war is clearly higher under “Collective defence" in paragraph
+    assert "risk of direct war is clearly higher under collective defence" in paragraph
+    assert "risks of direct war are 1.2% and 0.4%" in title
 
 
 def test_the_best_framework_must_also_lead_the_third():
     results = invented({"frameworks": FRAMEWORKS}, (0, 0, 0.004), (48, 0, 0.004), (600, 601, 0.004))
     paragraph = results.answer().paragraph
-    assert "best" not in paragraph and "between that framework and ad hoc responses" in paragraph
+    assert "best" not in paragraph and "between collective defence and ad hoc responses" in paragraph
+    assert results.wording.finding().endswith("under ad hoc responses, with no clear difference")
 
 
 def test_a_framework_with_a_substantial_lead_is_the_best():

@@ -129,8 +129,9 @@ def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):
     assert row["low"] < row["estimate"] < row["high"] and row["met"] == "below"
     assert f"bad faith is {row['estimate']:.0%} or less (95% Monte Carlo" in results.answer().sentences[0]
     assert results.tidy("threshold")["high"].item() == pytest.approx(row["high"])
-    [mark], _ = results.plot(Figure().subplots()).get_legend_handles_labels()
+    [mark, bar], _ = results.plot(Figure().subplots()).get_legend_handles_labels()
     assert mark.get_xydata().tolist() == [[row["estimate"], 0.75]]
+    assert bar.get_xdata().tolist() == [row["low"], row["high"]]
 
 
 @pytest.mark.parametrize(
@@ -155,7 +156,7 @@ def test_the_folder_and_its_study_file_give_the_same_answer(tmp_path, unrendered
     assert '[target]\nmatches = "multi-tier"' in file.read_text("utf-8")
     assert set(found.runs["arm"]) == {"full", "observe-only"}
     assert (
-        repr(Results(found.folder)) == repr(found) and "left at 0% under the plan" in found.answer().paragraph
+        repr(Results(found.folder)) == repr(found) and "against 0% under the plan" in found.answer().paragraph
     )
     again = printed(
         "sweep", str(file), "--out", str(tmp_path / "second"), "--workers", "1", "--format", "json"

@@ -24,9 +24,10 @@ def two_years():
 
 def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
     first, lead, risks = two_years.answer().sentences
-    assert "last two years under the plan, the best of 3" in first and "next best, “Snapback" in lead
+    assert "last two years under the plan, " in first and first.count("% under ") == 2
+    assert "the plan the best of 3 frameworks, ahead of snapback" in lead
     assert f"over two years is {two_years.estimate('war', 1).value:.1%} per year" in risks
-    assert "under the plan and zero in these runs under “Snapback" in risks
+    assert "under the plan, zero in these runs under snapback" in risks
 
 
 def test_equal_frameworks_have_no_leader():
@@ -52,6 +53,12 @@ def test_two_factors_give_a_cross_table_and_their_main_effects():
     assert answer.sentences[1] == (
         f"It is {loss:.0f} percentage points lower if the chance that Russia signs in bad faith is 80% "
         "than if it is 0%."
+    )
+    assert "survival under the plan" in answer.sentences[0]
+    labels = [label.get_text() for label in results.plot(Figure().subplots()).get_yticklabels()]
+    assert (
+        labels[:2] == ["Partners' mean arrival time: 18 hours", "Chance of bad faith: 0%"]
+        and len(labels) == 8
     )
 
 

@@ -157,7 +157,7 @@ def test_the_difference_between_two_frameworks_agrees_in_all_outputs(tmp_path):
     row = Results(tmp_path / "out").differences().set_index("quantity").loc["holds"]
     best, least, most = (round(100 * row[name]) for name in ("best", "likely_low", "likely_high"))
     answer = in_one_line(text.split("\n\n")[1])
-    assert f"The first leads by {best} percentage points (90% interval {least} to {most})" in answer
+    assert f"That puts the plan ahead by {best} percentage points (90% interval {least} to {most})" in answer
     assert len(re.findall(r"\.(?: |$)", answer)) == 3
     holds = {
         name: int(row["lasts a year"].partition("%")[0]) for name, row in table_in(text, "framework").items()

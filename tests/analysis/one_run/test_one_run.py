@@ -331,13 +331,13 @@ CONCLUSIVE = {"verification.success": 1.0}
         (
             [],
             [COMMITTED | CONCLUSIVE],
-            "No single change would have saved it, but it would have lasted with both conclusive, undisputed inquiries "
+            "None of the 6 changes tried would have saved it alone, but it would have lasted with both conclusive, undisputed inquiries "
             "and the United States",
         ),
         (
             [],
             [COMMITTED | CONCLUSIVE | RELIABLE],
-            "No single change would have saved it, nor would any two together.",
+            "None of the 6 changes tried would have saved it, nor would any two of them together.",
         ),
     ],
 )
@@ -419,7 +419,7 @@ def test_plain_python_skips_pairs_of_changes_and_the_survival_estimate(monkeypat
     monkeypatch.setattr("analysis.one_run.explanation.PLAIN", True)
     found = explain_ending(collapsed(), saving(COMMITTED | CONCLUSIVE))
     assert (found.remedy, chance_of_holding(collapsed(), found)) == (
-        "No single change would have saved it.",
+        "None of the 6 changes tried would have saved it.",
         "",
     )
 

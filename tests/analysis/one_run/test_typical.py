@@ -5,6 +5,7 @@ from __future__ import annotations
 import shlex
 
 import pytest
+from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.results import Results
@@ -30,9 +31,18 @@ def test_it_has_the_commonest_ending_and_its_median_duration(results):
     assert "signed only to gain a pause" in failure.story and "forces had been deployed" not in failure.story
 
 
+def test_every_chart_says_once_that_it_is_not_a_forecast(results):
+    for plot in (results.plot, results.plot_survival, results.typical("failure").plot):
+        words = " ".join(text.get_text() for text in plot(Figure().subplots()).texts).split()
+        assert " ".join(words).count("not a forecast") == 1
+
+
 def test_local_action_does_not_follow_a_violation_that_is_over():
     story = " ".join(ceasefire.run("snapback", reliability=0, replication=1847, days=45).story.split())
-    assert "halted at hour 6" in story and "hour 30 (due by hour 24), against renewed fire" in story
+    assert (
+        "halted at hour 6 by return fire" in story
+        and "hour 30 (due by hour 24), against renewed fire" in story
+    )
     assert (
         "stops at hour 24" in story
         and "hour 47 (due by hour 24), when the violation is already over" in story
