@@ -65,6 +65,8 @@ def _given_range(setting: str, bounds: Bounds, within: Any) -> tuple[float, floa
     if not (is_pair and bounds.least <= ends[0] < ends[1] <= bounds.most) or math.isclose(*ends):
         allowed = f"two values of {setting} from {exact(bounds.least)} to {exact(bounds.most)}, the smaller one first"
         raise BadInput("within", within, allowed)
+    if bounds.whole and any(end != round(end) for end in ends):
+        raise BadInput("within", within, f"two whole numbers, because {setting} is a whole number")
     return ends[0], ends[1]
 
 

@@ -87,6 +87,7 @@ def test_the_values_span_the_range_and_are_whole_if_the_setting_is():
         ("arival_hours", {"survival": 0.7}, "setting", "arrival_hours"),
         ("us.initial_stance", {"survival": 0.7}, "setting", "numeric"),
         ("state.France.strength", {"survival": 0.7}, "within", "no usual range"),
+        ("state.France.strength", {"survival": 0.7, "within": (26.1, 26.4)}, "within", "whole numbers"),
     ],
 )
 def test_bad_input_is_refused_before_any_run(setting, arguments, field, words, tmp_path):
