@@ -2,7 +2,7 @@
 
 >>> import ceasefire
 >>> one = ceasefire.run(scenario="certain", days=30)  # one cease-fire: .outcomes, .log, .text
->>> results = ceasefire.compare("multi-tier", reliability=0.6, runs=8, days=30, workers=1)
+>>> results = ceasefire.compare("plan", reliability=0.6, runs=8, days=30, workers=1)
 >>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]}, runs=8, days=30, workers=1)
 
 These examples are small so that they run quickly. By default, a comparison has 2,000 runs of 365 days.

@@ -67,7 +67,7 @@ def brief(
 
     Parameters
     ----------
-    framework : str or Path, default "multi-tier"
+    framework : str or Path, default "plan"
         A built-in name or a TOML file.
     runs : int, optional
         Runs per case and per level of Russia's incentive to attack; at least 20. The default is 2,000, and 400 for

@@ -51,7 +51,7 @@ def outlook(
 
     Parameters
     ----------
-    framework : str, Path or Framework, default "multi-tier"
+    framework : str, Path or Framework, default "plan"
         A built-in name, a TOML file or an object.
     day : int
         The number of days for which the cease-fire has lasted. No major attack is under way.

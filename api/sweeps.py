@@ -62,7 +62,7 @@ def compare(
     Parameters
     ----------
     *frameworks : str, Path or Framework
-        Built-in names, TOML files or objects. The default is ``"plan"``, which results call ``"multi-tier"``.
+        Built-in names, TOML files or objects. The default is ``"plan"``, whose key in data is ``"multi-tier"``.
     framework : str, Path or Framework, optional
         One framework as a keyword, as `run` and `sweep` take it.
     scenario : str or Path, default "baseline"
@@ -91,7 +91,7 @@ def compare(
     Examples
     --------
     >>> import ceasefire
-    >>> results = ceasefire.compare("multi-tier", reliability=0.6, runs=8, days=30, workers=1)
+    >>> results = ceasefire.compare("plan", reliability=0.6, runs=8, days=30, workers=1)
     >>> results.summary().index.tolist()
     ['monitoring only', 'Ukraine alone', 'multi-tier']
     """

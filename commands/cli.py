@@ -74,12 +74,12 @@ def main() -> None:
 
     \b
     First steps:
-      ceasefire compare multi-tier     How many cease-fires last a year under the plan?
+      ceasefire compare plan           How many cease-fires last a year under the plan?
       ceasefire sweep reliability      How reliable must Ukraine's partners be?
       ceasefire run                    Simulate one cease-fire and explain how it ended.
       ceasefire app                    Explore the model in a browser.
 
-    A framework is a set of rules for responding to violations. "The plan" is the framework multi-tier, which Ukraine
+    A framework is a set of rules for responding to violations. "The plan" is the three-tier response that Ukraine
     and its partners are reported to have agreed. `ceasefire list` names the built-in studies, scenarios and frameworks,
     and `ceasefire COMMAND --help` describes a command.
     \f
@@ -96,7 +96,12 @@ def main() -> None:
 
 
 @main.command()
-@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
+@option(
+    "--framework",
+    help="Response framework: a built-in name or a TOML file. [default: plan]",
+    default=PLAN,
+    show_default=False,
+)
 @scenario_option
 @setting
 @seed_option
@@ -181,7 +186,12 @@ def run(**options: Any) -> None:
     type=IntRange(2, 100_000),
     default=400,
 )
-@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
+@option(
+    "--framework",
+    help="Response framework: a built-in name or a TOML file. [default: plan]",
+    default=PLAN,
+    show_default=False,
+)
 @scenario_option
 @setting
 @seed_option
@@ -246,8 +256,8 @@ def frameworks(context: click.Context) -> None:
 
     \b
     Examples:
-      ceasefire frameworks show multi-tier
-      ceasefire frameworks new mine --from multi-tier
+      ceasefire frameworks show plan
+      ceasefire frameworks new mine --from plan
       ceasefire frameworks check mine.toml
     """
     if context.invoked_subcommand is None:
@@ -295,8 +305,9 @@ def frameworks_check(**options: Any) -> None:
 @option(
     "--from",
     "source",
-    help="Framework to copy as a starting point.",
+    help="Framework to copy as a starting point. [default: plan]",
     default=PLAN,
+    show_default=False,
     metavar="NAME|FILE",
 )
 @guarded
@@ -368,10 +379,10 @@ def compare(**options: Any) -> None:
 
     \b
     Examples:
-      ceasefire compare multi-tier multi-tier-europe
-      ceasefire compare multi-tier --days 1825
-      ceasefire compare multi-tier collective-defence my-framework.toml
-      ceasefire compare multi-tier --change arrival_hours=42
+      ceasefire compare plan multi-tier-europe
+      ceasefire compare plan --days 1825
+      ceasefire compare plan collective-defence my-framework.toml
+      ceasefire compare plan --change arrival_hours=42
     """
     from commands.sweep import compare_command
 
@@ -721,7 +732,7 @@ def validate(**options: Any) -> None:
     \b
     Examples:
       ceasefire validate --events events.csv --from 2025-06-12
-      ceasefire validate --events events.csv --from 2025-06-12 --to 2025-07-31 --framework multi-tier --out compared
+      ceasefire validate --events events.csv --from 2025-06-12 --to 2025-07-31 --framework plan --out compared
     """
     from commands.validate import events_command, patterns_command, signs_command
 
@@ -790,7 +801,7 @@ def predict(**options: Any) -> None:
 @option(
     "--framework",
     "names",
-    help="Framework to solve (may be repeated). [default: multi-tier]",
+    help="Framework to solve (may be repeated). [default: plan]",
     metavar="NAME|FILE",
     multiple=True,
 )
@@ -838,7 +849,12 @@ def solve(**options: Any) -> None:
 
 
 @main.command()
-@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
+@option(
+    "--framework",
+    help="Response framework: a built-in name or a TOML file. [default: plan]",
+    default=PLAN,
+    show_default=False,
+)
 @option(
     "--generations",
     help="Number of generations in each of the six policy searches. A generation simulates 768 cease-fires.",
@@ -873,7 +889,12 @@ def learn(**options: Any) -> None:
 @option("--day", help="Number of days for which the cease-fire has lasted.", type=int, required=True)
 @option("--major-attacks", help="Number of major attacks by Russia so far. [default: unknown]", type=int)
 @option("--days", help="Number of days to look ahead.", type=int, default=365)
-@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
+@option(
+    "--framework",
+    help="Response framework: a built-in name or a TOML file. [default: plan]",
+    default=PLAN,
+    show_default=False,
+)
 @scenario_option
 @setting
 @option("--runs", help="Number of histories. [default: 2,000 to 40,000, so that about 1,000 match]", type=int)

@@ -88,7 +88,7 @@ HEAD = """\
 Check it with `ceasefire frameworks check {file}`, read it back in English with
 `ceasefire frameworks show {file}`, and run it with `ceasefire run --framework {file}`.
 
-You may omit any table other than [tier_N], or any key in such a table. It then has its value in multi-tier.
+You may omit any table other than [tier_N], or any key in such a table. It then has its value in the plan.
 To name a source, write a table in place of a value:
   deadline_hours = {{ value = 24, unit = "h", status = "stated", source = "Title, date" }}
 with status stated (in the source), inferred (derived from the source) or assumed (judgement).

@@ -70,6 +70,9 @@ def parse_settings(pairs: tuple[str, ...], where: str = "--set") -> dict[str, st
 
 def offered(*words: object, settings: Mapping[str, Any], **options: object) -> str:
     """Return a shell command to suggest to the user, with their settings. Options that are None are omitted."""
+    from experiments.settings.plain_names import with_plain_incentive
+
+    settings = with_plain_incentive(settings)
     given = [word for name, value in options.items() if value is not None for word in (f"--{name}", value)]
     given += [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
     return shell_join(["ceasefire", *map(str, (*words, *given))])

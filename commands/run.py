@@ -6,6 +6,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from analysis.answers.labels import describe_value, short_title
 from analysis.estimation.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from analysis.one_run.summary import describe_parameters, outcome_lines
 from api.single import run
@@ -18,6 +19,7 @@ from environment.parameters import schema
 from environment.sentences import story
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
+from experiments.settings.plain_names import plain_framework, plain_specs
 from experiments.settings.scenario import Scenario
 
 
@@ -55,7 +57,7 @@ def run_command(
         write(rows, log_file)
     chances = offered(
         "compare",
-        framework,
+        plain_framework(framework),
         *(["--fixed-parameters"] if fixed_parameters else []),
         settings=resolved.settings,
         scenario=None if scenario == "baseline" else scenario,
@@ -78,7 +80,9 @@ def run_command(
             json.dumps(as_json | {"headline": first, "caveats": caveats([resolved.framework.name])}, indent=2)
         )
         return
-    heading = f"{resolved.framework.title}, scenario {resolved.name}, seed {seed}, replication {replication}"
+    heading = (
+        f"{short_title(resolved.framework)}, scenario {resolved.name}, seed {seed}, replication {replication}"
+    )
     print(heading, *caveats([resolved.framework.name]), "", sep="\n")
     for line in story(rows, everything):
         print(line)
@@ -90,7 +94,6 @@ def _explained(wanted: str) -> str:
     """Return the ``--explain`` text: the description of a parameter, or the parameters that match a word."""
     from environment.parameters import devices_last
     from experiments.settings.explaining import clauses, explain_parameters, meanings_of
-    from experiments.settings.plain_names import plain_specs
     from experiments.settings.scenario import explain
     from experiments.settings.what_ifs import PATTERNS
 
@@ -122,7 +125,7 @@ def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]
             words = measure.words.format(year=describe_period(days))
             cells = [format_quantity(measure, each[measure.key]) for each in values]
         body.append(["  " + words, *cells])
-    table = aligned(["", *arms], body)
+    table = aligned(["", *(describe_value("framework", name) for name in arms)], body)
     return (
         f"What happened, with {describe_parameters(scenario)}\n{table}\n"
         f"  This is a single cease-fire. For probabilities with intervals, run `{chances}`."

@@ -149,6 +149,8 @@ class CrossTable(StudyAnswer):
         size = difference.times(1 if difference.value > 0 else -1)
         digits = int(size.value < 0.015)
         direction = "higher" if difference.value > 0 else "lower"
+        if is_title and key == "framework":
+            return f"is {format_points(size.value, digits)} points {direction} {own} than {self.at(reference[0], key)}"
         if is_title:
             return f"is {format_points(size.value, digits)} points {direction} {own}"
         interval = self.brackets(size, digits, named=True)

@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from environment.formatting import fixed
 from environment.framework_names import PLAN
+from experiments.settings.plain_names import INCENTIVE, INCENTIVE_KEYS, PLAIN_LEVELS, VIOLATOR
 from experiments.settings.what_ifs import is_what_if
 
 if TYPE_CHECKING:
+    from environment.frameworks import Framework
     from experiments.designs.study import Study
 
 
@@ -90,6 +92,8 @@ VIOLATION_NAMES = (
 
 def describe_key(key: str) -> str:
     """Turn a parameter key or an outcome name into a readable label."""
+    if key == VIOLATOR:
+        return INCENTIVE
     kind, _, level = key.partition("_")
     if kind == "violations" and level.isdigit():
         return VIOLATION_NAMES[int(level) - 1]
@@ -134,7 +138,16 @@ def framework_title(framework: str, study: Study | None = None) -> str:
         if sum(study.files[file].get("name") == name for file in same_title) > 1:
             return f"{title} ({numbered_name(name, framework, study)})"
         return f"{title} ({name})" if len(same_title) > 1 else str(title)
-    return frameworks.load(framework).title if framework in frameworks.shipped() else str(framework)
+    return short_title(frameworks.load(framework)) if framework in frameworks.shipped() else str(framework)
+
+
+def short_title(framework: Framework) -> str:
+    """Return a framework's title. That of the built-in plan, or of a built-in variant, begins with "The plan"."""
+    from environment import frameworks
+
+    if framework.name not in frameworks.shipped():
+        return framework.title
+    return framework.title.replace(frameworks.load(PLAN).title, "The plan")
 
 
 SHORT_NAMES = {
@@ -142,14 +155,18 @@ SHORT_NAMES = {
     "collective-defence": "collective defence",
     "delegated-command": "delegated command",
     "forward-tripwire": "the forward tripwire",
+    PLAN: "the plan",
+    "multi-tier-europe": "the plan without the United States",
     "snapback": "snapback",
+    "two-sided": "the two-sided plan",
 }
-"""The names of the built-in frameworks whose titles do not fit into a sentence."""
+"""What sentences and printed tables call built-in frameworks. Data keep the keys."""
 DEFINITIONS = {
     "collective-defence": "Collective defence is a guarantee like NATO's Article 5.",
     "delegated-command": "Delegated command is the plan with a commander who may act at once.",
     "forward-tripwire": "The forward tripwire is the plan with the force on the contact line.",
     "snapback": "Snapback is a response with sanctions and arms, which are assumed not to start a direct war.",
+    "two-sided": "The two-sided plan also has consequences for breaches by Ukraine.",
 }
 """What a chart says about the short names that a reader may not know."""
 
@@ -158,9 +175,25 @@ def framework_subject(framework: str, study: Study) -> str:
     """Return one of a study's frameworks as a sentence names it."""
     if framework in SHORT_NAMES and framework not in study.files:
         return SHORT_NAMES[framework]
-    plan, title = framework_title(PLAN), framework_title(framework, study)
-    is_variant = framework not in study.files and title.startswith(plan)
-    return f"the plan{title.removeprefix(plan)}" if is_variant else f"“{title}”"
+    return f"“{framework_title(framework, study)}”"
+
+
+def describe_framework(framework: Framework) -> str:
+    """Return a loaded framework as a sentence names it. A user's framework keeps its own title."""
+    if framework.name in SHORT_NAMES and short_title(framework) == framework_title(framework.name):
+        return SHORT_NAMES[framework.name]
+    return f"“{framework.title}”"
+
+
+def describe_value(key: str, value: str) -> str:
+    """Return the stored name of a framework or of an incentive as readers see it, and any other value unchanged.
+
+    >>> describe_value("framework", "multi-tier"), describe_value("violator", "hardly")
+    ('the plan', 'low')
+    """
+    if key == "framework":
+        return SHORT_NAMES.get(value, value)
+    return PLAIN_LEVELS.get(value, value) if key in INCENTIVE_KEYS else value
 
 
 def numbered_name(name: str, framework: str, study: Study) -> str:

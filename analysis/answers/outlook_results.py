@@ -13,6 +13,7 @@ import pandas as pd
 from analysis.answers import phrases
 from analysis.answers.answer import Answer, assuming_briefly
 from analysis.answers.cases import Case
+from analysis.answers.labels import describe_framework
 from analysis.answers.limits import SURVIVED_ATTACK, monitoring_notes
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
@@ -26,7 +27,6 @@ from analysis.estimation.residuals import adjusted_survival
 from analysis.formats.tables import json_rows
 from environment.errors import CeasefireError
 from environment.formatting import BARE, between, counted, format_percent, format_points
-from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from experiments.uncertainty.parameter_sets import COLUMN
 from experiments.versioning.identity import version_provenance
@@ -235,7 +235,7 @@ class OutlookResults(Result):
     @property
     def _finding(self) -> str:
         framework = self.scenario.framework
-        subject = "the plan" if framework.name == PLAN else f"“{framework.title}”"
+        subject = describe_framework(framework)
         share = format_percent(self._given.survival.value)
         return f"after {self.news}, {share} of cease-fires under {subject} last another {self._span}"
 

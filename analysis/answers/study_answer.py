@@ -17,6 +17,7 @@ from analysis.answers.labels import (
     DEFINITIONS,
     RELIABILITY,
     describe_key,
+    describe_value,
     framework_subject,
     is_reliability,
     numbered_name,
@@ -237,7 +238,10 @@ class StudyAnswer:
         words = {key: self._value(key, value) for key, value in self.table.points[point].values.items()}
         if "framework" in words:
             source = self.study.settings_at(self._grid[point])[0]
-            words["framework"] = numbered_name(words["framework"], source, self.study)
+            if source in self.study.files:
+                words["framework"] = numbered_name(words["framework"], source, self.study)
+            else:
+                words["framework"] = describe_value("framework", words["framework"])
         return ", ".join(words.values()) or self.subject(point)
 
     def _key(self, point: int) -> Any:

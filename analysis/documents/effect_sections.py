@@ -6,6 +6,7 @@ Titles, notes and columns are in effect_sections.toml; `analysis.results.Results
 from __future__ import annotations
 
 import math
+import re
 import tomllib
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
@@ -15,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.labels import improvement_sign
+from analysis.answers.labels import SHORT_NAMES, improvement_sign
 from analysis.documents.printed_sweep import (
     headline_note,
 )
@@ -31,6 +32,7 @@ from analysis.formats.table_files import cell
 from analysis.formats.tables import Columns, Table, json_rows, narrow_head
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
 from environment.formatting import MISSING, fixed, format_points, typeset
+from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
 
 if TYPE_CHECKING:
     from analysis.results import Results
@@ -198,13 +200,15 @@ def _cell(row: Row, column: str | Mapping[str, Any], sign: int) -> str:
     if isinstance(column, str):
         column = {"value": column}
     if "text" in column:
-        return str(column["text"]).format(**{str(key): cell(value) for key, value in row.items()})
+        return str(column["text"]).format(
+            **{str(key): _plain_names(cell(value)) for key, value in row.items()}
+        )
     name = column.get("value", "")
     value = row[name] if name else math.nan
     if isinstance(value, bool):
         return "yes" if value else "no"
     if not isinstance(value, float):
-        return str(value)
+        return _plain_names(str(value))
     if math.isnan(value) and "missing" in column:
         return str(row[column["missing"]])
     if column.get("form") == "p":
@@ -215,6 +219,12 @@ def _cell(row: Row, column: str | Mapping[str, Any], sign: int) -> str:
     low, high = (turned * row.get(end, math.nan) for end in ends[::turned])
     interval = "" if math.isnan(low) else f"[{write(low)}, {write(high)}]"
     return f"{write(turned * value)} {interval}".rstrip() if name else interval
+
+
+def _plain_names(label: str) -> str:
+    """Return the label of a design point with the names that readers know its framework and incentive by."""
+    names = SHORT_NAMES | PLAIN_LEVELS | {VIOLATOR: INCENTIVE}
+    return "".join(names.get(part, part) for part in re.split(r"([,;] ?)", label))
 
 
 def rounded(value: float, digits: int) -> str:

@@ -44,7 +44,7 @@ from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
-from experiments.settings.plain_names import expanded
+from experiments.settings.plain_names import PLAIN_LEVELS, expanded
 from experiments.settings.violators import LOSS, violator_at
 from experiments.storage.layout import UKRAINE_ACTS_RUNS
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
@@ -88,7 +88,7 @@ def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
         shown: set[int] = set()
         nowhere = place_cells(dict.fromkeys(estimates.parameters, ""))
         for point, at in if_long(
-            estimates.points.items(), f"estimating outcomes (violator={violator})", "point"
+            estimates.points.items(), f"estimating outcomes ({PLAIN_LEVELS[violator]} incentive)", "point"
         ):
             own = violator_at(float(at.values[LOSS])) if LOSS in at.values else violator
             own = str(at.values.get("violator", own))

@@ -15,6 +15,7 @@ from matplotlib.figure import Figure
 from analysis.answers.labels import (
     RELIABILITY,
     describe_key,
+    describe_value,
     format_parameter,
     framework_title,
     improvement_sign,
@@ -403,13 +404,18 @@ def by_setting(values: pd.DataFrame, shown: Sequence[str]) -> dict[str, NDArray[
     """Return a row mask for each setting of the parameters not in `shown`, keyed by a readable label."""
     others = values.drop(columns=[*shown])
     names = [*map(str, others)]
-    labels = [", ".join(f"{describe_key(key)}: {row[key]}" for key in names) for _, row in others.iterrows()]
+    labels = [
+        ", ".join(f"{describe_key(key)}: {describe_value(key, row[key])}" for key in names)
+        for _, row in others.iterrows()
+    ]
     return {label: np.array(labels) == label for label in dict.fromkeys(labels)}
 
 
 def at_words(row: Mapping[Any, Any]) -> str:
     """Return a row's swept parameters and their values as a readable label."""
-    return ", ".join(f"{describe_key(key)} {value}" for key, value in places(row).items())
+    return ", ".join(
+        f"{describe_key(key)} {describe_value(key, value)}" for key, value in places(row).items()
+    )
 
 
 def in_percent(table: pd.DataFrame) -> pd.DataFrame:

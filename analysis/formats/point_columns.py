@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.answers.labels import describe_value
 from analysis.formats.table_files import JOIN, cell
 
 if TYPE_CHECKING:
@@ -56,7 +57,7 @@ def varied(rows: pd.DataFrame) -> pd.DataFrame:
 
 def place_text(row: Row) -> str:
     """Return a row's swept parameter values as a comma-separated label; empty for a baseline row."""
-    return ", ".join(filter(None, places(row).values()))
+    return ", ".join(describe_value(key, value) for key, value in places(row).items() if value)
 
 
 def with_cells(table: pd.DataFrame) -> pd.DataFrame:

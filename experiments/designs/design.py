@@ -25,7 +25,7 @@ from experiments.designs.study import NESTED, Study, Value
 from experiments.designs.study_faults import locate_errors
 from experiments.running.progress import if_long
 from experiments.settings import what_ifs
-from experiments.settings.plain_names import main_key
+from experiments.settings.plain_names import PLAIN_LEVELS, main_key
 from experiments.uncertainty.parameter_sets import calibrated_digest
 from experiments.versioning.identity import version_of
 
@@ -391,7 +391,7 @@ def _incentive_groups(
     A shared baseline is assigned to the first point that uses it, so that every run has a point and a baseline.
     """
     shared: set[str] = set()
-    for point in if_long(points, f"checking design points (violator={violator})", "point"):
+    for point in if_long(points, f"checking design points ({PLAIN_LEVELS[violator]} incentive)", "point"):
         framework, settings = study.settings_at(point.values)
         own = {**settings, "violator": violator}
         control, own_settings = controls.for_framework(framework, own)

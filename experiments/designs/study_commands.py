@@ -9,6 +9,7 @@ from environment.platforms import shell_join
 from experiments.designs.design import option_value
 from experiments.designs.study import NESTED, Study, load_study, override, shipped_studies
 from experiments.designs.study_files import files_of
+from experiments.settings.plain_names import plain_framework, with_plain_incentive
 from experiments.sweep import compare_study
 
 FROM_FILE = "ceasefire sweep study.toml --out DIR"
@@ -31,7 +32,7 @@ def sweep_again(study: Study) -> str:
     words += ["--precision", f"{study.precision:g}"] if study.precision else []
     words += ["--days", repr(study.days).removesuffix(".0")] if study.days != shipped.days else []
     words += ["--fixed-parameters"] if study.fixed_parameters != shipped.fixed_parameters else []
-    return shell_join([*words, *as_options("--set", more)])
+    return shell_join([*words, *as_options("--set", with_plain_incentive(more))])
 
 
 def compare_again(study: Study, *more: str) -> str:
@@ -45,7 +46,14 @@ def compare_again(study: Study, *more: str) -> str:
         exclude=free
     ):
         return sweep_again(study)
-    words = ["ceasefire", "compare", *names, *_runs_option(study), "--seed", str(study.seed)]
+    words = [
+        "ceasefire",
+        "compare",
+        *map(plain_framework, names),
+        *_runs_option(study),
+        "--seed",
+        str(study.seed),
+    ]
     if study.scenario != "baseline":
         words += ["--scenario", study.scenario]
     if study.precision:
@@ -56,7 +64,7 @@ def compare_again(study: Study, *more: str) -> str:
         words.append("--fixed-parameters")
     if study.arms == NESTED:
         words.append("--split")
-    return shell_join([*words, *as_options("--set", study.settings), *more])
+    return shell_join([*words, *as_options("--set", with_plain_incentive(study.settings)), *more])
 
 
 def _runs_option(study: Study) -> list[str]:

@@ -105,6 +105,19 @@ def stored_framework(framework: Any) -> Any:
     return stored_value("framework", framework)
 
 
+def plain_framework(framework: Any) -> Any:
+    """Return ``"plan"`` for the plan's stored name, and any other framework unchanged."""
+    return "plan" if framework == PLAN else framework
+
+
+def with_plain_incentive(settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Return settings with the incentive under its plain names, for a command that a reader may type."""
+    return dict(
+        (INCENTIVE, PLAIN_LEVELS.get(value, value)) if key == VIOLATOR else (key, value)
+        for key, value in settings.items()
+    )
+
+
 def stored_settings(settings: Mapping[str, Any], where: str | None = None) -> dict[str, Any]:
     """Return settings with the incentive under its stored names, or without it if it is calibrated.
 

@@ -26,14 +26,12 @@ def sentence(result: SearchResult) -> str:
     own, improvement, names = result.own, result.improvement, result.question.names
     if improvement is None:
         if result.interrupted in ("search", "changes of the plan"):
-            return (
-                f"The search was interrupted before all changes to {own.framework.name} had been evaluated."
-            )
+            return "The search was interrupted before all changes to the plan had been evaluated."
         all_of = listed([SHORT[name] for name in names])
         least = settings()["limits"]["worthwhile"]
         return (
             f"{len(result.everyone)} frameworks were evaluated. Among those that the search can propose, none is at "
-            f"least as good as {own.framework.name} in {all_of} and clearly better in one of them (by {least:.0%} of "
+            f"least as good as the plan in {all_of} and clearly better in one of them (by {least:.0%} of "
             "the range from the best framework found to the worst built-in one)."
         )
     better = [n for n in names if getattr(improvement.entry.objectives, n) < getattr(own.objectives, n)]
@@ -41,7 +39,7 @@ def sentence(result: SearchResult) -> str:
     unchanged = f", and leave {listed(same)} as {'they are' if len(same) > 1 else 'it is'}" if same else ""
     count = counted(len(improvement.changes), "change")
     text = (
-        f"{count} would make {own.framework.name} better in {listed([SHORT[n] for n in better])}{unchanged}: "
+        f"{count} would make the plan better in {listed([SHORT[n] for n in better])}{unchanged}: "
         f"{describe_changes(improvement.changes)}. "
         f"That changes {gains(NAMES, own.objectives, improvement.entry.objectives, SHORT)}."
     )

@@ -133,7 +133,7 @@ class DesignResult(Result):
                 f"These results are incomplete: the work was interrupted during the {search.interrupted}."
             )
         return Answer(
-            "Is there a better framework than the plan (multi-tier)?",
+            "Is there a better framework than the plan?",
             [f"{self._finding()}.", *self._smallest_change()],
             [*heads, *(["Better in calibrated\nparameter sets"] if checked else [])],
             rows,

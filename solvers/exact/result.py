@@ -12,6 +12,7 @@ import pandas as pd
 
 from agents.policy import save
 from analysis.answers.answer import Answer
+from analysis.answers.labels import describe_value
 from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate
 from analysis.figures.colours import GREY, Colour
@@ -131,7 +132,10 @@ class SolveResult(Result):
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         table = self.summary()
-        axes, rows = row_axes(ax, list(table["framework"])), range(len(table))
+        axes, rows = (
+            row_axes(ax, [describe_value("framework", name) for name in table["framework"]]),
+            range(len(table)),
+        )
         axes.hlines(rows, table["gain"], table["monitoring_only"], color=GREY, lw=0.8, ls=":")
         axes.hlines(rows, table["low"], table["high"], color=Colour.PLAN, lw=6, alpha=0.35)
         axes.plot(table["monitoring_only"], rows, "s", color=GREY)
@@ -199,7 +203,7 @@ class SolveResult(Result):
     def _finding(self) -> str:
         ranked = sorted(self.solved, key=lambda each: each.solution.exploitability)
         least, most = (
-            f"{fixed(each.solution.exploitability, 1)}{unit} under {each.framework}"
+            f"{fixed(each.solution.exploitability, 1)}{unit} under {describe_value('framework', each.framework)}"
             for each, unit in ((ranked[0], " units of utility a year"), (ranked[-1], ""))
         )
         if len(ranked) > 1:
@@ -217,7 +221,7 @@ def _reduction(solved: SolvedFramework) -> str:
 def _cells(solved: SolvedFramework) -> list[str]:
 
     cells = [
-        solved.framework,
+        describe_value("framework", solved.framework),
         estimated(solved.solution.exploitability, *solved.solution.bound, digits=1, form=PARENTHESES),
         fixed(solved.observed.exploitability, 1),
         _reduction(solved),

@@ -15,6 +15,7 @@ from markupsafe import Markup
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from analysis.answers.labels import short_title
 from analysis.answers.limits import MONITORING_LIMIT
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import TOO_FEW_RUNS, WORDS, Briefing, NumberTable
@@ -163,7 +164,7 @@ def content(
     notes = [first, words["calibrated" if briefing.calibrated else "fixed"], MONITORING_LIMIT, *notes]
     best = briefing.best_table()
     return {
-        "title": briefing.framework.title,
+        "title": short_title(briefing.framework),
         "summary": " ".join([briefing.framework.summary, *selection.study.caveats()]),
         "precomputed": words["precomputed"].format(**blanks) if selection.precomputed else "",
         "lead": [*briefing.lead, f"{briefing.sure} {briefing.assumptions}"],

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new, wrapped
+from analysis.answers.labels import short_title
 from analysis.answers.phrases import capital
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup
@@ -82,7 +83,7 @@ class BriefingResult(Result, BriefingFiles):
         briefing, table = self.briefing, self.briefing.best_table()
         sentences = [capital(text.partition(": ")[2]) for text in briefing.lead[:-1]]
         return Answer(
-            f"{briefing.framework.title}: what does it achieve, and what does it risk?",
+            f"{short_title(briefing.framework)}: what does it achieve, and what does it risk?",
             with_numbers(sentences, self.numbers),
             table.heads,
             with_numbers(table.rows, self.numbers),

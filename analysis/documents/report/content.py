@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.labels import describe_key, framework_title
+from analysis.answers.labels import describe_key, describe_value, framework_title
 from analysis.answers.setting_words import without_folder
 from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
@@ -148,9 +148,10 @@ def _design(data: ReportContext) -> Iterator[tuple[str, str]]:
     yield "Scenario", f"{without_folder(study.scenario)}, {' or '.join(days)} days"
     for key in study.varied():
         values = [own_name(str(row[key]), study) if key == "framework" else row[key] for row in study.rows()]
+        values = [describe_value(key, value) if isinstance(value, str) else value for value in values]
         yield f"Varied: {describe_key(key)}", _values(values, data.stored.sampled)
     for key, value in study.settings.items():
-        yield f"Set: {describe_key(key)}", str(value)
+        yield f"Set: {describe_key(key)}", describe_value(key, str(value))
     yield "Compared with", TEXTS["comparisons"]["talks" if talks else study.comparison]
     yield "Outcomes", ", ".join(map(describe_key, study.outcomes))
     yield "Seed", str(data.stored.seed)

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.labels import describe_incentive, describe_key
+from analysis.answers.labels import describe_incentive, describe_key, describe_value
 from analysis.answers.phrases import capital
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.quantities import ENDS, HEADLINE, Quantity, describe_period
@@ -331,7 +331,7 @@ class Naming:
     def place_words(self, row: Row) -> str:
         """Describe a row's design point in words, such as "reliability 0.5"."""
         return ", ".join(
-            f"“{value}”" if key == "framework" else f"{describe_key(key)} {value}"
+            f"“{value}”" if key == "framework" else f"{describe_key(key)} {describe_value(key, value)}"
             for key, value in self.titled(row).items()
         )
 

@@ -20,4 +20,4 @@ def test_the_example_of_a_new_answer_has_every_export(tmp_path, monkeypatch):
     assert new.tidy("war_risk")["framework"].tolist() == ["multi-tier", "ad-hoc"]
     assert len(json.loads(json.dumps(new.to_dict(), allow_nan=False))["tidy"]) == 4
     assert {*new.export_files()} == {f"no-attack.{suffix}" for suffix in ("csv", "svg", "png", "pdf")}
-    assert "ceasefire compare multi-tier ad-hoc --runs 8" in Document(str(new.memo())).paragraphs[-1].text
+    assert "ceasefire compare plan ad-hoc --runs 8" in Document(str(new.memo())).paragraphs[-1].text

@@ -76,4 +76,4 @@ def test_a_swept_incentive_gives_the_runs_and_baselines_of_a_fixed_one(grid):
 
 def test_design_points_are_named_in_words(grid):
     assert grid.wording.at(2) == "under the plan if Russia's incentive to attack is high"
-    assert grid.answer().question.endswith("on the framework and Russia's incentive to attack?")
+    assert grid.answer().question.endswith("on the framework and on Russia's incentive to attack?")

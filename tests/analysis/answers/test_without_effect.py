@@ -129,3 +129,11 @@ def test_a_single_run_says_so_on_standard_error(capsys):
     notice.cache_clear()
     ceasefire.run(days=1, settings={"state.USA.withdrawal_day": 540})
     assert "withdraws on day 540 has no effect" in capsys.readouterr().err
+
+
+def test_a_fixed_setting_is_named_beside_a_varied_one_that_has_no_effect_either():
+    scenarios = [
+        resolve("ukraine-acts", settings={"reliability": x, "arrival_hours": 36}) for x in (0.2, 0.8)
+    ]
+    [note] = scenario_notes(*scenarios)
+    assert "20% or 80%" in note and "36 hours" in note

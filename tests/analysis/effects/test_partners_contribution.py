@@ -162,7 +162,12 @@ def test_the_difference_between_two_frameworks_agrees_in_all_outputs(tmp_path):
     holds = {
         name: int(row["lasts a year"].partition("%")[0]) for name, row in table_in(text, "framework").items()
     }
-    assert holds[MONITORING_ONLY] < holds[UKRAINE_ALONE] < holds["multi-tier-europe"] < holds["multi-tier"]
+    assert (
+        holds[MONITORING_ONLY]
+        < holds[UKRAINE_ALONE]
+        < holds["the plan without the United States"]
+        < holds["the plan"]
+    )
     pairs = printed("effects", "out", "--section", "pairs", cwd=tmp_path)
     ends = f"{100 * row['likely_low']:.1f} to {100 * row['likely_high']:.1f}"
     assert pairs.index(ends) < pairs.index("PAIRWISE COMPARISONS")

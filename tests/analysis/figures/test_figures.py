@@ -229,7 +229,7 @@ def test_ukraine_alone_appears_once_as_the_second_row(drawn):
     assert labels(figure) == [
         "monitoring only",
         "Ukraine alone",
-        "The 24 h / 72 h plan",
+        "The plan",
         "One collective tier",
     ]
     assert title.endswith("30% with Ukraine alone")
@@ -237,7 +237,7 @@ def test_ukraine_alone_appears_once_as_the_second_row(drawn):
 
 def test_each_row_has_its_own_mark_where_points_differ_in_what_ukraine_achieves(drawn):
     figure, title = drawn(with_acts("violator", ["hardly", "strongly"], [0.2, 0.4]))
-    assert labels(figure) == ["hardly", "strongly"] and "Ukraine" not in title
+    assert labels(figure) == ["low", "high"] and "Ukraine" not in title
     assert [*reference(figure)[0].get_xdata()] == pytest.approx([20, 40])
 
 

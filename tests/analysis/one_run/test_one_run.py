@@ -331,8 +331,8 @@ CONCLUSIVE = {"verification.success": 1.0}
         (
             [],
             [COMMITTED | CONCLUSIVE],
-            "None of the 6 changes tried would have saved it alone, but it would have lasted with both conclusive, undisputed inquiries "
-            "and the United States",
+            "None of the 6 changes tried would have saved it alone, but it would have lasted with both "
+            "conclusive, undisputed inquiries and the United States",
         ),
         (
             [],
@@ -405,7 +405,9 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     words = f"run --framework observe-only --set violator=strongly --days 60 --replication {k}"
     words += " --fixed-parameters"
     printed = " ".join(ceasefire(*words.split()).stdout.split())
-    assert f"Why: {why['reason']} {why['remedy']} {why['chance']}" in printed
+    assert (
+        printed.index(f"Why: {why['reason']}") < printed.index(why["remedy"]) < printed.index(why["chance"])
+    )
 
 
 def test_a_long_horizon_skips_the_survival_estimate():

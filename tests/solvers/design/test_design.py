@@ -211,7 +211,7 @@ def found():
 
 def test_the_sentence_names_the_clause_that_was_planted(found):
     said = sentence(found)
-    assert said.startswith("1 change would make multi-tier better in exploitability, and leave violence,")
+    assert said.startswith("1 change would make the plan better in exploitability, and leave violence,")
     assert "72 h rather than 48 h. That changes exploitability from 20.0 to 10.0 (-50%)" in said
     assert found.improvement is not None and [c.clause for c in found.improvement.changes] == ["case"]
     (clause,) = changed_clauses(found.own.framework, found.improvement.entry.framework)

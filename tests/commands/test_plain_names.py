@@ -1,0 +1,59 @@
+"""Test that readers see "the plan" and the incentive, while data keep the names that programs rely on."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from docx import Document
+from matplotlib.figure import Figure
+from matplotlib.text import Text
+
+import ceasefire
+from commands.cli import main
+from tests.support.command_line import printed
+
+STORED = re.compile(
+    r"multi-tier(?!-europe)|(?<!optimal )(?<!the )violator|hardly|strongly|preagreed|24 h / 72 h"
+)
+
+
+@pytest.mark.parametrize("command", ["", *main.commands])
+def test_help_has_plain_names(command):
+    assert not STORED.findall(printed(*command.split(), "--help"))
+
+
+@pytest.mark.parametrize("options", [(), ("--events",)])
+def test_a_run_has_plain_names(options):
+    text = printed("run", "--days", "5", "--set", "violator=strongly", *options)
+    assert "the plan" in text and "incentive=high" in text and not STORED.findall(text)
+
+
+@pytest.mark.slow
+def test_readers_get_plain_names_and_programs_get_stored_ones(tmp_path, unrendered):
+    results = ceasefire.compare(
+        "plan",
+        "snapback",
+        incentive="high",
+        arrival_hours=36,
+        runs=8,
+        days=20,
+        out=tmp_path / "out",
+        workers=1,
+    )
+    memo = Document(str(results.memo(tmp_path / "memo.docx")))
+    texts = [
+        str(results),
+        printed("effects", str(results.folder), "--all"),
+        " ".join(text.get_text() for text in results.plot(Figure().subplots()).findobj(Text)),
+        " ".join(
+            part.text for part in (memo.paragraphs[1], memo.paragraphs[-1], *memo.tables[0].columns[0].cells)
+        ),
+    ]
+    for text in texts:
+        assert "the plan" in text and not STORED.findall(text)
+    assert "multi-tier" in results.summary().index and {*results.headline()["violator"]} == {"strongly"}
+    for table in (results.tidy(), results.runs):
+        assert "multi-tier" in {*table["framework"]}
+    assert "multi-tier" in {row["framework"] for row in results.to_dict()["tidy"]}
+    assert "multi-tier" in (results.folder / "effect.csv").read_text("utf-8")
