@@ -227,7 +227,7 @@ def best_is_plan(framework, settings=None):
 
 def test_where_nothing_beats_the_plan_the_sentence_says_so():
     alone = search_frameworks(question(), book(best_is_plan), quiet)
-    assert alone.improvement is None and "none is at least as good as multi-tier" in sentence(alone)
+    assert alone.improvement is None and "none is at least as good as the plan" in sentence(alone)
     assert "no eligible framework beats" in alone.best[1] and alone.best[0].digest != alone.own.digest
     assert [each.entry.framework.name for each in alone.positions if each.on_front] == ["multi-tier"]
 
