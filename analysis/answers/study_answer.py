@@ -16,6 +16,7 @@ from analysis.answers.cases import COLOURS, Case, Cases
 from analysis.answers.labels import (
     DEFINITIONS,
     RELIABILITY,
+    SHORT_NAMES,
     describe_key,
     describe_value,
     framework_subject,
@@ -585,8 +586,8 @@ class StudyAnswer:
     @property
     def definitions(self) -> str:
         """The sentences with which a chart explains the short names of its frameworks."""
-        built_in = self._subjects.keys() - self.study.files.keys()
-        return " ".join(sentence for name, sentence in DEFINITIONS.items() if name in built_in)
+        shown = {self.subject(line.point) for line in self.lines}
+        return " ".join(sentence for name, sentence in DEFINITIONS.items() if SHORT_NAMES[name] in shown)
 
     def early_period_notes(self) -> list[str]:
         """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
