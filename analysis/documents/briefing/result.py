@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new, wrapped
+from analysis.answers.labels import short_title
 from analysis.answers.phrases import capital
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup
@@ -26,6 +27,7 @@ from analysis.documents.briefing.cases import AGREED, CASE
 from analysis.documents.briefing.measurements import brief_csv
 from analysis.estimation.estimate_table import ATTACKS, WAR
 from analysis.estimation.quantities import HOLDS
+from analysis.figures.frame import mark_as_model
 from analysis.formats.named_numbers import JSON, finite, numbers_json
 from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
@@ -81,7 +83,7 @@ class BriefingResult(Result, BriefingFiles):
         briefing, table = self.briefing, self.briefing.best_table()
         sentences = [capital(text.partition(": ")[2]) for text in briefing.lead[:-1]]
         return Answer(
-            f"{briefing.framework.title}: what does it achieve, and what does it risk?",
+            f"{short_title(briefing.framework)}: what does it achieve, and what does it risk?",
             with_numbers(sentences, self.numbers),
             table.heads,
             with_numbers(table.rows, self.numbers),
@@ -155,7 +157,7 @@ class BriefingResult(Result, BriefingFiles):
         >>> briefing.plot().get_xlabel()
         'One-year survival (%)'
         """
-        axes = axes_or_new(ax)
+        axes = mark_as_model(axes_or_new(ax))
         if self.briefing.partners:
             plot_reliability(self.briefing, axes)
             notes = (textwrap.fill(caveat, 72) for caveat in self.briefing.measured.study.caveats())

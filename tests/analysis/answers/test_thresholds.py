@@ -87,6 +87,7 @@ def test_the_values_span_the_range_and_are_whole_if_the_setting_is():
         ("arival_hours", {"survival": 0.7}, "setting", "arrival_hours"),
         ("us.initial_stance", {"survival": 0.7}, "setting", "numeric"),
         ("state.France.strength", {"survival": 0.7}, "within", "no usual range"),
+        ("state.France.strength", {"survival": 0.7, "within": (26.1, 26.4)}, "within", "whole numbers"),
     ],
 )
 def test_bad_input_is_refused_before_any_run(setting, arguments, field, words, tmp_path):
@@ -129,8 +130,9 @@ def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):
     assert row["low"] < row["estimate"] < row["high"] and row["met"] == "below"
     assert f"bad faith is {row['estimate']:.0%} or less (95% Monte Carlo" in results.answer().sentences[0]
     assert results.tidy("threshold")["high"].item() == pytest.approx(row["high"])
-    [mark], _ = results.plot(Figure().subplots()).get_legend_handles_labels()
+    [mark, bar], _ = results.plot(Figure().subplots()).get_legend_handles_labels()
     assert mark.get_xydata().tolist() == [[row["estimate"], 0.75]]
+    assert bar.get_xdata().tolist() == [row["low"], row["high"]]
 
 
 @pytest.mark.parametrize(
@@ -155,7 +157,7 @@ def test_the_folder_and_its_study_file_give_the_same_answer(tmp_path, unrendered
     assert '[target]\nmatches = "multi-tier"' in file.read_text("utf-8")
     assert set(found.runs["arm"]) == {"full", "observe-only"}
     assert (
-        repr(Results(found.folder)) == repr(found) and "left at 0% under the plan" in found.answer().paragraph
+        repr(Results(found.folder)) == repr(found) and "against 0% under the plan" in found.answer().paragraph
     )
     again = printed(
         "sweep", str(file), "--out", str(tmp_path / "second"), "--workers", "1", "--format", "json"

@@ -331,13 +331,13 @@ CONCLUSIVE = {"verification.success": 1.0}
         (
             [],
             [COMMITTED | CONCLUSIVE],
-            "No single change would have saved it, but it would have lasted with both conclusive, undisputed inquiries "
-            "and the United States",
+            "None of the 6 changes tried would have saved it alone, but it would have lasted with both "
+            "conclusive, undisputed inquiries and the United States",
         ),
         (
             [],
             [COMMITTED | CONCLUSIVE | RELIABLE],
-            "No single change would have saved it, nor would any two together.",
+            "None of the 6 changes tried would have saved it, nor would any two of them together.",
         ),
     ],
 )
@@ -405,7 +405,9 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     words = f"run --framework observe-only --set violator=strongly --days 60 --replication {k}"
     words += " --fixed-parameters"
     printed = " ".join(ceasefire(*words.split()).stdout.split())
-    assert f"Why: {why['reason']} {why['remedy']} {why['chance']}" in printed
+    assert (
+        printed.index(f"Why: {why['reason']}") < printed.index(why["remedy"]) < printed.index(why["chance"])
+    )
 
 
 def test_a_long_horizon_skips_the_survival_estimate():
@@ -419,7 +421,7 @@ def test_plain_python_skips_pairs_of_changes_and_the_survival_estimate(monkeypat
     monkeypatch.setattr("analysis.one_run.explanation.PLAIN", True)
     found = explain_ending(collapsed(), saving(COMMITTED | CONCLUSIVE))
     assert (found.remedy, chance_of_holding(collapsed(), found)) == (
-        "No single change would have saved it.",
+        "None of the 6 changes tried would have saved it.",
         "",
     )
 

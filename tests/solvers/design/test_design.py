@@ -211,7 +211,7 @@ def found():
 
 def test_the_sentence_names_the_clause_that_was_planted(found):
     said = sentence(found)
-    assert said.startswith("1 change would make multi-tier better in exploitability, and leave violence,")
+    assert said.startswith("1 change would make the plan better in exploitability, and leave violence,")
     assert "72 h rather than 48 h. That changes exploitability from 20.0 to 10.0 (-50%)" in said
     assert found.improvement is not None and [c.clause for c in found.improvement.changes] == ["case"]
     (clause,) = changed_clauses(found.own.framework, found.improvement.entry.framework)
@@ -227,7 +227,7 @@ def best_is_plan(framework, settings=None):
 
 def test_where_nothing_beats_the_plan_the_sentence_says_so():
     alone = search_frameworks(question(), book(best_is_plan), quiet)
-    assert alone.improvement is None and "none is at least as good as multi-tier" in sentence(alone)
+    assert alone.improvement is None and "none is at least as good as the plan" in sentence(alone)
     assert "no eligible framework beats" in alone.best[1] and alone.best[0].digest != alone.own.digest
     assert [each.entry.framework.name for each in alone.positions if each.on_front] == ["multi-tier"]
 
