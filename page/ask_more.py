@@ -26,14 +26,13 @@ from api.running import configured
 from api.sweeps import comparison
 from api.thresholds import threshold_study
 from environment.errors import BadInput
-from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from experiments.designs.design import Design
 from experiments.designs.study import override
 from experiments.designs.study_model import Target
 from experiments.running.in_memory import RecentShards, simulate_piece
 from experiments.settings.keys import DAYS
-from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
+from experiments.settings.plain_names import plain_framework, with_plain_incentive
 from experiments.settings.ranges import with_values
 from experiments.sweep import design_of
 from page.estimates import RUNS
@@ -70,10 +69,8 @@ class Question:
     @cached_property
     def settings(self) -> dict[str, Any]:
         """The settings under their plain names, without the horizon and the setting that a target solves for."""
-        settings = {**self.request.fitted, **self.request.settings}
+        settings = with_plain_incentive({**self.request.fitted, **self.request.settings})
         settings.pop(DAYS, None)
-        if level := settings.pop(VIOLATOR, None):
-            settings[INCENTIVE] = PLAIN_LEVELS.get(str(level), level)
         if self.target:
             settings.pop(self.target["setting"], None)
         return settings
@@ -103,7 +100,7 @@ class Question:
     def python_code(self) -> str:
         """Return a program that gives the same answer, table and memo."""
         request, lines = self.request, ["import ceasefire", ""]
-        arguments = {**self.target, "framework": "plan" if request.framework == PLAN else request.framework}
+        arguments = {**self.target, "framework": plain_framework(request.framework)}
         if request.text:
             arguments["framework"] = FRAMEWORK_FILE
             lines += [f"with open({FRAMEWORK_FILE!r}, 'w', encoding='utf-8') as file:"]

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from environment.formatting import fixed
+from experiments.settings.plain_names import plain_framework, with_plain_incentive
 
 SQUARES = 100
 TIMES = {
@@ -99,8 +100,8 @@ def headline(position: Stored, day: int = YEAR) -> dict[str, Any]:
         "command": " ".join(
             [
                 "ceasefire compare",
-                asked["framework"],
-                *(f"--set {key}={value}" for key, value in asked["settings"].items()),
+                plain_framework(asked["framework"]),
+                *(f"--set {key}={value}" for key, value in with_plain_incentive(asked["settings"]).items()),
             ]
         ),
     }

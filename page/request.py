@@ -12,6 +12,7 @@ from functools import lru_cache, partial
 from itertools import combinations
 from typing import Any
 
+from analysis.answers.labels import short_title
 from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
 from analysis.one_run.summary import ending_sentence
@@ -224,7 +225,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
         **request.as_json(),
         "fitted": request.fitted,
         "parameter_set": scenario.parameter_set,
-        "title": scenario.framework.title,
+        "title": short_title(scenario.framework),
         "caveats": frameworks.caveats([scenario.framework.name]),
         "changed": _counterfactual(request),
         "tiers": [

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
+from analysis.answers.labels import framework_title
 from environment import frameworks, tables
 from environment.framework_text import describe_key
 from environment.parameters import COMBINED, VIOLATORS, Spec, devices_last, schema
@@ -55,7 +56,7 @@ def settings() -> dict[str, Any]:
     }
     days = {"scenario.days": replace(known["scenario.days"], max=MOST_DAYS)}
     specs = combined | dict(plain_specs()) | devices_last(known) | days
-    titles = {name: frameworks.load(name).title for name in frameworks.shipped()}
+    titles = {name: framework_title(name) for name in frameworks.shipped()}
     return {
         "parameters": [_described(spec) for spec in specs.values()],
         "optional": [*_optional_settings()],

@@ -37,7 +37,7 @@ from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.settings.keys import refuse_two_names
-from experiments.settings.plain_names import CALIBRATED, UNDERLYING
+from experiments.settings.plain_names import CALIBRATED, UNDERLYING, stored_settings
 from experiments.settings.scenario import Scenario, resolve
 from experiments.settings.violators import LOSS
 from experiments.uncertainty.parameter_sets import calibrated_digest, over_sets
@@ -272,7 +272,7 @@ def _sign(name: str, row: Any, where: str) -> Sign:
         if not isinstance(framework, str):
             allowed = 'a framework here or for the whole prediction, e.g. framework = "multi-tier"'
             raise BadInput(f"{name}.{side}", framework or "no framework", allowed, where=where)
-        sides.append((framework, settings))
+        sides.append((framework, stored_settings(settings, where)))
     if sides[0] == sides[1]:
         raise BadInput(f"{name}.to", "the same as from", "another setting or framework", where=where)
     return Sign(name, sides[0], sides[1], row["outcome"], DIRECTIONS[row["expected"]], **texts)

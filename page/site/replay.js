@@ -124,7 +124,7 @@ export function replay(view, { remember, follow }) {
       else if (chance && each.key === named) item.append(make("small", {}, chance));
       return item;
     });
-    const found = held.length ? `It lasted with ${held.length} of the ${reruns.length} changes.` : `No single change was enough${pair ? ", but two together were" : ""}.`;
+    const found = held.length ? `It lasted with ${held.length} of the ${reruns.length} changes.` : `None of these changes was enough alone${pair ? ", but two together were" : ""}.`;
     const counted = `The ${lost} cease-fires are those of ${data.runs.toLocaleString("en")} precomputed runs of the plan that ended within a year. `
       + `As a check, we made a change too small to matter, which saved ${saved.trifle || "none"} of them.`;
     $("#saves").replaceChildren(

@@ -221,3 +221,11 @@ def test_exactly_the_published_predictions_fail_at_full_size():
         for table in (pd.read_csv(ROOT / "docs/findings/signs.csv"), judge_signs(signs(), 800, 1, run_here))
     )
     assert found == published
+
+
+def test_a_prediction_may_set_the_incentive_by_its_plain_name():
+    plain, stored = (
+        read_signs({"one": ROW | {"to": settings}}, "test")[0]
+        for settings in ({"incentive": "high"}, {"violator": "strongly"})
+    )
+    assert plain == stored and not plain.unknown()
