@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import cache
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -12,11 +12,13 @@ from environment import tables
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from environment.log import Event
+from environment.parties import DECLINE, FORCE
 from environment.rules.draws import DAY, HOUR
 from environment.state import ATTACK
 from experiments.uncertainty.parameter_sets import BLOCK
 from game.core import SEARCHED, Game
 from game.orders import is_crisis
+from game.seated_run import SeatedRun
 from game.seats import Question
 from game.treaties import Doctrine, Regime, Treaty
 
@@ -30,6 +32,26 @@ TRIED = (
 )
 """The regimes under all of which a cease-fire must reach a crisis to be picked."""
 STARTS, STOPS = (Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES), (Event.HALTED, Event.VIOLATION_ENDS)
+LEARNING_DAYS = 7
+"""Days after an order at which Russia's belief is read. By then it has seen what arrived."""
+
+
+class EarlierTiers(NamedTuple):
+    """What Ukraine, and then the coalition's states, have done about an attack when the player is asked."""
+
+    ukraine_acts: bool
+    asked: int
+    responding: int
+    fighting: int
+    has_arrived: bool
+    exchanges: int
+
+
+class Belief(NamedTuple):
+    """Russia's probability that the player's tier responds to a major attack, and the share expected to fight."""
+
+    responds: float
+    fights: float
 
 
 def start(regime: Regime, seed: int, replication: int, model_version: int) -> Game:
@@ -79,6 +101,7 @@ def situation(game: Game) -> dict[str, Any]:
     found: dict[str, Any] = {"attacks": (rows["time"][attacks] // DAY).tolist()}
     if decided := crises_decided(game):
         found["aftermath"] = _aftermath(rows, decided[-1])
+        found["learned"] = list(_belief_after(game, decided[-1]))
     if outcomes:
         ending = [outcomes["ending"], outcomes["abrogated_by"] or "", bool(outcomes["war_after"])]
         return found | {"day": int(outcomes["days_survived"]), "ending": ending}
@@ -89,7 +112,42 @@ def situation(game: Game) -> dict[str, Any]:
     return found | {
         "day": call.time // DAY,
         "crisis": [tables.sectors()[call.seen["sector"]].name, hours_left, *odds],
+        "belief": [round(responds, 2), round(fights, 2)],
+        "tiers": list(_earlier_tiers(rows, call)),
     }
+
+
+def _belief_after(game: Game, call: Question) -> Belief:
+    """Return Russia's belief `LEARNING_DAYS` after an order, or at the next crisis or the ending if that is sooner."""
+    course = game.course
+    latest = course.asked[-1].time if game.decision else int(course.run.record["now"])
+    time = min(call.time + LEARNING_DAYS * DAY, latest)
+    run = SeatedRun(course.run.scenario, game.seed, game.replication, game.seats)
+    run.advance(lambda question: course.tape.get(question.place), until=time + 1)
+    responds, fights = expected_answer(run.leaders[RUSSIA], call.seen["tier"], True, time / HOUR)
+    return Belief(round(responds, 2), round(fights, 2))
+
+
+def _earlier_tiers(rows: Any, call: Question) -> EarlierTiers:
+    """Read the first two tiers of a call's case from the event log up to the call."""
+    opened = rows[np.isin(rows["event"], (Event.TIER_OPENED, Event.TIER_CALLED_AGAIN))][-1]
+    case = rows[rows["case"] == opened["case"]]
+
+    def logged(event: Event, tier: int) -> Any:
+        return case[(case["event"] == event) & (case["tier"] == tier)]
+
+    since_breach = rows[rows["time"] >= call.time - call.seen["clock"] * HOUR]
+    here = since_breach[since_breach["sector"] == call.seen["sector"]]
+    defends = here["x"][here["event"] == Event.SELF_DEFENCE].any()
+    choices = dict(logged(Event.OPTION_CHOSEN, 2)[["actor", "x"]].tolist()).values()
+    return EarlierTiers(
+        ukraine_acts=bool(defends or len(logged(Event.TIER_DELIVERED, 1))),
+        asked=len(choices),
+        responding=sum(choice != DECLINE for choice in choices),
+        fighting=sum(choice == FORCE for choice in choices),
+        has_arrived=bool(len(logged(Event.TIER_DELIVERED, 2))),
+        exchanges=int((case["event"] == Event.EXCHANGE).sum()),
+    )
 
 
 def _is_under_way(rows: Any, call: Question) -> bool:

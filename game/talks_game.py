@@ -1,53 +1,52 @@
-"""The `TalksGame` class: mediate a treaty, announce a doctrine, and get the cease-fire that follows as a game."""
+"""The `TalksGame` class: mediate a treaty and its guarantee, and get the cease-fire that follows as a game."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
 from agents.talks.preferences import Floats
-from agents.talks.verdicts import Verdict, verdict
 from api.errors import names_arguments
 from environment.errors import BadInput
 from environment.formatting import listed
 from environment.plain_values import whole_number
 from environment.talks.front import WEEK, Front
-from environment.talks.packages import PRINCIPALS
 from experiments.running.warmup import warm_at_first_use
 from experiments.talks.one_package import drawn_preferences, draws_of
 from experiments.versioning.earlier_versions import checked_version
 from experiments.versioning.identity import SEMANTICS
-from game import crises, records
+from game import crises, order_effects, records
 from game.core import Game
 from game.decision import wrapped
+from game.guarantees import DRAFTS, GUARANTEES, Draft, guarantee_values
+from game.replies import Reply, reply_to, reply_with_guarantee
 from game.treaties import (
     ISSUES,
+    RESPONSES,
     RUNS,
-    TREATIES,
     Doctrine,
     Regime,
     Treaty,
     checked_doctrine,
     checked_treaty,
     measures,
+    one_of,
     package_values,
     setting_of,
     treaty_places,
-    treaty_space,
 )
 
 if TYPE_CHECKING:
     import pandas as pd
 
 ROUNDS, WEEKS_APART = 4, 2
-VERSION = 2
+VERSION = 3
 """The version of new records of talks. It fixes the rules of play; ``model_version`` fixes the model and its values."""
-PLAYABLE = (1, 2)
-"""The versions that `TalksGame.load` replays. Their rules are equal; version 2 adds the replies and the ending."""
+PLAYABLE = (1, 2, 3)
+"""The versions that `TalksGame.load` replays. Version 2 adds the replies and the ending, and 3 a draft's guarantee."""
 DECIMALS = 3
 """Gains are rounded down to so many decimals, so that stored gains give the same replies on every machine."""
 FIELDS: dict[str, type | tuple[type, ...]] = {
@@ -59,66 +58,25 @@ FIELDS: dict[str, type | tuple[type, ...]] = {
 }
 
 
-@dataclass(frozen=True, repr=False)
-class Reply:
-    """Both sides' replies to a draft. Printing it shows them in words.
-
-    Attributes
-    ----------
-    treaty : Treaty
-        The draft, as a named tuple of its four options.
-    verdicts : tuple of Verdict
-        Russia's and Ukraine's, each with ``accepts``, the issue of its ``objection``, whether a change to that issue
-        alone would do (``close``), and the issues on which the draft crosses its ``red_lines``.
-    """
-
-    treaty: Treaty
-    verdicts: tuple[Verdict, ...]
-
-    @property
-    def agreed(self) -> bool:
-        """Whether both sides accept."""
-        return all(each.accepts for each in self.verdicts)
-
-    @property
-    def words(self) -> list[str]:
-        """Each side's verdict and its reason, as sentences."""
-        return [". ".join(verdict_words(each)) for each in self.verdicts]
-
-    def __repr__(self) -> str:
-        return wrapped(self.words)
-
-
-def reply_to(treaty: Treaty, gains: Floats) -> Reply:
-    """Return the replies to a draft, given the parties' gains from the `TREATIES` with shape (81, parties)."""
-    place = TREATIES.index(treaty)
-    return Reply(treaty, tuple(verdict(treaty_space(), gains[:, side], place, side) for side in PRINCIPALS))
-
-
-def verdict_words(said: Verdict) -> tuple[str, str]:
-    """Return a verdict as a title without a full stop, and its reason."""
-    if said.accepts or said.objection is None:
-        reason = "It prefers this draft to more war."
-        if said.red_lines:
-            noun = "red lines" if len(said.red_lines) > 1 else "red line"
-            topics = listed([ISSUES[issue].topic for issue in said.red_lines])
-            reason = f"It prefers this draft to more war, despite its {noun} on {topics}."
-        return f"{said.side} accepts", reason
-    if said.close:
-        reason = "A change on this issue alone would win its signature."
-    else:
-        reason = "No single change would be enough."
-    if said.objection in said.red_lines:
-        reason = f"This crosses its red line. {reason}"
-    return f"{said.side} objects to the term on {ISSUES[said.objection].topic}", reason
-
-
 def rounds_of(seed: int, firm: bool, model_version: int) -> list[tuple[float, Floats]]:
     """Return, for each round, the km2 that Ukraine has lost since the first, and the gains for `reply_to`."""
     warm_at_first_use()
-    preferences = drawn_preferences(
-        setting_of(firm, model_version), seed, table=package_values(model_version)
-    )
+    return _rounds(seed, firm, model_version, package_values(model_version))
+
+
+def guarantee_rounds(seed: int, firm: bool, model_version: int) -> list[tuple[float, Floats]]:
+    """Return the same as `rounds_of`, with the gains for `reply_with_guarantee`."""
+    warm_at_first_use()
+    by_guarantee = [_rounds(seed, firm, model_version, table) for table in guarantee_values(model_version)]
+    found = []
+    for same_round in zip(*by_guarantee, strict=True):
+        lost, gains = zip(*same_round, strict=True)
+        found.append((lost[0], np.stack(gains, axis=1).reshape(len(DRAFTS), -1)))
+    return found
+
+
+def _rounds(seed: int, firm: bool, model_version: int, table: Floats) -> list[tuple[float, Floats]]:
+    preferences = drawn_preferences(setting_of(firm, model_version), seed, table=table)
     front, found = Front(0.0, float(preferences.values["forecast.donetsk_km2"])), []
     for number in range(ROUNDS):
         gains = preferences.gains(front.donetsk)[treaty_places()]
@@ -132,7 +90,7 @@ class TalksGame:
     """The mediator's seat: propose up to four drafts, and sign one that Russia and Ukraine have just accepted.
 
     A side accepts a draft that it prefers to continued war. What each term is worth to it is hidden. The rounds are two
-    weeks apart, and the war goes on meanwhile.
+    weeks apart, and the war goes on meanwhile. A draft that includes your guarantee also needs Europe's consent.
 
     Parameters
     ----------
@@ -187,7 +145,9 @@ class TalksGame:
         """The ground that Ukraine has lost during the talks so far, in km2."""
         return self._rounds[max(len(self.replies) - 1, 0)][0]
 
-    def propose(self, line: str, deployment: str, army: str | int, sanctions: str) -> Reply:
+    def propose(
+        self, line: str, deployment: str, army: str | int, sanctions: str, guarantee: str | None = None
+    ) -> Reply:
         """Put a draft to both sides. An acceptance of an earlier draft then lapses.
 
         Parameters
@@ -200,6 +160,10 @@ class TalksGame:
             The ceiling on Ukraine's armed forces, in thousands.
         sanctions : {"kept", "phased", "lifted"}
             What becomes of the sanctions on Russia.
+        guarantee : {"decline", "support", "force"}, optional
+            What you promise: to stay out; support against every violation; or that support, and force against a major
+            attack. Both sides value it as if it will be kept, and Europe may object to troops or to force. Without it,
+            the sides expect partners of ordinary reliability, Europe is not asked, and you make your promise in `sign`.
 
         Returns
         -------
@@ -208,24 +172,43 @@ class TalksGame:
         Raises
         ------
         BadInput
-            If an option is unknown or the talks are over. No round is used then.
+            If an option is unknown, the talks are over, or a guarantee is proposed under a model version before 11.
+            No round is used then.
 
         Examples
         --------
         >>> TalksGame(firm=True).propose("current", "none", "800", "kept").verdicts[0].red_lines
         ('line',)
+        >>> TalksGame().propose("current", "none", "800", "lifted", guarantee="support").europe.accepts
+        True
         """
         treaty = checked_treaty(line, deployment, army, sanctions)
         if not self.rounds_left:
             raise BadInput("draft", treaty.words, "none, because the talks are over")
-        self.replies.append(reply_to(treaty, self._rounds[len(self.replies)][1]))
+        if guarantee is None:
+            self.replies.append(reply_to(treaty, self._rounds[len(self.replies)][1]))
+        else:
+            draft = Draft(treaty, one_of("guarantee", guarantee, RESPONSES))
+            _, gains = guarantee_rounds(self.seed, self.firm, self.model_version)[len(self.replies)]
+            self.replies.append(reply_with_guarantee(draft, gains))
         return self.replies[-1]
 
     def _accepted(self) -> Treaty:
         if not (self.replies and self.replies[-1].agreed):
-            draft = self.replies[-1].treaty.words if self.replies else "none"
-            raise BadInput("draft", draft, "a draft that both sides accepted in the latest round")
+            draft = self.replies[-1].draft.words if self.replies else "none"
+            allowed = "a draft that both sides accepted in the latest round, with no objection from Europe"
+            raise BadInput("draft", draft, allowed)
         return self.replies[-1].treaty
+
+    def _promised(self, lesser: object, major: object) -> Doctrine:
+        """Return the doctrine of a signing; raise `BadInput` if it conflicts with the accepted draft."""
+        treaty, guarantee = self._accepted(), self.replies[-1].guarantee
+        usual, responses = GUARANTEES[guarantee or "force"], []
+        for field, given, agreed in zip(Doctrine._fields, (lesser, major), usual, strict=True):
+            if guarantee and given not in (None, agreed):
+                raise BadInput(field, given, f"{agreed}, because the agreed guarantee is {guarantee}")
+            responses.append(agreed if given is None else given)
+        return checked_doctrine(treaty, *responses)
 
     def doctrines(self, runs: int = RUNS) -> pd.DataFrame:
         """Simulate each doctrine that the accepted draft allows, with every promise kept.
@@ -257,20 +240,23 @@ class TalksGame:
                 row |= {name: found.value, f"{name}_error": found.error}
         return pd.DataFrame(rows).set_index(list(Doctrine._fields))
 
-    def sign(self, lesser: str = "support", major: str = "force", *, replication: int | None = None) -> Game:
-        """Sign the accepted draft, announce a doctrine, and return three years of cease-fire as a game.
+    def sign(
+        self, lesser: str | None = None, major: str | None = None, *, replication: int | None = None
+    ) -> Game:
+        """Sign the accepted draft, and return three years of cease-fire as a game.
 
         You take the seat of the United States, which is asked about major attacks. `Game.delegate` keeps your promise,
         and `Game.choose` may break it. The coalition follows the doctrine, but at your tier goes no further than you.
 
         Parameters
         ----------
-        lesser, major : {"decline", "support", "force"}
+        lesser, major : {"decline", "support", "force"}, optional
             The promised response to a lesser violation and to a major attack. Force against a lesser violation needs
-            Western troops in Ukraine.
+            Western troops in Ukraine. The default is the agreed guarantee or, if the draft has none, support and force.
         replication : int, optional
             It chooses the cease-fire's random numbers and parameter set. By default, a cease-fire is picked that
-            reaches a crisis under most treaties; it is therefore not typical.
+            reaches a crisis under most treaties; it is therefore not typical. With a guarantee it is the exercise's
+            first cease-fire, which for an odd seed is picked because one order decides whether it lasts.
 
         Returns
         -------
@@ -279,17 +265,21 @@ class TalksGame:
         Raises
         ------
         BadInput
-            If the latest draft was not accepted or is signed already, or if the treaty rules out the doctrine.
+            If the latest draft was not accepted or is signed already, or if the doctrine conflicts with the treaty or
+            with the agreed guarantee.
         """
         treaty = self._accepted()
         if self.game:
             raise BadInput(
                 "draft", treaty.words, "none, because it is signed already; its cease-fire is `game`"
             )
-        doctrine = checked_doctrine(treaty, lesser, major)
-        if replication is None:
+        doctrine = self._promised(lesser, major)
+        regime = Regime(treaty, doctrine)
+        if replication is None and self.replies[-1].guarantee:
+            replication = order_effects.pick(regime, self.seed, 1, self.model_version).replication
+        elif replication is None:
             replication = crises.picked_replication(self.seed, 1, self.model_version)
-        self.game = crises.start(Regime(treaty, doctrine), self.seed, replication, self.model_version)
+        self.game = crises.start(regime, self.seed, replication, self.model_version)
         self.doctrine = doctrine
         return self.game
 
@@ -372,13 +362,13 @@ class TalksGame:
         _check_fields(record)
         talks = cls(record["seed"], firm=record["firm"], model_version=record["model_version"])
         for number, saved in enumerate(record["rounds"], 1):
-            replayed = _recorded(talks.propose(*_named(saved, "draft", Treaty._fields)))
+            terms = [*_named(saved, "draft", Treaty._fields), saved["draft"].get("guarantee")]
+            replayed = _recorded(talks.propose(*terms))
             if any(saved.get(key) != value for key, value in replayed.items()):
                 raise BadInput(f"round {number}", saved, records.EDITED, where="record")
         if record["game"] is not None:
-            talks.doctrine = checked_doctrine(
-                talks._accepted(), *_named(record, "doctrine", Doctrine._fields)
-            )
+            doctrine = checked_doctrine(talks._accepted(), *_named(record, "doctrine", Doctrine._fields))
+            talks.doctrine = talks._promised(*doctrine)
             talks.game = Game.load(record["game"])
         return talks
 
@@ -416,8 +406,8 @@ class TalksGame:
 def _recorded(reply: Reply) -> dict[str, Any]:
     """Return the part of a round's record that a replay must reproduce. The wording of the replies may differ."""
     return {
-        "draft": reply.treaty._asdict(),
-        "objections": {each.side: each.objection for each in reply.verdicts},
+        "draft": reply.draft.terms if isinstance(reply.draft, Draft) else reply.treaty._asdict(),
+        "objections": {each.side: each.objection for each in reply.all_verdicts},
     }
 
 

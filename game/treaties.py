@@ -101,10 +101,12 @@ MEASURES = {
     "lesser_violations": "lesser",
 }
 """The quantity behind each measure: survival and direct war over three years; the others per year."""
+FAILURES = ("renounced", "collapsed")
+"""The quantities that say how cease-fires end without direct war."""
 
 
 class Treaty(NamedTuple):
-    """The name of one option for each of the `ISSUES`. The guarantee is always the plan, for 15 years."""
+    """The name of one option for each of the `ISSUES`. The framework is always the plan, for 15 years."""
 
     line: str
     deployment: str
@@ -135,6 +137,15 @@ class Doctrine(NamedTuple):
     lesser: str
     major: str
 
+    @property
+    def settings(self) -> dict[str, str | int]:
+        """The settings under which the partners announce and follow the doctrine."""
+        return {
+            "us.changes_per_year": 0,  # the player is the United States, whose stance is therefore not random
+            "doctrine.lesser": self.lesser,
+            "doctrine.major": self.major,
+        }
+
 
 TREATIES = tuple(
     Treaty(*(term.name for term in chosen)) for chosen in product(*(each.options for each in ISSUES.values()))
@@ -150,12 +161,7 @@ class Regime(NamedTuple):
 
     def scenario(self, model_version: int) -> Scenario:
         """Return the scenario of the regime's cease-fires under a model version."""
-        settings = {
-            "scenario.days": DAYS,
-            "us.changes_per_year": 0,  # the player is the United States, whose stance is therefore not random
-            "doctrine.lesser": self.doctrine.lesser,
-            "doctrine.major": self.doctrine.major,
-        }
+        settings = {"scenario.days": DAYS, **self.doctrine.settings}
         broken = {"conduct.major": self.conduct} if self.conduct else {}
         return terms.ceasefire(setting_of(True, model_version), self.treaty.code, settings | broken)
 
@@ -164,19 +170,20 @@ def checked_treaty(*options: object) -> Treaty:
     """Return the treaty with these options, in the order of the `ISSUES`; raise `BadInput` for an unknown one."""
     pairs = zip(ISSUES.items(), options, strict=True)
     return Treaty(
-        *(_one_of(key, given, [term.name for term in issue.options]) for (key, issue), given in pairs)
+        *(one_of(key, given, [term.name for term in issue.options]) for (key, issue), given in pairs)
     )
 
 
 def checked_doctrine(treaty: Treaty, lesser: object, major: object) -> Doctrine:
     """Return a doctrine; raise `BadInput` if a response is unknown or the treaty rules it out."""
-    doctrine = Doctrine(_one_of("lesser", lesser, RESPONSES), _one_of("major", major, RESPONSES))
+    doctrine = Doctrine(one_of("lesser", lesser, RESPONSES), one_of("major", major, RESPONSES))
     if doctrine not in treaty.doctrines:
         raise BadInput("lesser", lesser, "decline or support, because the treaty allows no Western troops")
     return doctrine
 
 
-def _one_of(field: str, given: object, names: list[str] | tuple[str, ...]) -> str:
+def one_of(field: str, given: object, names: list[str] | tuple[str, ...]) -> str:
+    """Return a given name; raise `BadInput` if it is not among the allowed ones."""
     if str(given) not in names:
         raise BadInput(field, given, listed(names, "or"), nearest=nearest(str(given), names))
     return str(given)
@@ -231,11 +238,16 @@ def measures(
     }
 
 
+def failures(regime: Regime, runs: int, model_version: int) -> dict[str, Estimate]:
+    """Estimate the shares of a regime's cease-fires that end in each of the `FAILURES`."""
+    return {key: estimate(QUANTITIES[key], _arm(regime, runs, model_version)) for key in FAILURES}
+
+
 @lru_cache(maxsize=512)
 def _arm(regime: Regime, runs: int, model_version: int) -> Arm:
     """Simulate a regime. All regimes share their parameter sets and random numbers, whatever the seed of the talks."""
     columns = calibrated_runs(regime.scenario(model_version), DEFAULT_SEED, runs)
-    needed = {*columns_needed(MEASURES.values()), *RESIDUAL_COLUMNS, "replication", COLUMN}
+    needed = {*columns_needed([*MEASURES.values(), *FAILURES]), *RESIDUAL_COLUMNS, "replication", COLUMN}
     return Arm({name: columns[name] for name in needed}, DAYS)
 
 
