@@ -1,50 +1,51 @@
-"""Measure whether the exercise rewards reasoning, and whether any treaty or doctrine is best in every respect."""
+"""Measure what each guarantee does to signing, survival, risk and cost, and whether the talks reward reasoning."""
 
 from __future__ import annotations
 
 import argparse
 import random
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Sequence
 
 import numpy as np
 
 from benchmarks.common import Figures, finish, say_machine
+from environment.talks.packages import RUSSIA, UKRAINE
+from game.exercise import precomputed
 from game.exercise.facts import Facts, draft_digits
-from game.exercise.screens import cell, doctrine_label
+from game.guarantees import DRAFT_ISSUES, DRAFTS, GUARANTEES, Draft
 from game.talks_game import ROUNDS, TalksGame
-from game.treaties import ISSUES, TREATIES, Doctrine, Regime, Treaty
+from game.treaties import RUNS
 
-type Strategy = Callable[[TalksGame, random.Random], Treaty]
+type Strategy = Callable[[TalksGame, random.Random], Draft]
 
-USUAL = Doctrine("support", "force")
-"""The doctrine under which treaties are compared: the firmest that they all allow."""
-POSITIONS = np.array([[*map(int, draft_digits(treaty))] for treaty in TREATIES])
+FIRST_SEED = 10_001
+"""The seeds from here on played no part in choosing the precomputed ones."""
+POSITIONS = np.array([[*map(int, draft_digits(draft))] for draft in DRAFTS])
 
 
-def follow_objections(talks: TalksGame, chance: random.Random) -> Treaty:
+def follow_objections(talks: TalksGame, chance: random.Random) -> Draft:
     """Open with the middle options, then concede one step on each objection, or try the nearest untried draft."""
-    wanted = np.ones(len(ISSUES), int)
+    wanted = np.ones(len(DRAFT_ISSUES), int)
     if talks.replies:
-        wanted = POSITIONS[TREATIES.index(talks.replies[-1].treaty)].copy()
-        for step, verdict in zip((1, -1), talks.replies[-1].verdicts, strict=True):
+        wanted = POSITIONS[DRAFTS.index(talks.replies[-1].draft)].copy()
+        for step, verdict in zip((1, -1, 1), talks.replies[-1].all_verdicts, strict=True):
             if verdict.objection:
-                wanted[[*ISSUES].index(verdict.objection)] += step
-    untried = [
-        k for k, treaty in enumerate(TREATIES) if treaty not in {each.treaty for each in talks.replies}
-    ]
+                wanted[[*DRAFT_ISSUES].index(verdict.objection)] += step
+    untried = [k for k, draft in enumerate(DRAFTS) if draft not in {each.draft for each in talks.replies}]
     chance.shuffle(untried)
-    return TREATIES[min(untried, key=lambda k: np.abs(POSITIONS[k] - wanted).sum())]
+    return DRAFTS[min(untried, key=lambda k: np.abs(POSITIONS[k] - wanted).sum())]
 
 
-def at_random(talks: TalksGame, chance: random.Random) -> Treaty:
+def at_random(talks: TalksGame, chance: random.Random) -> Draft:
     """Propose any draft with equal probability."""
-    return chance.choice(TREATIES)
+    return chance.choice(DRAFTS)
 
 
 def signs(strategy: Strategy, seed: int) -> bool:
     """Return whether a strategy reaches a deal with the flexible Russia."""
     talks, chance = TalksGame(seed), random.Random(seed)
-    return any(talks.propose(*strategy(talks, chance)).agreed for _ in range(ROUNDS))
+    return any(talks.propose(**strategy(talks, chance).terms).agreed for _ in range(ROUNDS))
 
 
 def undominated(merits: list[list[float]]) -> int:
@@ -53,46 +54,65 @@ def undominated(merits: list[list[float]]) -> int:
     return sum(not ((rows >= row).all(axis=1) & (rows > row).any(axis=1)).any() for row in rows)
 
 
-def benchmark(seeds: int = 100, runs: int = 200) -> Figures:
-    """Play the talks with `seeds` hidden stakes and compare treaties and doctrines; print and return the figures."""
-    say_machine()
-    facts, numbers = Facts({}, runs), range(1, seeds + 1)
-    zones = [facts.signable(seed, False) for seed in numbers]
-    suits = {treaty: count for treaty in TREATIES if (count := sum(treaty in zone for zone in zones))}
+def mean_and_margin(values: Sequence[float]) -> list[float]:
+    """Return the mean over seeds and its 95% margin."""
+    return [round(float(np.mean(values)), 4), round(float(1.96 * np.std(values) / np.sqrt(len(values))), 4)]
 
-    def merits(regime: Regime, label: str) -> list[float]:
-        found = facts.measures(regime)
-        print(f"{label:80}", *(f"{name} {cell(name, figure)['text']:12}" for name, figure in found.items()))
-        return [found["survival"].value, -found["war_risk"].value, -found["cost"].value]
 
-    treaties = {
-        treaty: [count, *merits(Regime(treaty, USUAL), f"{count:3} seeds: {treaty.words}")]
-        for treaty, count in suits.items()
+def of_guarantee(facts: Facts, seeds: range, guarantee: str) -> Figures:
+    """Return how often a guarantee can be signed, and the mean estimates of a seed's signable drafts that have it.
+
+    The drafts share their random numbers, so the margin of an estimate is their mean margin plus that over seeds.
+    """
+    flexible, firm = (
+        [[draft for draft in facts.signable(seed, is_firm) if draft.guarantee == guarantee] for seed in seeds]
+        for is_firm in (False, True)
+    )
+    places = [draft.guarantee == guarantee for draft in DRAFTS]
+    accepted = [(facts.rounds(seed, False)[0][1][places] >= 0).sum(axis=0) for seed in seeds]
+    figures: Figures = {
+        "deal_exists": mean_and_margin([*map(bool, flexible)]),
+        "deal_exists_firm": mean_and_margin([*map(bool, firm)]),
+        "ukraine_accepts": mean_and_margin([each[UKRAINE] for each in accepted]),
+        "russia_accepts": mean_and_margin([each[RUSSIA] for each in accepted]),
     }
+    for name in ("survival", "war_risk", "cost") if any(flexible) else ():
+        by_seed = [
+            np.mean([facts.measures(each.regime)[name] for each in zone], axis=0) for zone in flexible if zone
+        ]
+        values, margins = zip(*by_seed, strict=True)
+        mean, margin = mean_and_margin(values)
+        figures[name] = [mean, round(margin + float(np.mean(margins)), 4)]
+    return figures
+
+
+def benchmark(seeds: int = 400, runs: int = RUNS) -> Figures:
+    """Play the talks with `seeds` fresh seeds, and print and return the figures. The usual `runs` are precomputed."""
+    say_machine()
+    facts = Facts(precomputed.stored_facts() if runs == RUNS else {}, runs)
+    numbers = range(FIRST_SEED, FIRST_SEED + seeds)
+    zones = [facts.signable(seed, False) for seed in numbers]
+    merits = []
+    for draft, count in Counter(draft for zone in zones for draft in zone).items():
+        found = facts.measures(draft.regime)
+        merits.append([count, found["survival"].value, -found["war_risk"].value, -found["cost"].value])
     figures: Figures = {
         "deal_exists": sum(map(bool, zones)),
         "deal_exists_firm": sum(bool(facts.signable(seed, True)) for seed in numbers),
         "median_signable": float(np.median([len(zone) for zone in zones])),
         "signed_by_reasoning": sum(signs(follow_objections, seed) for seed in numbers),
         "signed_at_random": sum(signs(at_random, seed) for seed in numbers),
-        "treaties": len(treaties),
-        "undominated_treaties": undominated([*treaties.values()]),
+        "precomputed_signed_by_reasoning": [
+            seed for seed in precomputed.stakes() if signs(follow_objections, seed)
+        ],
+        "treaties": len(merits),
+        "undominated_treaties": undominated(merits),
     }
-    for name, column in (("easiest", 0), ("most_durable", 1)):
-        treaty = max(treaties, key=lambda each: treaties[each][column])
-        print(f"{name}: {treaty.words}")
-        doctrines = [merits(Regime(treaty, each), doctrine_label(each)) for each in treaty.doctrines]
-        figures[name] = {
-            "seeds": suits[treaty],
-            "survival": treaties[treaty][1],
-            "doctrines": len(doctrines),
-            "undominated_doctrines": undominated(doctrines),
-        }
-    return finish(figures)
+    return finish(figures | {guarantee: of_guarantee(facts, numbers, guarantee) for guarantee in GUARANTEES})
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(prog="python -m benchmarks.exercise", description=__doc__)
-    parser.add_argument("--seeds", type=int, default=100)
-    parser.add_argument("--runs", type=int, default=200)
+    parser.add_argument("--seeds", type=int, default=400)
+    parser.add_argument("--runs", type=int, default=RUNS)
     benchmark(**vars(parser.parse_args()))

@@ -170,7 +170,7 @@ def run(**options: Any) -> None:
 )
 @option(
     "--exercise",
-    help="Mediate a treaty, announce a doctrine and live with both for three years, instead of taking a seat.",
+    help="Mediate a treaty and its guarantee, and live with both for three years, instead of taking a seat.",
     is_flag=True,
 )
 @option("--firm", help="In the exercise, face a Russia that never crosses its red lines.", is_flag=True)

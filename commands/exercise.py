@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Sequence
+from itertools import batched
 from pathlib import Path
 from typing import Any
 
@@ -16,9 +17,10 @@ from game.core import Game
 from game.decision import wrapped
 from game.exercise import content, precomputed
 from game.exercise.facts import Play, draft_digits
-from game.exercise.parts import Exercise
+from game.exercise.parts import VERSION, Exercise
+from game.guarantees import FIRST_MODEL, GUARANTEES
 from game.talks_game import TalksGame
-from game.treaties import RESPONSES, RUNS, Regime
+from game.treaties import RESPONSES, RUNS, Doctrine, Regime
 
 type Ask = Callable[[str], str | None]
 """A function that shows a prompt and returns the answer, or None if the player stops."""
@@ -27,6 +29,7 @@ NEXT_STEPS: list[content.Option] = [
     {"name": "sign", "label": "Sign this treaty"},
     {"name": "continue", "label": "Keep negotiating"},
 ]
+EFFECT_WIDTH = 30
 LABEL_WIDTH, CELL_WIDTH = 44, 20
 """Characters after which the first column of a debrief's table wraps, and the headings of its other columns."""
 
@@ -51,7 +54,10 @@ class Sitting:
     def __init__(self, talks: TalksGame, path: Path, runs: int, ask: Ask) -> None:
         self.talks, self.path, self._ask = talks, path, ask
         self.russia = "firm" if talks.firm else "flexible"
-        is_usual = runs == RUNS and talks.seed in precomputed.stakes()
+        self.has_guarantee = (
+            bool(talks.replies[-1].guarantee) if talks.replies else talks.model_version >= FIRST_MODEL
+        )
+        is_usual = runs == RUNS and self.has_guarantee
         known = precomputed.stored_facts(model_version=talks.model_version) if is_usual else {}
         self.is_stored = bool(known)
         self.exercise = Exercise(known, runs, talks.model_version)
@@ -61,11 +67,21 @@ class Sitting:
             allowed = "a game of the exercise; continue this one in Python, with ceasefire.TalksGame.load(FILE).game"
             raise BadInput("--resume", str(path), allowed)
 
+    def _replication(self, regime: Regime) -> int:
+        """Return the replication of the exercise's first cease-fire under a regime."""
+        if self.has_guarantee:
+            return self.exercise.facts.replication(Play(self.talks.seed, 1, regime))
+        return crises.picked_replication(self.talks.seed, 1, self.talks.model_version)
+
+    def _signed_regime(self) -> Regime:
+        assert self.talks.doctrine
+        return Regime(self.talks.replies[-1].treaty, self.talks.doctrine)
+
     def _is_as_in_the_exercise(self, game: Game) -> bool:
         """Return whether a game has the exercise's cease-fire, and follows its doctrine outside the crises."""
         orders = {each.place for each in crises.crises_decided(game)}
         others = (each for each in game.course.asked if each.choice and each.place not in orders)
-        is_picked = game.replication == self.exercise.facts.replication(game.seed, 1)
+        is_picked = game.replication == self._replication(self._signed_regime())
         return is_picked and all(each.choice == each.default for each in others)
 
     def play(self) -> None:
@@ -76,7 +92,7 @@ class Sitting:
         try:
             self._introduce()
             if not self.talks.game and self._negotiate():
-                self._announce()
+                self._sign()
             self._debrief(self._live(self.talks.game) if self.talks.game else None)
         except _Stopped:
             print(f"\n{how_to_continue}")
@@ -85,6 +101,8 @@ class Sitting:
 
     def _part(self, path: str) -> Any:
         """Return the part at a path, of the type that `game.exercise.content` gives for it."""
+        if self.has_guarantee:
+            path = f"{VERSION}/{path}"
         if self.exercise.is_slow(path):
             print("ceasefire: simulating the alternatives", file=sys.stderr, flush=True)
         return self.exercise.part(path)
@@ -113,16 +131,20 @@ class Sitting:
         opening, brief = self.opening, self.opening["brief"]
         _heading(opening["title"])
         _say(f"{opening['lead']} {opening['note']}")
+        _say(opening["goal"])
         _say(
             f"{brief['title']}.",
             *(f"  {each['side']}: {' '.join(each['red_lines'])}" for each in brief["sides"]),
         )
         _say(brief["text"])
+        _say(brief["guarantee"])
         _say(brief["assumptions"][self.russia])
+        _say(self.stakes["warning"])
         if self.talks.model_version != SEMANTICS:
             _say(opening["earlier_model"].format(model=self.talks.model_version))
-        how_to_stop = "Type `quit` at any question to stop for now."
-        _say(f"{how_to_stop} The estimates are precomputed." if self.is_stored else how_to_stop)
+        if self.is_stored:
+            _say("The estimates are precomputed, except where the game says that it is simulating.")
+        _say("Type `quit` at any question to stop for now.")
 
     def _negotiate(self) -> bool:
         """Take drafts until the player signs one, or no round is left; return whether one is signed."""
@@ -130,9 +152,11 @@ class Sitting:
         while True:
             if talks.replies:
                 last, now = talks.replies[-1], self.stakes["rounds"][len(talks.replies) - 1]
-                reply = now["replies"][draft_digits(last.treaty)]
+                reply = now["replies"][draft_digits(last.draft)]
                 verdicts = [f"  {side['title']}. {side['text']}" for side in reply["sides"]]
-                _say(f"{now['title']}: {last.treaty.words}.", *verdicts)
+                _say(f"{now['title']}: {last.draft.words}.", *verdicts)
+                if self.has_guarantee:
+                    _print_outlook(self._part(f"draft/{draft_digits(last.draft)}"), len(talks.replies) == 1)
                 if not talks.rounds_left:
                     return last.agreed
                 if not last.agreed:
@@ -147,12 +171,20 @@ class Sitting:
         replies, draft = self.talks.replies, []
         _heading(f"{self.stakes['rounds'][len(replies)]['title']}: what do you propose?")
         for index, issue in enumerate(self.opening["issues"]):
-            usual = int(draft_digits(replies[-1].treaty)[index]) if replies else None
+            usual = int(draft_digits(replies[-1].draft)[index]) if replies else None
             chosen = self._choose(f"{issue['name']}. {issue['hint']}", issue["options"], usual)
             draft.append(issue["options"][chosen]["name"])
         return draft
 
-    def _announce(self) -> None:
+    def _sign(self) -> None:
+        reply = self.talks.replies[-1]
+        doctrine = GUARANTEES[reply.guarantee] if reply.guarantee else self._announce()
+        _say(f"The treaty is signed. {self.opening['signed']}")
+        self.talks.sign(*doctrine, replication=self._replication(Regime(reply.treaty, doctrine)))
+        self.talks.save(self.path)
+
+    def _announce(self) -> Doctrine:
+        """Ask for the doctrine of a treaty that was negotiated without a guarantee."""
         part: content.Doctrines = self._part(f"doctrine/{draft_digits(self.talks.replies[-1].treaty)}")
         _heading(part["title"])
         _say(part["text"])
@@ -162,10 +194,7 @@ class Sitting:
         ]
         print(f"\n{aligned(heads, rows)}")
         _say(part["note"])
-        lesser, major = (self._response(question) for question in part["questions"])
-        self.talks.sign(lesser, major, replication=self.exercise.facts.replication(self.talks.seed, 1))
-        self.talks.save(self.path)
-        _say(self.opening["guess"]["note"])
+        return Doctrine(*map(self._response, part["questions"]))
 
     def _response(self, question: content.Question) -> str:
         """Ask for the promised response to one kind of violation."""
@@ -174,8 +203,7 @@ class Sitting:
 
     def _live(self, game: Game) -> Play:
         """Take the player's orders until the cease-fire is over, and return the play."""
-        assert self.talks.doctrine
-        regime = Regime(self.talks.replies[-1].treaty, self.talks.doctrine)
+        regime = self._signed_regime()
         while True:
             was_over = game.decision is None
             crises.run_to_crisis(game)
@@ -184,6 +212,9 @@ class Sitting:
             play = Play(game.seed, 1, regime, tuple(str(each.choice) for each in crises.crises_decided(game)))
             story: content.Story = self._part(f"story/{play.path}")
             _say(story["aftermath"])
+            if belief := story.get("belief"):
+                lines = [f"  {gauge['label']}: from {gauge['value']}" for gauge in belief["gauges"]]
+                _say(f"{belief['title']}:", *lines, belief["note"])
             attacks = counted(len(story["attacks"]), "major attack")
             if ending := story["ending"]:
                 _heading(f"{ending['step']}, after {attacks} so far")
@@ -193,7 +224,10 @@ class Sitting:
             assert crisis
             _heading(f"{crisis['step']}, after {attacks} so far")
             _say(*crisis["text"], *(f"  {gauge['value']}: {gauge['label']}" for gauge in crisis["gauges"]))
-            game.choose(RESPONSES[self._choose(f"{crisis['title']} {crisis['note']}", crisis["options"])])
+            if self.has_guarantee:
+                print(f"\n{_effects_table(crisis['options'])}")
+            _say(crisis["note"])
+            game.choose(RESPONSES[self._choose(crisis["title"], crisis["options"])])
             self.talks.save(self.path)
 
     def _debrief(self, play: Play | None) -> None:
@@ -210,13 +244,12 @@ class Sitting:
 
     def _offer_other_games(self) -> None:
         again, command, seed = self.opening["again"], "ceasefire play --exercise --seed", self.talks.seed
-        other_seed = next((each for each in precomputed.stakes() if each > seed), seed + 1) % 2**64
+        seeds = precomputed.stakes() or [(seed + 1) % 2**64]
+        other_seed = seeds[(seeds.index(seed) + 1) % len(seeds)] if seed in seeds else seeds[0]
         print(f"\nThe game is saved in {self.path}.")
-        if self.talks.firm:
-            print(f"{again['flexible']}: {command} {seed}")
-        else:
-            print(f"{again['firm']}: {command} {seed} --firm")
         print(f"{again['stakes']}: {command} {other_seed}")
+        if not self.talks.firm:
+            print(f"{again['firm']}: {command} {precomputed.firm_seed()} --firm")
 
 
 def _described(option: content.Option) -> str:
@@ -224,6 +257,27 @@ def _described(option: content.Option) -> str:
     if option.get("promised"):
         return f"{option['label']}: {option['text']} (as promised)"
     return f"{option['label']}: {option['text']}" if "text" in option else option["label"]
+
+
+def _print_outlook(outlook: content.Outlook, with_note: bool) -> None:
+    """Print a draft's survival as 100 dots, and its estimates."""
+    dots = ("o" * round(100 * outlook["survival"]["value"])).ljust(100, ".")
+    cells = {"survival": outlook["survival"], "war_risk": outlook["war_risk"], "cost": outlook["cost"]}
+    _say(
+        f"{outlook['title']} (o):",
+        *(f"  {' '.join(row)}" for row in batched(dots, 25)),
+        *(f"  {outlook['labels'][name]}: {cell['text']}" for name, cell in cells.items()),
+    )
+    if with_note:
+        _say(outlook["note"])
+
+
+def _effects_table(orders: Sequence[content.Option]) -> str:
+    def cell(effect: content.Effect) -> str:
+        return f"{effect['value']}\n{filled(effect['change'], EFFECT_WIDTH)}".rstrip()
+
+    heads = ["On average", *(effect["label"] for effect in orders[0]["effects"])]
+    return aligned(heads, [[order["label"], *map(cell, order["effects"])] for order in orders])
 
 
 def _print_debrief(debrief: content.Debrief) -> None:
@@ -249,7 +303,8 @@ def _table(section: content.Section) -> str:
 
 
 def _say_passage(passage: content.Passage) -> None:
-    _say(" ".join([f"{passage['title']}.", *passage["text"]]))
+    title = passage["title"]
+    _say(title if title.endswith("?") else f"{title}.", *passage["text"])
 
 
 def _heading(title: str) -> None:

@@ -50,9 +50,7 @@ def play_command(
         note_input(Path(resume))
         exercise = records.read_record(resume, *records.OPENERS)["format"] == records.TALKS_FORMAT
     elif exercise:
-        _refuse_other_options(
-            WITH_EXERCISE, "nothing with --exercise, in which your treaty and doctrine set it"
-        )
+        _refuse_other_options(WITH_EXERCISE, "nothing with --exercise, in which your treaty sets it")
     elif firm:
         raise BadInput("--firm", "given", "--firm only with --exercise")
     if exercise:
@@ -108,16 +106,17 @@ def play_command(
 def _play_exercise(
     seed: int, firm: bool, save: str | None, resume: str | None, runs: int, log_file: str | None
 ) -> None:
-    """Play or resume the exercise. Without ``--seed``, it has the first of the precomputed stakes."""
+    """Play or resume the exercise. Without ``--seed``, it has a precomputed seed that allows a deal."""
     from commands.exercise import Sitting
-    from game.exercise.precomputed import stakes
+    from game.exercise.precomputed import firm_seed, stakes
     from game.talks_game import TalksGame
 
     if runs < 8:
         raise BadInput("--runs", runs, "at least 8 in the exercise")
     if resume is None:
         _check_input()
-        seed = seed if _is_given("seed") else next(iter(stakes()), seed)
+        if not _is_given("seed"):
+            seed = firm_seed() if firm else next(iter(stakes()), seed)
         talks = TalksGame(seed, firm=firm)
     else:
         with _described_if_refused(resume, TalksGame.describe):

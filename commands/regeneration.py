@@ -103,7 +103,7 @@ def remaining_steps(
     if answers.stale():
         yield Step("python -m page.answers", 240, answers.renew)
     if exercise.why_outdated():
-        yield Step("python -m game.exercise.precomputed", 500, exercise.renew)
+        yield Step("python -m game.exercise.precomputed", 900, exercise.renew)
     for name in unmade(results):
         if name not in STUDIES and (names is None or name in names):
             do = partial(make_results, results, name, workers)

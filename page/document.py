@@ -86,6 +86,7 @@ def exercise_page(files: bool = False, home: bool = True) -> str:
         home=home,
         opening=screens.opening(),
         stakes=precomputed.stakes(),
+        firm_seed=precomputed.firm_seed(),
         packed=_packed(precomputed.exported()) if files else None,
         readings=_references(READINGS),
         model=SEMANTICS,

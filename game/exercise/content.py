@@ -12,6 +12,14 @@ class Passage(TypedDict):
     text: list[str]
 
 
+class Effect(TypedDict):
+    """An order's average outcome, and in words its change from the promised order."""
+
+    label: str
+    value: str
+    change: str
+
+
 class Option(TypedDict):
     """An answer to a question. A doctrine's response may not be ``allowed``; an order may be the ``promised`` one."""
 
@@ -21,6 +29,7 @@ class Option(TypedDict):
     text: NotRequired[str]
     allowed: NotRequired[bool]
     promised: NotRequired[bool]
+    effects: NotRequired[list[Effect]]
 
 
 class Question(TypedDict):
@@ -53,6 +62,7 @@ class Brief(TypedDict):
     title: str
     sides: list[RedLines]
     text: str
+    guarantee: str
     assumptions: dict[str, str]
 
 
@@ -61,18 +71,20 @@ class Opening(TypedDict):
 
     title: str
     lead: str
+    goal: str
     acts: list[dict[str, str]]
     note: str
     earlier_model: str
     rounds: int
     brief: Brief
     issues: list[Question]
-    guess: dict[str, str]
+    signed: str
+    guess: NotRequired[dict[str, str]]
     again: dict[str, str]
 
 
 class SideReply(TypedDict):
-    """One side's reply to a draft, with the issue of its objection."""
+    """One party's reply to a draft, with the issue of its objection."""
 
     side: str
     accepts: bool
@@ -82,7 +94,7 @@ class SideReply(TypedDict):
 
 
 class DraftReply(TypedDict):
-    """Both sides' replies to a draft, and their gains; None where a side never accepts."""
+    """The replies to a draft, and both sides' gains; None where a side never accepts."""
 
     title: str
     agreed: bool
@@ -101,7 +113,7 @@ class Round(TypedDict):
 
 
 class Zone(TypedDict):
-    """The drafts that both sides would have signed."""
+    """The drafts that could have been signed."""
 
     title: str
     text: str
@@ -114,24 +126,40 @@ class Talks(TypedDict):
 
     rounds: list[Round]
     zone: Zone
+    warning: str
     no_deal: Passage
     unsigned: Passage
 
 
-class DoctrineRow(TypedDict):
+class Estimates(TypedDict):
+    """The survival, risk of direct war and yearly cost of a treaty under a doctrine."""
+
+    survival: Cell
+    war_risk: Cell
+    cost: Cell
+
+
+class Outlook(Estimates):
+    """The part ``draft``, with the guarantee in ``words`` and as the digits of its ``doctrine``."""
+
+    title: str
+    doctrine: str
+    words: str
+    labels: dict[str, str]
+    note: str
+
+
+class DoctrineRow(Estimates):
     """A doctrine with its estimates of the `game.treaties.MEASURES`."""
 
     label: str
     words: str
-    survival: Cell
-    war_risk: Cell
-    cost: Cell
     attacks: Cell
     lesser_violations: Cell
 
 
 class Doctrines(TypedDict):
-    """The part ``doctrine``."""
+    """The part ``doctrine`` of version 1."""
 
     title: str
     text: str
@@ -148,6 +176,14 @@ class Gauge(TypedDict):
     value: str
     share: float
     label: str
+
+
+class Beliefs(TypedDict):
+    """What Russia believed before and after an order."""
+
+    title: str
+    gauges: list[Gauge]
+    note: str
 
 
 class Crisis(TypedDict):
@@ -177,6 +213,7 @@ class Story(TypedDict):
     days: int
     attacks: list[int]
     aftermath: str
+    belief: NotRequired[Beliefs]
     crisis: Crisis | None
     ending: Ending | None
 
@@ -208,3 +245,28 @@ class Debrief(TypedDict):
     sections: list[Section]
     lessons: list[dict[str, str]]
     note: str
+
+
+class Card(TypedDict):
+    """A party's role card, with a row of its ranking for each issue."""
+
+    party: str
+    passages: list[Passage]
+    ranking: list[list[str]]
+
+
+class Cards(TypedDict):
+    """The part ``cards``, with the column heads of a ranking."""
+
+    cards: list[Card]
+    rules: str
+    heads: list[str]
+    note: str
+
+
+class AnswerKey(TypedDict):
+    """The part ``key``: the signable drafts, and the cease-fires that are picked for a decisive order."""
+
+    text: list[str]
+    drafts: Section | None
+    decisive: list[int]

@@ -1,362 +1,168 @@
-"""The exercise's debrief: the other treaties, doctrines and orders, and the lessons that their numbers support."""
+"""The exercise's debrief: its lessons, and the other orders, treaties, guarantees and habits behind them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
-from typing import NamedTuple
+from environment.formatting import counted, format_points, listed
+from game.exercise import content, lessons
+from game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_orders, survival_of
+from game.exercise.facts import Facts, Figure, Play
+from game.exercise.figures import COST, LABELS, cell, runs_note
+from game.exercise.lessons import DOES, Habit
+from game.exercise.story import PROMISES
+from game.guarantees import GUARANTEES, Draft, guarantee_words
+from game.replies import reply_with_guarantee
+from game.talks_game import ROUNDS
+from game.treaties import RESPONSES
 
-from analysis.answers import phrases
-from analysis.estimation.reported import Estimate
-from environment.formatting import format_points
-from game.exercise import content
-from game.exercise.facts import Facts, Figure, Play, with_doctrine
-from game.exercise.screens import COST, LABELS, PROMISES, cell, doctrine_label, figure_words, runs_note
-from game.treaties import RESPONSES, Regime
-
-SHOWN = {"survival": 1, "war_risk": -1, "cost": -1}
-"""The measures of a comparison, each with the sign that makes more of it better."""
-NOUNS = {
-    "survival": "three-year survival",
-    "war_risk": "the risk of direct war",
-    "cost": "the yearly cost",
-    "lesser_violations": "the yearly number of lesser violations",
-}
-NOTABLE = 0.03
-"""The smallest difference in survival from which a lesson is drawn."""
-MOST_LESSONS = 3
+HEADS = [LABELS[name] for name in SHOWN]
+MOST_PER_GUARANTEE = 6
+"""The largest number of signable drafts with one guarantee that a table lists, apart from the player's own."""
 NOTE = (
-    "The stakes, and what each term does to the defence, are judgement. The sides judged each draft by partners of "
-    "ordinary reliability, whereas yours follow your doctrine and arrive within days. Real partners may do neither."
+    "The stakes, and what each term does to the defence, are assumptions. So is a Russia that weighs costs and can be "
+    "deterred, and so are partners who keep their promises and arrive within days. The model counts no casualties."
 )
 
 
-class Lesson(NamedTuple):
-    """A lesson, weighted roughly by the difference in survival that it rests on."""
-
-    weight: float
-    title: str
-    text: str
-
-
-def debrief(facts: Facts, play: Play, firm: bool) -> content.Debrief:
+def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debrief:
     """Return the debrief of a play that has reached its ending."""
-    own = play.regime
-    treaties = {
-        each.words: with_doctrine(each, own.doctrine) for each in facts.compared(play.seed, firm, own.treaty)
-    }
-    doctrines = {doctrine_label(each): Regime(own.treaty, each) for each in own.treaty.doctrines}
+    signable = facts.signable(play.seed, firm)
+    found = [
+        *lessons.conduct_lessons(facts, draft, play),
+        lessons.guarantee_lesson(facts, draft, signable),
+        lessons.treaty_lesson(facts, draft, signable),
+    ]
     sections = [
-        _treaties(facts, own, treaties, len(facts.signable(play.seed, firm))),
-        _doctrines(facts, own, doctrines),
-        _luck(facts, play),
-        *([_orders(facts, play)] if play.orders else []),
+        _orders(facts, play),
+        _endings(facts, play),
+        _habits(facts, draft, play),
+        _guarantees(facts, draft, play.seed, firm),
+        signable_drafts(facts, play.seed, firm, draft),
     ]
-    lessons = [
-        *_broken_promise(facts, play),
-        *_better_treaty(facts, own, [*treaties.values()]),
-        _price(facts, own),
-        *_early_response(facts, own),
-        *_surprise(facts, play),
-        _what_mattered(facts, [*treaties.values()], [*doctrines.values()]),
-    ]
-    chosen = sorted(lessons, key=lambda lesson: -lesson.weight)[:MOST_LESSONS]
-    return {
-        "sections": sections,
-        "lessons": [{"title": each.title, "text": each.text} for each in chosen],
-        "note": NOTE,
-    }
+    return {"sections": sections, "lessons": [each._asdict() for each in found], "note": NOTE}
 
 
-def _survival(facts: Facts, regime: Regime) -> float:
-    return facts.measures(regime)["survival"].value
-
-
-def _said(facts: Facts, regime: Regime, measure: str = "survival") -> str:
-    return figure_words(measure, facts.measures(regime)[measure].value)
-
-
-def _points(change: Estimate) -> str:
-    return (
-        f"{format_points(abs(change.value))} ±{format_points(change.high - change.value)} percentage points"
-    )
-
-
-def _is_rise(change: Estimate) -> bool:
-    return change.is_clear and change.value > 0
-
-
-def _extremes(facts: Facts, regimes: Sequence[Regime]) -> tuple[Regime, Regime]:
-    """Return the least and the most durable of some regimes."""
-    ranked = sorted(regimes, key=lambda regime: _survival(facts, regime))
-    return ranked[0], ranked[-1]
-
-
-def _span(facts: Facts, regimes: Sequence[Regime]) -> str:
-    return " to ".join(dict.fromkeys(_said(facts, regime) for regime in _extremes(facts, regimes)))
-
-
-def dominant(rows: Mapping[str, Mapping[str, Figure]]) -> str | None:
-    """Return the row whose printed estimates are at least as good as all others on all the `SHOWN` measures, if any."""
-    best = {name: max(sign * row[name].value for row in rows.values()) for name, sign in SHOWN.items()}
-    leading = (
-        label
-        for label, row in rows.items()
-        if all(
-            figure_words(name, row[name].value) == figure_words(name, SHOWN[name] * best[name])
-            for name in best
-        )
-    )
-    return next(leading, None)
-
-
-def _verdict(facts: Facts, regimes: Mapping[str, Regime], noun: str) -> list[str]:
-    """Return a sentence on whether one of several regimes dominates; none if there is only one."""
-    if len(regimes) == 1:
-        return []
-    if leader := dominant({label: facts.measures(regime) for label, regime in regimes.items()}):
-        return [
-            f"One {noun} is not beaten on any of the estimates of survival, risk and cost ({leader.lower()}), though "
-            "its lead may be within the margins."
-        ]
-    return [f"No {noun} is best on survival, risk and cost at once, so the choice depends on what you value."]
-
-
-def _rows(facts: Facts, own: Regime, regimes: Mapping[str, Regime]) -> list[content.Row]:
-    """Return the rows of a table of regimes, the most durable first."""
-    return [
-        {
-            "mine": regimes[label] == own,
-            "label": label,
-            "cells": [cell(name, facts.measures(regimes[label])[name]) for name in SHOWN],
-        }
-        for label in sorted(regimes, key=lambda label: -_survival(facts, regimes[label]))
-    ]
-
-
-def _treaties(facts: Facts, own: Regime, treaties: Mapping[str, Regime], signable: int) -> content.Section:
-    span, notes = _span(facts, [*treaties.values()]), [runs_note(facts), COST]
-    if any(regime.doctrine != own.doctrine for regime in treaties.values()):
-        notes.insert(0, "In treaties without troops, support replaces force against lesser violations.")
-    if len(treaties) < signable:
-        notes.insert(
-            0,
-            f"These are {len(treaties)} of the {signable} treaties, spread from Ukraine's best to its worst.",
-        )
-    subject = "The obtainable treaties give" if signable > 1 else "The only obtainable treaty gives"
-    return {
-        "key": "treaties",
-        "step": "Your treaty",
-        "title": f"{subject} {span} survival",
-        "note": " ".join(notes),
-        "text": _verdict(facts, treaties, "treaty"),
-        "heads": ["Treaty, under your doctrine", *(LABELS[name] for name in SHOWN)],
-        "rows": _rows(facts, own, treaties),
-    }
-
-
-def _doctrines(facts: Facts, own: Regime, doctrines: Mapping[str, Regime]) -> content.Section:
-    return {
-        "key": "doctrines",
-        "step": "Your doctrine",
-        "title": f"The doctrines give {_span(facts, [*doctrines.values()])} survival",
-        "note": "All rows use your treaty, and every promise is kept.",
-        "text": _verdict(facts, doctrines, "doctrine"),
-        "heads": [
-            "Response to a lesser violation, then to a major attack",
-            *(LABELS[name] for name in SHOWN),
-        ],
-        "rows": _rows(facts, own, doctrines),
-    }
-
-
-def _luck(facts: Facts, play: Play) -> content.Section:
-    share, end = _survival(facts, play.regime), facts.situation(play)
-    yours = "Yours lasted." if end["ending"][0] == "survived" else f"Yours ended on day {end['day']}."
-    return {
-        "key": "luck",
-        "step": "Chance",
-        "title": f"About {format_points(share)} of 100 such cease-fires last three years",
-        "text": [yours],
-        "share": share,
-        "heads": [],
-        "rows": [],
-        "note": "The 100 have your treaty and always follow your doctrine. Yours was picked because it reaches a "
-        "crisis under most treaties and doctrines, which leaves out quiet cease-fires and those that Russia renounces "
-        "early. Its ending was not looked at.",
-    }
-
-
-def _outcome(facts: Facts, play: Play) -> str:
-    end = facts.situation(play)
-    kind, _, war_after = end["ending"]
-    verb = {"collapse": "Collapses", "abrogation": "Renounced", "direct_war": "Direct war"}.get(kind)
-    if verb is None:
-        return "Lasts"
-    return f"{verb} on day {end['day']}, then direct war" if war_after else f"{verb} on day {end['day']}"
+def _share(figure: Figure) -> str:
+    return cell("survival", figure)["text"]
 
 
 def _orders(facts: Facts, play: Play) -> content.Section:
-    """Replay each crisis with each order on the player's own random numbers."""
-    rows: list[content.Row] = []
-    decisive = None
-    for number, given in enumerate(play.orders):
-        before = play._replace(orders=play.orders[:number])
-        day = facts.situation(before)["day"]
-        outcomes = {
-            order: _outcome(facts, play if order == given else facts.finished(before.then(order)))
-            for order in RESPONSES
-        }
-        decisive = day if len({*outcomes.values()}) > 1 else decisive
-        rows += [
-            {"mine": order == given, "label": f"Day {day}: {order}", "cells": [{"text": text}]}
-            for order, text in outcomes.items()
-        ]
+    """Replay the player's orders, and say how the cease-fire was picked and how rare decisive orders are."""
+    survey, section = facts.survey(play.regime), replayed_orders(facts, play)
+    if facts.pick(play).is_decisive:
+        kind = (
+            "Your cease-fire was picked because an order is decisive in it: for a player who otherwise keeps the "
+            "promise, one changed order changes whether it lasts. Half of this game's cease-fires are picked that way."
+        )
+    else:
+        kind = (
+            "Your cease-fire was picked only because it reaches a crisis, without looking at its ending. Half of this "
+            "game's cease-fires are instead picked because an order is decisive: it changes whether they last."
+        )
+    decisive = Figure(*survey["shares"]["decisive"])
+    rarity = (
+        f"Of {survey['ceasefires']} unpicked cease-fires under your treaty, "
+        f"{_share(decisive) if decisive.value else 'none'} had a decisive order."
+    )
+    return {**section, "text": [kind, rarity], "note": " ".join([*section["text"], section["note"]])}
+
+
+def _endings(facts: Facts, play: Play) -> content.Section:
+    share, failures, end = survival_of(facts, play.regime), facts.failures(play.regime), facts.situation(play)
+    shares = {name: _share(Figure(*pair)) for name, pair in facts.survey(play.regime)["shares"].items()}
     return {
-        "key": "orders",
-        "step": "Your orders",
-        "title": "Other orders would have led to the same ending"
-        if decisive is None
-        else f"Another order on day {decisive} would have led to another ending",
+        "key": "luck",
+        "step": "How cease-fires usually end",
+        "title": f"About {format_points(share)} of 100 cease-fires under your treaty last three years",
         "text": [
-            "This is hindsight about one cease-fire. It does not show which order had the best odds.",
-            "An order comes after an attack has begun, whereas a promise can also deter attacks and a return to war.",
+            "Yours lasted." if end["ending"][0] == "survived" else f"Yours ended on day {end['day']}.",
+            f"In the model, {_share(failures['renounced'])} end because a side renounces the treaty and returns to "
+            f"war, and {_share(failures['collapsed'])} collapse under a major attack.",
+            f"The game shows only cease-fires that reach a crisis, as {shares['crisis']} do. It leaves out the quiet "
+            f"ones, and the {shares['early']} that are renounced or otherwise end before you could give any order.",
         ],
-        "heads": ["Order", "Your cease-fire, replayed"],
-        "rows": rows,
-        "note": "Each other order is replayed with your own random numbers, and every later promise is then kept.",
+        "share": share,
+        "heads": [],
+        "rows": [],
+        "note": "Every promise is kept in these cease-fires.",
     }
 
 
-def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
-    """If the player did less than promised, compare that habit with keeping the promise and with promising less."""
-    own, promise = play.regime, play.regime.doctrine.major
-    least = min(play.orders, key=RESPONSES.index, default=promise)
-    if RESPONSES.index(least) >= RESPONSES.index(promise):
-        return
-    bluff, honest = own._replace(conduct=least), Regime(own.treaty, own.doctrine._replace(major=least))
-    loss, gain = facts.change(own, bluff), facts.change(honest, bluff)
-    habit = "stayed out" if least == "decline" else "sent only support"
-    text = (
-        f"You promised {PROMISES[promise]}, and in a crisis you {habit}. If you and your partners always do so, "
-        f"{_moves(facts, own, bluff, 'survival')}"
-    )
-    risks = [_said(facts, each, "war_risk") for each in (bluff, own)]
-    text += f", and {_moves(facts, own, bluff, 'war_risk')}. " if risks[0] != risks[1] else ". "
-    if not gain.is_substantial:
-        tie = phrases.tie(gain, "the bluff", f"promising only what you do ({_said(facts, honest)} survival)")
-        text += f"{phrases.capital(tie)}."
-    elif gain.value > 0:
-        text += (
-            f"In this model the bluff still gains {_points(gain)} over promising only what you do, because Russia "
-            "is assumed to give a promise some credit, and learns only by testing it."
-        )
-    else:
-        text += f"Promising only what you do would serve better, by {_points(gain)}."
-    if not loss.is_clear or loss.value > 0:
-        title = "Breaking this promise has no clear cost in survival"
-    elif not loss.is_substantial:
-        title = "Breaking this promise has only a small cost in survival"
-    elif gain.is_substantial and gain.value > 0:
-        title = "A broken promise protects less, but bluffing still pays in this model"
-    else:
-        title = "A broken promise protects less"
-    yield Lesson(1.0, title, text)
+def _habits(facts: Facts, draft: Draft, play: Play) -> content.Section:
+    """Compare bluffing and doing more with kept promises. A promise of support shows what the player's rules out."""
+    habits = [Habit(draft, conduct) for conduct in RESPONSES if conduct != draft.guarantee]
+    if draft.guarantee != "support":
+        habits.append(Habit(draft.with_term("guarantee", "support"), draft.guarantee))
+    regimes = {}
+    for habit in habits:
+        promise, kind = PROMISES[habit.draft.guarantee], "bluff" if habit.is_bluff else "do more"
+        regimes[f"keep your word: promise {promise}, and {DOES[habit.draft.guarantee]}"] = habit.draft.regime
+        regimes[f"{kind}: promise {promise}, but {DOES[habit.conduct]}"] = habit.regime
+    own = lessons.own_habits(draft, play)
+    examples = {
+        habit.is_bluff: habit for habit in habits if habit.is_bluff not in {each.is_bluff for each in own}
+    }
+    rows = ranked_rows(facts, draft.regime, regimes)
+    return {
+        "key": "habits",
+        "step": "Words and deeds",
+        "title": "What if you always bluffed, or always did more than you promised?",
+        "text": [". ".join(lessons.habit_lesson(facts, habit)) for habit in examples.values()],
+        "heads": ["Response to every major attack", *HEADS],
+        "rows": [{**row, "mine": row["mine"] and not own} for row in rows],
+        "note": "A bluff can deter because Russia is assumed to give a promise some credit until it sees it broken. "
+        "Lesser violations still get the promised response. The model leaves out what a bluff costs your other "
+        "alliances, and Ukraine signed because it believed you.",
+    }
 
 
-def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Iterator[Lesson]:
-    if (best := _extremes(facts, treaties)[1]) == own:
-        return
-    gain = facts.change(own, best)
-    if gain.corrected(len(treaties) - 1).is_clear and gain.value >= NOTABLE:
-        text = (
-            f"Both sides would also have accepted these terms: {best.treaty.words}. Three-year survival would have "
-            f"been {_said(facts, best)} instead of {_said(facts, own)}, a gain of {_points(gain)} before rounding."
-        )
-        yield Lesson(2 * gain.value, "A more durable treaty was within reach", text)
+def _rounds_words(rounds: list[int]) -> str:
+    return f"only in {'rounds' if len(rounds) > 1 else 'round'} {listed([*map(str, rounds)])}"
 
 
-def _moves(facts: Facts, before: Regime, after: Regime, measure: str) -> str:
-    """Return a clause on what a change of regime does to a measure."""
-    change, noun = facts.change(before, after, measure), NOUNS[measure]
-    if measure == "survival":
-        return phrases.change(noun, _survival(facts, before), _survival(facts, after), change)
-    clause = f"{noun} {phrases.amount_trend(change)}"
-    if not change.is_clear:
-        return clause
-    old, new = (_said(facts, each, measure) for each in (before, after))
-    if old == new:
-        return f"{clause} slightly"
-    unit = " deliveries of military support" if measure == "cost" else ""
-    return f"{clause} from {old} to {new}{unit}"
+def _guarantees(facts: Facts, draft: Draft, seed: int, firm: bool) -> content.Section:
+    signable, regimes = facts.signable(seed, firm), {}
+    _, gains = facts.rounds(seed, firm)[signable[draft][0] - 1]
+    for guarantee in GUARANTEES:
+        other = Draft(draft.treaty, guarantee)
+        if other not in signable:
+            verdicts = reply_with_guarantee(other, gains).all_verdicts
+            reply = f"refused by {listed([each.side for each in verdicts if not each.accepts])}"
+        elif len(signable[other]) < ROUNDS:
+            reply = f"accepted {_rounds_words(signable[other])}"
+        else:
+            reply = "accepted"
+        regimes[f"{guarantee_words(guarantee)}: {reply}"] = other.regime
+    return {
+        "key": "guarantees",
+        "step": "Your guarantee",
+        "title": "Who would have signed your terms with another guarantee?",
+        "text": [],
+        "heads": ["Guarantee", *HEADS],
+        "rows": ranked_rows(facts, draft.regime, regimes),
+        "note": "All rows have your other four terms, and every promise is kept.",
+    }
 
 
-def _early_response(facts: Facts, own: Regime) -> Iterator[Lesson]:
-    """If the player's promise on lesser violations costs more than staying out and adds no survival, say so."""
-    if own.doctrine.lesser == "decline":
-        return
-    absent = Regime(own.treaty, own.doctrine._replace(lesser="decline"))
-    change, moves = partial(facts.change, absent, own), partial(_moves, facts, absent, own)
-    if _is_rise(change("cost")) and not _is_rise(change("survival")):
-        text = (
-            f"If you promise {own.doctrine.lesser} against lesser violations instead of staying out, "
-            f"{moves('survival')}. {phrases.capital(moves('lesser_violations'))}, and {moves('cost')}."
-        )
-        yield Lesson(
-            2 * NOTABLE, "Responding to every violation does not clearly prolong the cease-fire", text
-        )
-
-
-def _price(facts: Facts, own: Regime) -> Lesson:
-    """Compare the player's promise on major attacks with the nearest alternative."""
-    pair = RESPONSES[:2] if own.doctrine.major == "decline" else RESPONSES[1:]
-    weak, strong = (Regime(own.treaty, own.doctrine._replace(major=major)) for major in pair)
-    price, instead = ("war_risk", "support") if pair[1] == "force" else ("cost", "staying out")
-    gain, moves = facts.change(weak, strong), partial(_moves, facts, weak, strong)
-    text = (
-        f"If you promise {pair[1]} against major attacks instead of {instead}, {moves('survival')}. "
-        f"{phrases.capital(moves(price))}."
-    )
-    if not _is_rise(gain):
-        return Lesson(NOTABLE, "A firmer promise is not clearly a safer one", text)
-    if not gain.is_substantial:
-        return Lesson(NOTABLE, "A firmer promise adds little to survival", text)
-    if not _is_rise(facts.change(weak, strong, price)):
-        return Lesson(gain.value, "A firmer promise protects the cease-fire", text)
-    title = "Restraint has a price" if own == weak else "Deterrence has a price"
-    return Lesson(gain.value, title, f"{text} Whether that trade is worth making is your judgement.")
-
-
-def _surprise(facts: Facts, play: Play) -> Iterator[Lesson]:
-    """If the player kept their word and got the less likely ending, say so."""
-    lasted, survival = (
-        facts.situation(play)["ending"][0] == "survived",
-        facts.measures(play.regime)["survival"],
-    )
-    others = 1.0 - survival.value if lasted else survival.value
-    if {*play.orders} <= {play.regime.doctrine.major} and others - survival.margin > 0.5:
-        text = (
-            f"Your cease-fire {'lasted' if lasted else 'ended early'}, although about {format_points(others)} of 100 "
-            f"with the same treaty and doctrine {'do not' if lasted else 'last'}."
-        )
-        yield Lesson(others - 0.5, "One outcome proves little", text)
-
-
-def _what_mattered(facts: Facts, treaties: Sequence[Regime], doctrines: Sequence[Regime]) -> Lesson:
-    """Compare how far the choice of doctrine and the choice of treaty could move survival."""
-    by_doctrine, by_treaty = (facts.change(*_extremes(facts, regimes)) for regimes in (doctrines, treaties))
-    lead = by_doctrine.minus(by_treaty)
-    terms = (
-        f"Under your doctrine, the obtainable treaties give {_span(facts, treaties)}, a range of "
-        f"{_points(by_treaty)}."
-    )
-    text = (
-        f"Under your treaty, the doctrines give {_span(facts, doctrines)} three-year survival, a range of "
-        f"{_points(by_doctrine)}. {terms if len(treaties) > 1 else 'Only one treaty was obtainable.'}"
-    )
-    if not lead.is_substantial:
-        return Lesson(
-            0.0, phrases.capital(phrases.tie(lead, "the effects of the doctrine and of the terms")), text
-        )
-    more, less = ("doctrine", "terms") if lead.value > 0 else ("terms", "doctrine")
-    return Lesson(abs(lead.value) / 2, f"The {more} mattered more than the {less}", text)
+def signable_drafts(facts: Facts, seed: int, firm: bool, own: Draft | None = None) -> content.Section:
+    """Return the table of the drafts that could be signed. There must be at least one."""
+    signable, shown = facts.signable(seed, firm), [own]
+    ranked = sorted(signable, key=lambda draft: -survival_of(facts, draft.regime))
+    for guarantee in GUARANTEES:
+        shown += [draft for draft in ranked if draft.guarantee == guarantee][:MOST_PER_GUARANTEE]
+    regimes = {
+        draft.words if len(rounds) == ROUNDS else f"{draft.words} ({_rounds_words(rounds)})": draft.regime
+        for draft, rounds in signable.items()
+        if draft in shown
+    }
+    span = " to ".join(dict.fromkeys(level_words(facts, each.regime) for each in (ranked[-1], ranked[0])))
+    return {
+        "key": "treaties",
+        "step": "Your treaty",
+        "title": f"{counted(len(signable), 'draft')} could be signed, with {span} survival",
+        "text": ["The table lists the most durable for each guarantee."]
+        if len(regimes) < len(signable)
+        else [],
+        "heads": ["Draft", *HEADS],
+        "rows": ranked_rows(facts, own.regime if own else None, regimes),
+        "note": f"{runs_note(facts)} {COST}",
+    }

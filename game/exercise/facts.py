@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, MutableMapping
-from functools import lru_cache, partial
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator, MutableMapping
+from dataclasses import dataclass
+from functools import cache, lru_cache, partial
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -13,16 +15,16 @@ from analysis.estimation.reported import NORMAL_95, Estimate
 from environment.errors import BadInput
 from environment.talks.packages import PRINCIPALS
 from experiments.versioning.identity import SEMANTICS
-from game import crises
+from game import crises, order_effects
 from game.core import Game
-from game.talks_game import rounds_of
-from game.treaties import ISSUES, RESPONSES, RUNS, TREATIES, Doctrine, Regime, Treaty, measures
+from game.guarantees import DRAFT_ISSUES, DRAFTS, Draft, europe_objections
+from game.talks_game import guarantee_rounds
+from game.treaties import RESPONSES, RUNS, Regime, Treaty, failures, measures
 
 type Known = MutableMapping[str, Any]
 
 DECIMALS = 4
-MOST_COMPARED = 8
-"""The largest number of treaties that a debrief simulates and compares."""
+RUSSIAS = {"flexible": False, "firm": True}
 
 
 class Figure(NamedTuple):
@@ -51,10 +53,13 @@ class Play(NamedTuple):
         return f"{self.seed}/{self.ceasefire}/{_name(self.regime)}/{orders}"
 
 
-def draft_digits(treaty: Treaty) -> str:
-    """Return the position of each of a treaty's options, such as "0121"."""
-    pairs = zip(ISSUES.values(), treaty, strict=True)
-    return "".join(str([term.name for term in issue.options].index(name)) for issue, name in pairs)
+@cache
+def draft_digits(draft: Treaty | Draft) -> str:
+    """Return the position of each option, such as "0121" for a treaty and "01210" for a draft with a guarantee."""
+    terms = draft.terms if isinstance(draft, Draft) else draft._asdict()
+    return "".join(
+        str([term.name for term in DRAFT_ISSUES[key].options].index(name)) for key, name in terms.items()
+    )
 
 
 def response_digits(responses: tuple[str, ...]) -> str:
@@ -62,13 +67,30 @@ def response_digits(responses: tuple[str, ...]) -> str:
     return "".join(str(RESPONSES.index(response)) for response in responses)
 
 
+def responses_of(digits: str) -> tuple[str, ...]:
+    """Return the responses that `response_digits` stand for; none for "-"."""
+    return tuple(RESPONSES[int(digit)] for digit in digits.strip("-"))
+
+
+def _figures(estimates: dict[str, Estimate]) -> dict[str, list[float]]:
+    return {
+        name: [round(each.value, DECIMALS), round(NORMAL_95 * each.error, DECIMALS)]
+        for name, each in estimates.items()
+    }
+
+
 def _name(regime: Regime) -> str:
     name = f"{draft_digits(regime.treaty)}/{response_digits(regime.doctrine)}"
     return f"{name}/{regime.conduct}" if regime.conduct else name
 
 
-class Facts:
-    """The exercise's numbers.
+class NotStored(Exception):
+    """A number would have to be simulated."""
+
+
+@dataclass
+class CeasefireFacts(ABC):
+    """The numbers about cease-fires, which both versions of the exercise use.
 
     Parameters
     ----------
@@ -78,59 +100,27 @@ class Facts:
         Cease-fires behind each estimate. `known` must have been made with the same number.
     model_version
         The version of the model. `known` must have been made with the same version.
+    may_simulate
+        If False, an unknown number raises `NotStored`.
     """
 
-    def __init__(self, known: Known, runs: int = RUNS, model_version: int = SEMANTICS) -> None:
-        self.known, self.runs, self.model_version = known, runs, model_version
+    known: Known
+    runs: int = RUNS
+    model_version: int = SEMANTICS
+    may_simulate: bool = True
 
     def _cached(self, name: str, simulate: Callable[[], Any]) -> Any:
         if name not in self.known:
+            if not self.may_simulate:
+                raise NotStored(name)
             self.known[name] = simulate()
         return self.known[name]
-
-    def rounds(self, seed: int, firm: bool) -> list[tuple[int, Floats]]:
-        """Return each round's km2 lost so far, and the four parties' gains from the treaties."""
-        rounds = self._cached(
-            f"talks {seed} {'firm' if firm else 'flexible'}",
-            lambda: [
-                [round(lost), gains.tolist()] for lost, gains in rounds_of(seed, firm, self.model_version)
-            ],
-        )
-        return [(lost, np.array(gains)) for lost, gains in rounds]
-
-    def signable(self, seed: int, firm: bool) -> list[Treaty]:
-        """Return the treaties that both sides would accept in some round, from the best for Ukraine to the worst."""
-
-        def places() -> list[int]:
-            gains = np.array([each[:, PRINCIPALS] for _, each in self.rounds(seed, firm)])
-            found = np.flatnonzero((gains >= 0.0).all(axis=2).any(axis=0)).tolist()
-            return sorted(found, key=lambda place: -gains[0, place, 1])
-
-        return [
-            TREATIES[place]
-            for place in self._cached(f"signable {seed} {'firm' if firm else 'flexible'}", places)
-        ]
-
-    def compared(self, seed: int, firm: bool, own: Treaty) -> list[Treaty]:
-        """Return the signable treaties or, if they are too many, the player's and others spread over the range."""
-        found = self.signable(seed, firm)
-        if len(found) <= MOST_COMPARED:
-            return found
-        others = [treaty for treaty in found if treaty != own]
-        return [
-            own,
-            *(others[place] for place in np.linspace(0, len(others) - 1, MOST_COMPARED - 1, dtype=int)),
-        ]
 
     def measures(self, regime: Regime, baseline: Regime | None = None) -> dict[str, Figure]:
         """Return the `game.treaties.MEASURES` of a regime, or its paired differences from a baseline."""
 
         def simulate() -> dict[str, list[float]]:
-            found = measures(regime, self.runs, self.model_version, baseline).items()
-            return {
-                name: [round(each.value, DECIMALS), round(NORMAL_95 * each.error, DECIMALS)]
-                for name, each in found
-            }
+            return _figures(measures(regime, self.runs, self.model_version, baseline))
 
         name = f"measures {_name(regime)}" + (f" - {_name(baseline)}" if baseline else "")
         return {measure: Figure(*pair) for measure, pair in self._cached(name, simulate).items()}
@@ -140,16 +130,15 @@ class Facts:
         value, margin = self.measures(after, before)[measure]
         return Estimate.around(value, margin, self.runs if measure == "survival" else 0)
 
-    def replication(self, seed: int, ceasefire: int) -> int:
-        """Return the replication of one of a seed's cease-fires."""
-        pick = partial(crises.picked_replication, seed, ceasefire, self.model_version)
-        return int(self._cached(f"replication {seed} {ceasefire}", pick))
+    @abstractmethod
+    def replication(self, play: Play) -> int:
+        """Return the replication of a play's cease-fire."""
 
     def situation(self, play: Play) -> dict[str, Any]:
         """Return the `game.crises.situation` after a play's orders; raise `BadInput` if it has too many."""
+        replication = self.replication(play)
 
         def simulate() -> dict[str, Any]:
-            replication = self.replication(play.seed, play.ceasefire)
             game = _first_game(play.regime, play.seed, replication, self.model_version).copy()
             for number, order in enumerate(play.orders):
                 if not crises.run_to_crisis(game):
@@ -160,7 +149,8 @@ class Facts:
             crises.run_to_crisis(game)
             return crises.situation(game)
 
-        found: dict[str, Any] = self._cached(f"story {play.path}", simulate)
+        name = f"story {play.seed}/{replication}/{_name(play.regime)}/{response_digits(play.orders)}"
+        found: dict[str, Any] = self._cached(name, simulate)
         return found
 
     def finished(self, play: Play) -> Play:
@@ -170,9 +160,63 @@ class Facts:
         return play
 
 
+class Facts(CeasefireFacts):
+    """The numbers of talks in which the guarantee is a term, and of their cease-fires."""
+
+    def rounds(self, seed: int, firm: bool) -> list[tuple[int, Floats]]:
+        """Return each round's km2 lost so far, and the four parties' gains from the `DRAFTS`."""
+
+        def simulate() -> list[Any]:
+            rounds = guarantee_rounds(seed, firm, self.model_version)
+            return [[round(lost), gains.tolist()] for lost, gains in rounds]
+
+        name = f"gains {seed} {'firm' if firm else 'flexible'}"
+        return [(lost, np.array(gains)) for lost, gains in self._cached(name, simulate)]
+
+    def signable(self, seed: int, firm: bool) -> dict[Draft, list[int]]:
+        """Return the drafts to which nobody objects in some round, with those rounds (from 1)."""
+
+        def places() -> list[Any]:
+            rounds: dict[int, list[int]] = {}
+            for number, (_, gains) in enumerate(self.rounds(seed, firm), 1):
+                for place in np.flatnonzero((gains[:, PRINCIPALS] >= 0.0).all(axis=1)).tolist():
+                    if not europe_objections(DRAFTS[place], gains):
+                        rounds.setdefault(place, []).append(number)
+            return sorted(rounds.items())
+
+        name = f"zone {seed} {'firm' if firm else 'flexible'}"
+        return {DRAFTS[place]: rounds for place, rounds in self._cached(name, places)}
+
+    def failures(self, regime: Regime) -> dict[str, Figure]:
+        """Return the shares of a regime's cease-fires that end in each of the `game.treaties.FAILURES`."""
+        found = self._cached(
+            f"failures {_name(regime)}", lambda: _figures(failures(regime, self.runs, self.model_version))
+        )
+        return {name: Figure(*pair) for name, pair in found.items()}
+
+    def survey(self, regime: Regime) -> order_effects.Survey:
+        """Return what each order does in a regime's unpicked crises."""
+        simulate = partial(order_effects.survey, regime, self.runs, self.model_version)
+        found: order_effects.Survey = self._cached(f"survey {_name(regime)}", simulate)
+        return found
+
+    def pick(self, play: Play) -> order_effects.Pick:
+        """Return which cease-fire a play has, and why."""
+        search = partial(order_effects.pick, play.regime, play.seed, play.ceasefire, self.model_version)
+        return order_effects.Pick(
+            *self._cached(f"pick {play.seed}/{play.ceasefire}/{_name(play.regime)}", search)
+        )
+
+    def replication(self, play: Play) -> int:
+        """Return the replication of a play's cease-fire."""
+        return self.pick(play).replication
+
+    def branches(self, play: Play) -> Iterator[Play]:
+        """Yield a play, and every play to which further orders lead."""
+        yield play
+        if "crisis" in self.situation(play):
+            for order in RESPONSES:
+                yield from self.branches(play.then(order))
+
+
 _first_game: Callable[[Regime, int, int, int], Game] = lru_cache(maxsize=2)(crises.start)
-
-
-def with_doctrine(treaty: Treaty, doctrine: Doctrine) -> Regime:
-    """Return a treaty under a doctrine. Without troops, support replaces force against lesser violations."""
-    return Regime(treaty, doctrine if doctrine in treaty.doctrines else doctrine._replace(lesser="support"))

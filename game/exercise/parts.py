@@ -1,58 +1,54 @@
 """The exercise's content by path, which the terminal, the served web app and its export all show.
 
-- ``opening``: the introduction, the brief and the issues.
-- ``talks/RUSSIA/SEED``: the replies to every draft, and the hidden stakes.
-- ``cards/RUSSIA/SEED``: the role cards of a class.
-- ``doctrine/DRAFT``: the doctrines under a treaty, with their estimates.
-- ``story/SEED/CEASEFIRE/DRAFT/DOCTRINE/ORDERS``: the next crisis, or the ending.
-- ``debrief/RUSSIA/SEED/CEASEFIRE/DRAFT/DOCTRINE/ORDERS``: the debrief after an ending.
+- ``2/opening``: the introduction, the brief and the issues.
+- ``2/talks/RUSSIA/SEED``: the replies to every draft, and the hidden stakes.
+- ``2/cards/RUSSIA/SEED`` and ``2/key/RUSSIA/SEED``: the role cards of a class, and its answer key.
+- ``2/draft/DRAFT``: a draft's survival, risk and cost.
+- ``2/story/SEED/CEASEFIRE/TREATY/DOCTRINE/ORDERS``: the next crisis, or the ending.
+- ``2/debrief/RUSSIA/SEED/CEASEFIRE/TREATY/DOCTRINE/ORDERS``: the debrief after an ending.
 
-RUSSIA is ``flexible`` or ``firm``, and CEASEFIRE is 1 or 2. A draft, a doctrine and the orders have a digit from 0 to 2
-for each option; ``-`` stands for no orders. A path is read under the model version of its `Exercise`.
+RUSSIA is ``flexible`` or ``firm``, and CEASEFIRE runs from 1 to 6. The rest have a digit from 0 to 2 for each option;
+``-`` stands for no orders. A path is read under the model version of its `Exercise`. One that does not begin with
+the `VERSION` belongs to `game.exercise.earlier.parts`.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
-from typing import Any
+from collections.abc import Iterator
+from dataclasses import replace
 
 from environment.errors import BadInput
 from environment.plain_values import whole_number
 from experiments.versioning.identity import SEMANTICS
 from game.crises import MOST_CRISES
 from game.exercise import screens
-from game.exercise.cards import cards
+from game.exercise.classroom import answer_key, cards
 from game.exercise.debrief import debrief
-from game.exercise.facts import Facts, Known, Play, draft_digits
+from game.exercise.earlier import parts as earlier_parts
+from game.exercise.earlier.facts import Facts as EarlierFacts
+from game.exercise.facts import RUSSIAS, Facts, Known, NotStored, Play, responses_of
 from game.exercise.screens import Part
-from game.treaties import RESPONSES, RUNS, TREATIES, Regime, checked_doctrine
+from game.exercise.story import story
+from game.guarantees import DRAFTS, Draft
+from game.order_effects import CEASEFIRES
+from game.treaties import RESPONSES, RUNS, TREATIES
 
-RUSSIAS = {"flexible": False, "firm": True}
-CEASEFIRES = (1, 2)
+VERSION = 2
+"""The version of the exercise's rules, which new paths and links state."""
 _STAKES = r"(?P<russia>flexible|firm)/(?P<seed>[0-9]{1,20})"
-_PLAY = rf"(?P<ceasefire>[12])/(?P<draft>[012]{{4}})/(?P<doctrine>[012]{{2}})/(?P<orders>-|[012]{{1,{MOST_CRISES}}})"
+_PLAY = rf"(?P<ceasefire>[1-6])/(?P<treaty>[012]{{4}})/(?P<doctrine>00|11|12)/(?P<orders>-|[012]{{1,{MOST_CRISES}}})"
 PATHS = {
     "opening": "",
     "talks": f"/{_STAKES}",
     "cards": f"/{_STAKES}",
-    "doctrine": "/(?P<draft>[012]{4})",
+    "key": f"/{_STAKES}",
+    "draft": "/(?P<draft>[012]{5})",
     "story": f"/(?P<seed>[0-9]{{1,20}})/{_PLAY}",
     "debrief": f"/{_STAKES}/{_PLAY}",
 }
-
-
-class _Unknown(Exception):
-    """A number would have to be simulated."""
-
-
-class _StoredFacts(Facts):
-    """Facts that are never simulated."""
-
-    def _cached(self, name: str, simulate: Callable[[], Any]) -> Any:
-        if name not in self.known:
-            raise _Unknown(name)
-        return self.known[name]
+ESTIMATED = ("doctrine", "debrief", *(f"{VERSION}/{kind}" for kind in ("key", "draft", "story", "debrief")))
+"""The beginnings of the paths that need many cease-fires."""
 
 
 class Exercise:
@@ -78,8 +74,8 @@ class Exercise:
     def is_stored(self, path: str) -> bool:
         """Return whether a path can be answered, or refused, without simulating."""
         try:
-            _part(_StoredFacts(self.facts.known, self.facts.runs, self.facts.model_version), path)
-        except _Unknown:
+            _part(replace(self.facts, may_simulate=False), path)
+        except NotStored:
             return False
         except BadInput:
             pass
@@ -87,52 +83,41 @@ class Exercise:
 
     def is_slow(self, path: str) -> bool:
         """Return whether a path needs estimates that have yet to be simulated."""
-        return path.startswith(("doctrine", "debrief")) and not self.is_stored(path)
+        return path.startswith(ESTIMATED) and not self.is_stored(path)
 
-    def paths(self, seed: int) -> Iterator[str]:
-        """Yield every path that a play with a seed can reach, apart from ``opening``. Some are repeated."""
-        for russia, firm in RUSSIAS.items():
-            yield from (f"talks/{russia}/{seed}", f"cards/{russia}/{seed}")
-            for treaty in self.facts.signable(seed, firm):
-                yield f"doctrine/{draft_digits(treaty)}"
-                for doctrine in treaty.doctrines:
-                    for number in CEASEFIRES:
-                        yield from self._branches(Play(seed, number, Regime(treaty, doctrine)), russia)
-
-    def _branches(self, play: Play, russia: str) -> Iterator[str]:
-        yield f"story/{play.path}"
-        if "ending" in self.facts.situation(play):
-            yield f"debrief/{russia}/{play.path}"
-        else:
-            for order in RESPONSES:
-                yield from self._branches(play.then(order), russia)
+    def paths(self, seed: int, russia: str) -> Iterator[str]:
+        """Yield every path that depends on a seed and that a play or a class can reach."""
+        yield from (f"{VERSION}/{kind}/{russia}/{seed}" for kind in ("talks", "cards"))
+        for draft in self.facts.signable(seed, RUSSIAS[russia]):
+            for number in CEASEFIRES:
+                for play in self.facts.branches(Play(seed, number, draft.regime)):
+                    yield f"{VERSION}/story/{play.path}"
+                    if "ending" in self.facts.situation(play):
+                        yield f"{VERSION}/debrief/{russia}/{play.path}"
+        yield f"{VERSION}/key/{russia}/{seed}"
 
 
 def _part(facts: Facts, path: str) -> Part:
-    kind = path.partition("/")[0]
-    if not (match := kind in PATHS and re.fullmatch(kind + PATHS[kind], path)):
-        raise BadInput("path", path, "a part of the exercise, such as talks/flexible/1")
+    if not path.startswith(f"{VERSION}/"):
+        return earlier_parts.part(EarlierFacts(**vars(facts)), path)
+    kind = path.split("/")[1]
+    if not (match := kind in PATHS and re.fullmatch(f"{VERSION}/{kind}{PATHS[kind]}", path)):
+        raise BadInput("path", path, f"a part of the exercise, such as {VERSION}/talks/flexible/1")
     given = match.groupdict()
     seed, firm = whole_number("seed", int(given.get("seed", 0)), 64), RUSSIAS[given.get("russia", "flexible")]
     if kind == "opening":
         return screens.opening()
-    if kind in ("talks", "cards"):
-        return (screens.talks if kind == "talks" else cards)(facts, seed, firm)
-    treaty = TREATIES[int(given["draft"], len(RESPONSES))]
-    if kind == "doctrine":
-        return screens.doctrine(facts, treaty)
-    if treaty not in facts.signable(seed, firm) and (
-        kind == "debrief" or treaty not in facts.signable(seed, True)
-    ):
-        raise BadInput("draft", treaty.words, "a draft that both sides accept")
-    doctrine = checked_doctrine(treaty, *_responses(given["doctrine"]))
-    play = Play(seed, int(given["ceasefire"]), Regime(treaty, doctrine), _responses(given["orders"]))
+    if kind == "draft":
+        return screens.outlook(facts, DRAFTS[int(given["draft"], len(RESPONSES))])
+    if kind in ("talks", "cards", "key"):
+        return {"talks": screens.talks, "cards": cards, "key": answer_key}[kind](facts, seed, firm)
+    draft = Draft(TREATIES[int(given["treaty"], len(RESPONSES))], responses_of(given["doctrine"])[-1])
+    russias = RUSSIAS.values() if kind == "story" else [firm]
+    if not any(draft in facts.signable(seed, each) for each in russias):
+        raise BadInput("draft", draft.words, "a draft that Russia, Ukraine and Europe accept")
+    play = Play(seed, int(given["ceasefire"]), draft.regime, responses_of(given["orders"]))
     if kind == "story":
-        return screens.story(facts, play)
+        return story(facts, play)
     if "ending" not in facts.situation(play):
         raise BadInput("orders", given["orders"], "an order for every crisis of the cease-fire")
-    return debrief(facts, play, firm)
-
-
-def _responses(digits: str) -> tuple[str, ...]:
-    return tuple(RESPONSES[int(digit)] for digit in digits.strip("-"))
+    return debrief(facts, draft, play, firm)

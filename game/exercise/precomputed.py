@@ -8,10 +8,7 @@ from __future__ import annotations
 
 import json
 import sys
-from collections import Counter
 from collections.abc import Iterator
-from itertools import count as counting
-from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -19,17 +16,17 @@ from experiments.running.progress import bar
 from experiments.storage.journal import journal, write_whole
 from experiments.versioning.identity import SEMANTICS
 from experiments.versioning.outdated import Key, current_key, describe
-from game.crises import MOST_CRISES, TRIED
-from game.exercise.facts import Facts
-from game.exercise.parts import CEASEFIRES, RUSSIAS, Exercise
+from game.crises import LEARNING_DAYS, MOST_CRISES
+from game.exercise import seeds
+from game.exercise.facts import RUSSIAS, draft_digits
+from game.exercise.parts import VERSION, Exercise
+from game.guarantees import DRAFTS, GUARANTEES, Draft, guarantee_values, values_file
+from game.order_effects import CEASEFIRES, DECISIVE_IF_ODD, SEARCHED
 from game.talks_game import ROUNDS, WEEKS_APART
-from game.treaties import MEASURES, RUNS, Treaty, setting_of
+from game.treaties import MEASURES, RUNS, TREATIES, setting_of
 
 FILE = Path(__file__).with_name("precomputed.json")
-STAKES = 6
-FEWEST_SIGNABLE, MOST_SIGNABLE = 3, 6
-MOST_SHARED = 3
-"""The largest number of the stored stakes under which any one draft may be signable."""
+STAKES = len(seeds.ALLOWS_FORCE)
 
 
 def _read(path: Path) -> dict[str, Any]:
@@ -40,6 +37,11 @@ def _read(path: Path) -> dict[str, Any]:
 def stakes(path: Path = FILE) -> list[int]:
     """Return the seeds of the stored stakes."""
     return list(_read(path).get("stakes", ()))
+
+
+def firm_seed(path: Path = FILE) -> int:
+    """Return the stored seed under which a firm Russia can sign."""
+    return int(_read(path).get("firm_seed") or seeds.firm_seed())
 
 
 def stored_facts(path: Path = FILE, model_version: int = SEMANTICS) -> dict[str, Any]:
@@ -56,47 +58,41 @@ def why_outdated(path: Path = FILE) -> str:
 
 
 def _key(runs: int, count: int) -> Key:
-    design = [
+    choice = [
         count,
-        FEWEST_SIGNABLE,
-        MOST_SIGNABLE,
-        MOST_SHARED,
-        ROUNDS,
-        WEEKS_APART,
-        MOST_CRISES,
-        CEASEFIRES,
+        seeds.ALLOWS_FORCE,
+        seeds.FEWEST_SIGNABLE,
+        seeds.MOST_SIGNABLE,
+        seeds.MOST_IF_FIRM,
+        seeds.MOST_SHARED,
     ]
+    rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, CEASEFIRES, DECISIVE_IF_ODD, SEARCHED]
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
-    ceasefires = [describe(regime.scenario(SEMANTICS)) for regime in TRIED]
-    return current_key([design, MEASURES, talks, ceasefires], runs)
+    values = values_file(SEMANTICS).is_file() and guarantee_values(SEMANTICS).round(6).tolist()
+    ceasefires = [describe(Draft(TREATIES[0], each).regime.scenario(SEMANTICS)) for each in GUARANTEES]
+    return current_key([choice, rules, MEASURES, talks, values, ceasefires], runs)
 
 
-def suitable_seeds() -> Iterator[int]:
-    """Yield the seeds, from 1, under whose stakes a few drafts are signable, and no draft that earlier ones overuse.
-
-    One of the drafts must have Western troops, so that the sides have something to trade and every doctrine is open.
-    """
-    uses = Counter[Treaty]()
-    for seed in counting(1):
-        facts = Facts({})
-        signable = {treaty for firm in RUSSIAS.values() for treaty in facts.signable(seed, firm)}
-        is_varied = all(uses[treaty] < MOST_SHARED for treaty in signable)
-        has_troops = any(treaty.deployment != "none" for treaty in facts.signable(seed, False))
-        if FEWEST_SIGNABLE <= len(signable) <= MOST_SIGNABLE and has_troops and is_varied:
-            uses.update(signable)
-            yield seed
+def _paths(exercise: Exercise, flexible: list[int], firm: int) -> Iterator[str]:
+    """Yield every path of the precomputed games. A seed that a firm Russia cannot sign still has its replies."""
+    yield from (f"{VERSION}/draft/{draft_digits(draft)}" for draft in DRAFTS)
+    for seed in flexible:
+        for russia in RUSSIAS:
+            yield from exercise.paths(seed, russia)
+    yield from exercise.paths(firm, "firm")
 
 
 def renew(path: Path = FILE, runs: int = RUNS, count: int = STAKES) -> None:
     """Simulate everything that a play with one of `count` stakes can show, and replace the file."""
-    seeds = [*islice(suitable_seeds(), count)]
-    with journal(f"exercise-{runs}-{count}") as facts, bar(count, "simulating the exercise", "seed") as shown:
+    flexible, firm = seeds.flexible_seeds(count), seeds.firm_seed()
+    with journal(f"exercise-{runs}-{count}") as facts:
         exercise = Exercise(facts, runs)
-        for seed in seeds:
-            for each in exercise.paths(seed):
+        with bar(len(DRAFTS) + len(RUSSIAS) * count + 1, "simulating the exercise", "step") as shown:
+            for each in _paths(exercise, flexible, firm):
                 exercise.part(each)
-            shown.update()
-        head = json.dumps({"key": _key(runs, count)._asdict(), "stakes": seeds})[:-1]
+                if each.split("/")[1] in ("draft", "key"):  # a seed's key is its last part
+                    shown.update()
+        head = json.dumps({"key": _key(runs, count)._asdict(), "stakes": flexible, "firm_seed": firm})[:-1]
         entries = ",\n".join(f"{json.dumps(name)}:{_compact(facts[name])}" for name in sorted(facts))
         write_whole(path, f'{head}, "facts": {{\n{entries}\n}}}}\n')
 
@@ -126,7 +122,7 @@ def exported(path: Path = FILE) -> dict[str, Any]:
             values.append(value)
         return places[text]
 
-    paths = dict.fromkeys(["opening", *(each for seed in stored["stakes"] for each in exercise.paths(seed))])
+    paths = _paths(exercise, stored["stakes"], stored["firm_seed"])
     parts = {each: shared(exercise.part(each)) for each in paths}
     return {"stakes": stored["stakes"], "parts": parts, "values": values}
 

@@ -1,12 +1,12 @@
 // Start the exercise's page, and show the view that the URL fragment names: a play, or one of the teacher's pages.
 
 import { $, all, optional, waiting } from "./dom.js";
-import { showCards, showResults } from "./exercise_class.js";
+import { showCards, showKey, showResults } from "./exercise_class.js";
 import { STAKES, load, opening, read, write } from "./exercise_play.js";
 import { ACTS, failure, versionNote } from "./exercise_screens.js";
 import { theme } from "./theme.js";
 
-const TEACHING = ["class", "cards", "results"];
+const TEACHING = ["class", "background", "cards", "key", "results"];
 const root = document.documentElement;
 let turn = 0;
 
@@ -37,6 +37,7 @@ async function show(address) {
   await waiting($("#status"), async () => {
     if (view === "play") [act, elements] = await screen(address);
     if (view === "cards") await showCards();
+    if (view === "key") await showKey();
     if (view === "results") await showResults($("#links").value);
   });
   if (own !== turn) return;

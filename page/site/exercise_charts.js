@@ -5,6 +5,7 @@ import { capital, termsOf } from "./exercise_play.js";
 
 export const text = (words, className = "") => (words ? make("p", { className }, words) : "");
 export const note = (words) => text(words, "note");
+export const list = (items, className = "") => make("ul", { className }, ...items.map((item) => make("li", {}, item)));
 export const box = (className, ...inside) => make("div", { className }, ...inside);
 
 /** Return a table whose rows become labelled blocks on a phone. */
@@ -20,6 +21,15 @@ export function bar(share, colour = "") {
     shape("rect", { width: `${100 * Math.max(0, Math.min(1, share || 0))}%`, height: 8, class: "f" }));
 }
 
+/** Return the table of a debrief's section, with a bar under each estimate. */
+export function comparison({ heads, rows }) {
+  const most = (k) => (k ? Math.max(...rows.map((each) => each.cells[k].value)) : 1);
+  const made = stacked(heads, rows.map(({ label, mine, cells }) => [`${capital(label)}${mine ? " (yours)" : ""}`,
+    ...cells.map((cell, k) => box("", cell.text, "value" in cell ? bar(cell.value / most(k), k ? "q" : "pa") : ""))]));
+  rows.forEach(({ mine }, k) => made.tBodies[0].rows[k].classList.toggle("mine", mine));
+  return made;
+}
+
 export const gauge = ({ value, share, label }) => box("gauge", make("strong", {}, value), bar(share), make("span", {}, label));
 
 export function timeline({ day, days, attacks }) {
@@ -32,10 +42,10 @@ export function timeline({ day, days, attacks }) {
       .map(([words, at, anchor, colour]) => shape("text", { x: at, y: 44, "text-anchor": anchor, class: `s ${colour}` }, words)));
 }
 
-export function squares(share) {
+export function hundredDots(share) {
   const count = Math.round(100 * share);
-  return shape("svg", { class: "fig squares", viewBox: "0 0 600 150", role: "img", "aria-label": `${count} of 100 squares are filled` },
-    ...Array.from({ length: 100 }, (_, k) => shape("rect", { x: 30 * Math.floor(k / 5) + 1, y: 30 * (k % 5) + 1, width: 25, height: 25, class: k < count ? "pa f" : "q o pale" })));
+  return shape("svg", { class: "fig hundred-dots", viewBox: "0 0 600 150", role: "img", "aria-label": `${count} of 100 dots are filled` },
+    ...Array.from({ length: 100 }, (_, k) => shape("circle", { cx: 30 * Math.floor(k / 5) + 13, cy: 30 * (k % 5) + 15, r: 11, class: k < count ? "pa f" : "q o pale" })));
 }
 
 /** Return round ticks that enclose some values, and a function from a value to its share of the axis. */

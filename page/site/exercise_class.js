@@ -1,48 +1,51 @@
-// The teacher's pages: role cards, and the results of pasted links.
+// The teacher's pages: role cards, the answer key, and the results of pasted links.
 
 import { $, files, make } from "./dom.js";
-import { POINTS, box, gainsChart, note, scatter, stacked, text } from "./exercise_charts.js";
+import { POINTS, box, comparison, gainsChart, list, note, scatter, stacked, text } from "./exercise_charts.js";
 import { findLinks } from "./exercise_links.js";
-import { MODEL, capital, linkTo, load, opening, part, promiseOf, read, termsOf } from "./exercise_play.js";
+import { FIRM_SEED, MODEL, STAKES, VERSION, capital, ceasefireOf, linkTo, load, part, read, termsOf } from "./exercise_play.js";
 
 const MOST_LINKS = 60;
 /** Whether students cannot simply open this address: it is local, or a server's, which needs its token. */
 const isLocal = !files || !location.protocol.startsWith("http") || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
 
-function gainsTable({ rows }) {
-  const [, , army, sanctions] = opening.issues;
-  const head = (words, scope, colSpan = 1) => make("th", { scope, colSpan }, capital(words));
-  return make("div", { className: "table", tabIndex: 0 }, make("table", {},
-    make("thead", {}, make("tr", {}, make("td", { rowSpan: 2 }), ...army.options.map((each) => head(each.short, "col", sanctions.options.length))),
-      make("tr", {}, ...army.options.flatMap(() => sanctions.options.map((each) => head(each.short, "col"))))),
-    make("tbody", {}, ...rows.map(([label, ...cells]) => make("tr", {}, head(label, "row"),
-      ...cells.map((cell) => make("td", { className: /^[+0]/.test(cell) ? "gain" : "" }, cell)))))));
-}
-
-function roleCard(card, rules, play) {
-  return make("article", { className: "card" }, make("h2", {}, `Table ${play.table}: ${card.party}`), text(`${card.role} ${rules.join(" ")}`),
-    card.red_lines.length ? make("p", {}, make("b", {}, "Your public red lines: "), card.red_lines.join(" ")) : "",
-    text(card.text.join(" ")), gainsTable(card),
-    note(`Shaded drafts are better for you than more war. ${card.note} ${isLocal ? `Under “Choose the hidden stakes”, enter seed ${play.seed} and table ${play.table}.` : `Your table plays at ${linkTo(play)}`}`));
+function roleCard(card, { rules, heads, note: caveat }, play) {
+  const where = isLocal ? `Under “Choose the hidden stakes”, enter seed ${play.seed} and table ${play.table}.` : `Your table plays at ${linkTo(play)}`;
+  return make("article", { className: "card" }, make("h2", {}, `Table ${play.table}: ${card.party}`), text(rules),
+    ...card.passages.flatMap((each) => [make("h3", {}, each.title), list(each.text)]),
+    make("h3", {}, "How you rank the options"), stacked(heads, card.ranking), note(caveat), text(where, "caveat"));
 }
 
 export async function showCards() {
   const plays = Array.from({ length: $("#tables").value }, (_, k) => ({ seed: $(k % 2 ? "#even" : "#odd").value, table: String(k + 1) }));
   const made = [];
   for (const play of plays) {
-    const { cards, rules } = await part(`cards/flexible/${play.seed}`);
-    made.push(...cards.map((card) => roleCard(card, rules, play)));
+    const sheet = await part(`${VERSION}/cards/flexible/${play.seed}`);
+    made.push(...sheet.cards.map((card) => roleCard(card, sheet, play)));
   }
   $("#local").hidden = !isLocal;
   $("#table-links").replaceChildren(...plays.map((play) => make("li", {}, `Table ${play.table}: `, make("a", { href: linkTo(play) }, linkTo(play)))));
   $("#role-cards").replaceChildren(...made);
 }
 
+export async function showKey() {
+  const tables = [...$("#tables").options].map((option) => option.value);
+  const made = [];
+  for (const [seed, russia] of [...STAKES.map((each) => [each, "flexible"]), [FIRM_SEED, "firm"]]) {
+    const { text: consent, drafts, decisive } = await part(`${VERSION}/key/${russia}/${seed}`);
+    const picked = new Intl.ListFormat("en-GB").format(tables.filter((table) => decisive.includes(ceasefireOf({ table }))));
+    made.push(make("section", {}, make("h2", {}, `Seed ${seed}, ${russia} Russia: ${drafts.title}`), text(consent.join(" ")),
+      text(`On this seed, tables ${picked} get a cease-fire that was picked for a decisive order.`), comparison(drafts)));
+    $("#key-method").textContent = `${drafts.note} The estimates are precomputed.`;
+  }
+  $("#seed-keys").replaceChildren(...made);
+}
+
 /** Return a game with the names before its links, or else the name of its table. */
 function named({ game, names }) {
-  const { table, doctrine } = game.play;
+  const { table } = game.play;
   const name = [...names].join(" / ") || (/^\d+$/.test(table) ? `Table ${table}` : table);
-  return { ...game, name, estimates: game.treaty?.doctrines[doctrine] };
+  return { ...game, name };
 }
 
 /** Return the `games` of pasted text, each once however often it was sent, and `messages` on what was left out. */
@@ -81,25 +84,28 @@ function fate({ ending, day }) {
 }
 
 /** Return what fixes a play's hidden stakes, apart from its Russia. */
-const seedOf = ({ seed, model }) => (model === MODEL ? `Seed ${seed}` : `Seed ${seed} of model version ${model}`);
+function seedOf({ seed, model, v }) {
+  if (model !== MODEL) return `Seed ${seed} of model version ${model}`;
+  return v === VERSION ? `Seed ${seed}` : `Seed ${seed} under earlier rules`;
+}
 
 function summary(game) {
   const { play, last, story, estimates, replies, label, name } = game;
   const who = box("", make("b", {}, name === `Table ${label}` ? name : `${label}. ${name}`), make("small", {}, `${seedOf(play)}${play.russia === "firm" ? ", firm Russia" : ""}`));
-  const terms = game.treaty ? `${capital(termsOf(last.draft))} (round ${replies.length})` : play.at === "debrief" ? "No deal" : "Still negotiating";
+  const terms = game.isSigned ? `${capital(termsOf(last.draft.slice(0, 4)))} (round ${replies.length})` : play.at === "debrief" ? "No deal" : "Still negotiating";
   if (!story) return [who, terms, ...Array(6).fill("–")];
-  return [who, terms, capital(promiseOf(game)), box("", estimates.survival.text, make("small", {}, play.guess && `Guessed ${play.guess}%`)),
+  return [who, terms, capital(estimates.words), box("", estimates.survival.text, make("small", {}, play.guess && `Guessed ${play.guess}%`)),
     estimates.war_risk.text, estimates.cost.text, conduct(play), fate(story)];
 }
 
 function outlook(games) {
   const ranked = games.map((each) => Math.round(100 * each.estimates.survival.value)).sort((a, b) => a - b);
-  const { labels, note: method } = games[0].treaty;
+  const { labels, note: method } = games[0].estimates;
   const isMixed = new Set(games.map(({ play }) => play.model)).size > 1;
   const caveat = isMixed ? text("These games were played with different versions of the model, so their estimates are not comparable.", "caveat") : "";
   const dots = games.map(({ label, name, estimates: { survival, war_risk: risk } }) => (
     { x: 100 * risk.value, y: 100 * survival.value, margins: [100 * risk.margin, 100 * survival.margin], label, title: name, style: "pa f" }));
-  return make("section", {}, make("h2", {}, `These treaties and doctrines give ${[...new Set([ranked[0], ranked.at(-1)])].join("% to ")}% survival`), caveat,
+  return make("section", {}, make("h2", {}, `These treaties give ${[...new Set([ranked[0], ranked.at(-1)])].join("% to ")}% survival`), caveat,
     scatter(dots, { across: labels.war_risk, up: labels.survival, unit: "%", include: [0, 100], description: "Each table’s survival and risk. The table below has the numbers." }),
     note(`Lines show the margins. ${method}`));
 }
@@ -109,7 +115,7 @@ function concessions(games) {
   return make("section", {}, make("h2", {}, "Who conceded?"), box("two", ...[...new Set(games.map(stakesOf))].map((title) => {
     const same = games.filter((each) => stakesOf(each) === title);
     return box("", make("h3", {}, title), gainsChart(same[0].talks, same[0].talks.zone.drafts, same.map(({ last, label }) => ({ ...last, label }))));
-  })), note(`Each dot is a draft that both sides would have signed, and rings are the tables’ treaties. A dot above and to the right of a ring was better for both. ${POINTS}`));
+  })), note(`Each dot is a draft that could have been signed, and rings are the tables’ treaties. A dot above and to the right of a ring was better for both. ${POINTS}`));
 }
 
 export async function showResults(pasted) {
@@ -117,10 +123,11 @@ export async function showResults(pasted) {
   const areNumbered = new Set(games.map(({ play }) => play.table).filter((table) => /^\d{1,2}$/.test(table))).size === games.length;
   games.forEach((game, k) => { game.label = areNumbered ? game.play.table : String(k + 1); });
   games.sort((a, b) => a.label - b.label);
-  const [signed, guaranteed] = [games.filter((each) => each.treaty), games.filter((each) => each.story)];
-  const heads = ["Table", "Treaty", "Doctrine", "Lasts three years", "Risk of direct war", "Cost per year", "Orders in crises", "Ending"];
+  const [signed, guaranteed] = [games.filter((each) => each.isSigned), games.filter((each) => each.story)];
+  const heads = ["Table", "Treaty", "Promise", "Lasts three years", "Risk of direct war", "Cost per year", "Orders in crises", "Ending"];
   $("#unread").replaceChildren(...messages.map((message) => make("li", {}, message)));
   $("#plotted").replaceChildren(guaranteed.length ? outlook(guaranteed) : "",
-    games.length ? make("section", {}, make("h2", {}, "Who kept their word, and who was lucky?"), stacked(heads, games.map(summary))) : "",
+    games.length ? make("section", {}, make("h2", {}, "Who kept their word, and who was lucky?"), stacked(heads, games.map(summary)),
+      note("The tables’ cease-fires were picked for their crises, so their endings are not a fair sample. Judge a policy by its odds.")) : "",
     signed.length ? concessions(signed) : "");
 }

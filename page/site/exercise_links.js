@@ -8,7 +8,7 @@ const WHOLE_LINK = new RegExp(`://(?:(?!://)\\S)*?${LAST_FIELD}`, "gi");
 /** A link scanner puts the link into its own address, with "#" encoded once or more often. */
 const ENCODED_FRAGMENT = /%(?:25)*23[a-z]+%(?:25)*3D[^\s&<>"]*/gi;
 /** Some scanners write "*" for "#". */
-const FRAGMENT = /(?:#|\*(?=model=|seed=))([a-z]+=[^\s#<>"|,;()[\]]*)/g;
+const FRAGMENT = /(?:#|\*(?=model=|seed=|v=))([a-z]+=[^\s#<>"|,;()[\]]*)/g;
 const ADDRESS_BEFORE_FRAGMENT = /(?:(?:https?|file):\S*|[^\s,;:"<([]*)$/i;
 
 /** Return the lines of a text with their numbers. Lines are joined where a mail program has wrapped a link. */

@@ -1,17 +1,16 @@
 // The screens of a play. Each takes the result of `load` and a function that goes to another play, and returns elements.
 
 import { $, link, make } from "./dom.js";
-import { POINTS, bar, box, gainsChart, gauge, note, squares, stacked, text, timeline } from "./exercise_charts.js";
-import { MODEL, STAKES, capital, linkTo, opening, part, promiseOf, termsOf } from "./exercise_play.js";
+import { POINTS, box, comparison, gainsChart, gauge, hundredDots, list, note, text, timeline } from "./exercise_charts.js";
+import { CEASEFIRES, FIRM_SEED, MODEL, STAKES, capital, ceasefireOf, isPrecomputed, linkTo, opening, partOf, termsOf } from "./exercise_play.js";
 
-const COLOURS = { Russia: "ru", Ukraine: "ua" };
+const COLOURS = { Russia: "ru", Ukraine: "ua", Europe: "pa" };
 export const heading = (step, title) => box("", text(step, "step"), make("h1", { tabIndex: -1 }, title));
 const button = (words, onclick, className = "") => make("button", { className, onclick }, words);
 const row = (...inside) => make("p", { className: "row actions" }, ...inside);
-const list = (items, className = "") => make("ul", { className }, ...items.map((item) => make("li", {}, item)));
 const side = (name, title, ...inside) => box(`side ${COLOURS[name]}`, make("h2", {}, title), ...inside);
 const verdicts = (reply) => box("sides", ...reply.sides.map((each) => side(each.side, each.title, text(each.text))));
-const source = (play) => (play.model === MODEL && STAKES.includes(play.seed) ? "The estimates are precomputed." : "");
+const source = (play) => (isPrecomputed(play) ? "The estimates are precomputed." : "");
 
 /** Return a group of radio buttons, whose values are the positions of its options. */
 function choice({ key, name, hint, options }, chosen, ...remarks) {
@@ -26,17 +25,26 @@ function choice({ key, name, hint, options }, chosen, ...remarks) {
 const digits = (groups) => groups.map((group) => $(":checked", group)?.value ?? "").join("");
 
 function rounds(replies) {
-  return list(replies.map(({ draft, sides }, k) => `Round ${k + 1}: ${termsOf(draft)}. ${sides.map((each) => each.title).join(". ")}.`), "note rounds");
+  return list(replies.map(({ draft, sides, outlook: odds }, k) => {
+    const told = `Round ${k + 1}: ${termsOf(draft)}. ${sides.map((each) => each.title).join(". ")}.`;
+    return odds ? `${told} Survival ${odds.survival.text}; risk of direct war ${odds.war_risk.text}.` : told;
+  }), "note rounds");
 }
 
-function brief({ play }, go) {
-  const { title, sides, text: rules, assumptions } = opening.brief;
+function outlook(estimates) {
+  const numbers = ["survival", "war_risk", "cost"].map((name) => box("", make("strong", {}, estimates[name].text), make("small", {}, estimates.labels[name])));
+  return box("outlook", make("h2", {}, estimates.title), hundredDots(estimates.survival.value), box("numbers", ...numbers));
+}
+
+function brief({ play, talks, opening: { brief: briefing } }, go) {
+  const { title, sides, text: rules, guarantee, assumptions } = briefing;
   return [heading("You are the mediator", title), box("sides", ...sides.map((each) => side(each.side, each.side, list(each.red_lines)))),
-    text(rules), text(assumptions[play.russia], "caveat"), row(button("Write the first draft", () => go({ ...play, at: "draft" }), "main"))];
+    text(opening.goal, "goal"), text(rules), text(guarantee), text(`${assumptions[play.russia]} ${talks.warning}`, "caveat"),
+    row(button("Write the first draft", () => go({ ...play, at: "draft" }), "main"))];
 }
 
-function draft({ play, talks, replies, last }, go) {
-  const groups = opening.issues.map((issue, k) => choice(issue, last?.draft[k], ...(last?.sides ?? []).filter((each) => each.issue === issue.key)
+function draft({ play, talks, replies, last, opening: { issues } }, go) {
+  const groups = issues.map((issue, k) => choice(issue, last?.draft[k], ...(last?.sides ?? []).filter((each) => each.issue === issue.key)
     .map((each) => make("small", { className: `objection ${COLOURS[each.side]}` }, `${each.side} objected to “${issue.options[last.draft[k]].label}”`))));
   const propose = button("Propose this draft", () => go({ ...play, drafts: [...replies.map((each) => each.draft), digits(groups)].join("."), at: "reply" }), "main");
   const missing = make("small", {}, "Choose a term on each issue.");
@@ -50,16 +58,19 @@ function draft({ play, talks, replies, last }, go) {
 function reply({ play, talks, replies, last }, go) {
   const round = talks.rounds[replies.length - 1];
   const isLast = replies.length === opening.rounds;
-  const steps = [last.agreed && ["Sign this treaty", "doctrine"], !isLast && [last.agreed ? "Keep negotiating" : "Revise the draft", "draft"],
-    (isLast || !last.agreed) && [isLast && !last.agreed ? "See what was possible" : "End the talks without a deal", "debrief"]].filter(Boolean);
-  return [heading(round.title, last.title), text(`Your draft: ${termsOf(last.draft)}.`), verdicts(last),
+  const signing = last.outlook ? { doctrine: last.outlook.doctrine, at: "story" } : { at: "doctrine" };
+  const steps = [last.agreed && ["Sign this treaty", signing], !isLast && [last.agreed ? "Keep negotiating" : "Revise the draft", { at: "draft" }],
+    (isLast || !last.agreed) && [isLast && !last.agreed ? "See what was possible" : "End the talks without a deal", { at: "debrief" }]].filter(Boolean);
+  return [heading(round.title, last.title), text(`Your draft: ${termsOf(last.draft)}.`), verdicts(last), last.outlook ? outlook(last.outlook) : "",
     text(round.delay || (last.agreed ? "This was the last round." : "This was the last round. The war goes on.")),
-    row(...steps.map(([words, at], k) => button(words, () => go({ ...play, at }), k ? "" : "main"))), rounds(replies.slice(0, -1))];
+    row(...steps.map(([words, next], k) => button(words, () => go({ ...play, ...next }), k ? "" : "main"))), rounds(replies.slice(0, -1)),
+    note(last.outlook && `${last.outlook.note} ${source(play)}`)];
 }
 
+/** Only a play of version 1 has this screen. */
 function doctrine({ play, treaty }, go) {
   const groups = treaty.questions.map((question, k) => choice(question, play.doctrine[k]));
-  const announce = button("Announce this doctrine", () => go({ ...play, doctrine: digits(groups), orders: "", at: "guess" }), "main");
+  const announce = button("Announce this doctrine", () => go({ ...play, doctrine: digits(groups), orders: "", at: "story" }), "main");
   const gauges = make("div", { className: "gauges", ariaLive: "polite" });
   function onchange() {
     const chosen = treaty.doctrines[digits(groups)];
@@ -72,41 +83,28 @@ function doctrine({ play, treaty }, go) {
     row(announce), note(`A full bar is the highest value of any doctrine. ${treaty.note} ${source(play)}`)];
 }
 
-function guess(game, go) {
-  const [picture, count] = [box(""), make("strong")];
-  const oninput = () => { count.textContent = slider.value; picture.replaceChildren(squares(slider.value / 100)); };
-  const slider = make("input", { type: "range", min: 0, max: 100, value: game.play.guess || 50, oninput });
-  oninput();
-  return [heading("Before it begins", opening.guess.title), text(`Your treaty: ${game.treaty.terms}. Your doctrine: ${promiseOf(game)}.`), picture,
-    box("estimate", make("label", {}, "Your estimate", slider), count), text(opening.guess.note),
-    row(button("Start the cease-fire", () => go({ ...game.play, guess: slider.value, at: "story" }), "main"))];
-}
+const belief = ({ title, gauges, note: why }) => box("belief", make("b", {}, title), box("gauges", ...gauges.map(gauge)), note(why));
+const effect = ({ label, value, change }) => make("span", { className: "effect" }, `${label}: `, make("b", {}, value), " ", make("small", {}, change));
 
 function story({ play, story: now }, go) {
   const { crisis, ending } = now;
-  const head = [timeline(now), text(now.aftermath, "caveat"), heading((crisis ?? ending).step, (crisis ?? ending).title)];
+  const head = [timeline(now), text(now.aftermath || `The treaty is signed. ${opening.signed}`, "caveat"), now.belief ? belief(now.belief) : "",
+    heading((crisis ?? ending).step, (crisis ?? ending).title)];
   if (ending) return [...head, text(ending.text), row(button("Read the debrief", () => go({ ...play, at: "debrief" }), "main"))];
-  return [...head, ...crisis.text.map((each) => text(each)), box("gauges", ...crisis.gauges.map(gauge)),
+  return [...head, ...crisis.text.map((each) => text(each)), crisis.gauges.length ? box("gauges", ...crisis.gauges.map(gauge)) : "",
     box("orders", ...crisis.options.map((option, k) => make("button", { onclick: () => go({ ...play, orders: play.orders + k }) },
-      make("strong", {}, option.label), " ", make("span", {}, option.text, option.promised ? make("b", {}, ", as promised") : "")))), note(crisis.note)];
+      make("strong", {}, option.label), " ", make("span", {}, option.text, option.promised ? make("b", {}, ", as promised") : ""),
+      ...(option.effects ?? []).map(effect)))), note(`${crisis.note} ${source(play)}`)];
 }
 
 const section = (step, title, ...inside) => make("section", {}, text(step, "step"), make("h2", {}, title), ...inside);
-
-function comparison({ heads, rows }) {
-  const most = (k) => (k ? Math.max(...rows.map((each) => each.cells[k].value)) : 1);
-  const made = stacked(heads, rows.map(({ label, mine, cells }) => [`${capital(label)}${mine ? " (yours)" : ""}`,
-    ...cells.map((cell, k) => box("", cell.text, "value" in cell ? bar(cell.value / most(k), k ? "q" : "pa") : ""))]));
-  rows.forEach(({ mine }, k) => made.tBodies[0].rows[k].classList.toggle("mine", mine));
-  return made;
-}
 
 function stakes({ play, talks, replies, story: lived }) {
   const { title, text: about, notes, drafts } = talks.zone;
   return section("The hidden stakes", title, text(`${about} ${talks.rounds[replies.length - 1].lost_text}`),
     gainsChart(talks, Object.keys(talks.rounds[0].replies), replies.map((each, k) => ({ ...each, label: String(k + 1) })), "Both would sign"),
-    note(["Each dot is a draft, and yours are numbered by round.", POINTS, ...notes, play.russia === "firm" ? "Such drafts are not plotted." : ""].join(" ")), rounds(replies),
-    lived || !drafts.length ? "" : make("details", {}, make("summary", {}, "The drafts that both would have signed"), list(drafts.map((each) => capital(termsOf(each))))));
+    note(["Each dot is a draft, and yours are numbered by round.", play.v === "1" ? "" : "Europe blocks any grey ones in the shaded area.", POINTS, ...notes, play.russia === "firm" ? "Such drafts are not plotted." : ""].join(" ")), rounds(replies),
+    lived || !drafts.length ? "" : make("details", {}, make("summary", {}, "The drafts that could have been signed"), list(drafts.map((each) => capital(termsOf(each))))));
 }
 
 function sharing(play) {
@@ -125,18 +123,15 @@ function sharing(play) {
 }
 
 function again(play, go) {
-  const { model, seed, russia, table } = play;
-  const other = russia === "firm" ? "flexible" : "firm";
+  const { v, model, seed, russia, table } = play;
   const plays = {
-    [other]: { model, seed, table, russia: other },
     stakes: { seed: STAKES[(STAKES.indexOf(seed) + 1) % STAKES.length], table },
-    talks: { model, seed, russia, table, at: "draft" },
-    ...(play.doctrine && {
-      doctrine: { ...play, doctrine: "", guess: "", orders: "", at: "doctrine" },
-      ceasefire: { ...play, ceasefire: play.ceasefire === "1" ? "2" : "1", orders: "", at: "story" },
-    }),
+    talks: { v, model, seed, russia, table, at: "draft" },
   };
-  return box("unprinted", section("", "Play again", row(...Object.entries(plays).map(([key, next]) => button(opening.again[key], () => go(next))))));
+  if (play.doctrine) plays.ceasefire = { ...play, ceasefire: String(ceasefireOf(play) % (v === "1" ? 2 : CEASEFIRES) + 1), orders: "", at: "story" };
+  if (play.doctrine && v === "1") plays.doctrine = { ...play, doctrine: "", guess: "", orders: "", at: "doctrine" };
+  if (russia !== "firm") plays.firm = { seed: FIRM_SEED, table, russia: "firm" };
+  return box("unprinted", section("", "Play again", row(...Object.entries(plays).map(([key, next], k) => button(opening.again[key], () => go(next), k ? "" : "main")))));
 }
 
 async function debrief(game, go) {
@@ -145,12 +140,14 @@ async function debrief(game, go) {
     const found = game.replies.some((each) => each.agreed) ? talks.unsigned : talks.no_deal;
     return [heading("The talks end without agreement", found.title), ...found.text.map((each) => text(each)), sharing(play), stakes(game), again(play, go)];
   }
-  const { lessons, sections, note: limits } = await part(`debrief/${play.russia}/${game.path}`, play.model);
-  const guessed = play.guess && opening.guess.reply.replace("{guess}", play.guess);
-  return [heading("Debrief", "What this game shows"), text(`Your treaty: ${termsOf(last.draft)}. Your doctrine: ${promiseOf(game)}.`),
-    box("lessons", ...lessons.map((each) => box("", make("h2", {}, each.title), text(each.text)))), note(`${limits} ${source(play)}`), sharing(play), stakes(game),
-    ...sections.map((each) => section(each.step, each.title, text([...each.text, "share" in each ? guessed : ""].join(" ").trim()),
-      "share" in each ? squares(each.share) : comparison(each), note(each.note))), again(play, go)];
+  const { lessons, sections, note: limits } = await partOf(play, `debrief/${play.russia}/${game.path}`);
+  const guessed = play.guess && game.opening.guess?.reply.replace("{guess}", play.guess);
+  const { ending } = game.story;
+  const promise = game.treaty ? `Your doctrine: ${game.estimates.words}. ` : "";
+  return [heading("Debrief", "What this game shows"), text(`Your treaty: ${termsOf(last.draft)}. ${promise}${ending.step}: ${ending.title}.`),
+    box("lessons", ...lessons.map((each) => box("", make("h2", {}, each.title), text(each.text)))), note(`${limits} ${source(play)}`), sharing(play),
+    ...sections.map((each) => section(each.step, each.title, ...each.text.map((words) => text(words)), text("share" in each && guessed),
+      "share" in each ? hundredDots(each.share) : comparison(each), note(each.note))), stakes(game), again(play, go)];
 }
 
 /** Return a note for a play of an earlier model version, or nothing. */
@@ -160,5 +157,5 @@ export function failure(error, retry) {
   return [heading("", "This game cannot be shown"), text(error.message, "error"), row(make("a", { href: "#start" }, "Start a new game"), link("Try again", retry))];
 }
 
-/** The screens of each act, by the names that an address uses. */
-export const ACTS = [{ brief, draft, reply }, { doctrine, guess }, { story }, { debrief }];
+/** The screens of each act, by the names that an address uses. An old link may name the former screen `guess`. */
+export const ACTS = [{ brief, draft, reply, doctrine }, { story, guess: story }, { debrief }];

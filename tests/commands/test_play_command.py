@@ -122,24 +122,29 @@ def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Pa
 
 def test_the_exercise_is_resumed_at_any_point_and_ends_with_lessons(tmp_path: Path) -> None:
     seed = precomputed.stakes()[0]
-    replies = Exercise().part(f"talks/flexible/{seed}")["rounds"][1]["replies"]
-    draft = "".join(f"{int(digit) + 1}\n" for digit in next(key for key in replies if replies[key]["agreed"]))
-    first = play(tmp_path, "7\n1\n1\n1\n1\nquit\n", "--exercise").stdout
+    replies = Exercise().part(f"2/talks/flexible/{seed}")["rounds"][1]["replies"]
+    with_support = next(key for key in replies if replies[key]["agreed"] and key.endswith("1"))
+    draft = "".join(f"{int(digit) + 1}\n" for digit in with_support)
+    first = play(tmp_path, "7\n1\n1\n1\n1\n1\nquit\n", "--exercise").stdout
     assert (
         "not one of the options" in first
         and "Russia objects" in first
+        and "of 100 cease-fires last" in first
         and "assumes a flexible Russia" in first
     )
     resume = ("--resume", "game-exercise-1.json")
-    assert "Do you keep your word?" in play(tmp_path, f"{draft}sign\nsupport\nsupport\n", *resume).stdout
+    assert "Do you keep your word?" in play(tmp_path, f"{draft}sign\n", *resume).stdout
     last = " ".join(play(tmp_path, "decline\n" * 3, *resume, "--log", "log.jsonl").stdout.split())
     talks = TalksGame.load(tmp_path / resume[1])
     assert talks.game.choices[0] == "decline" and talks.game.outcomes and (tmp_path / "log.jsonl").exists()
-    assert "You promised support, and in a crisis you stayed out" in last and f"--seed {seed} --firm" in last
+    assert (
+        "You promised support, and in a crisis you stayed out" in last
+        and f"--seed {precomputed.firm_seed()} --firm" in last
+    )
 
 
 def test_talks_without_a_deal_end_with_a_debrief(tmp_path: Path) -> None:
-    done = play(tmp_path, "1\n" * 4 + "\n" * 12, "--exercise", "--firm", "--seed", "5")
+    done = play(tmp_path, "1\n" * 5 + "\n" * 15, "--exercise", "--firm", "--seed", "5")
     assert done.exit_code == 0 and "The talks end without agreement" in done.stdout
     assert TalksGame.load(tmp_path / "game-exercise-1.json").rounds_left == 0
 

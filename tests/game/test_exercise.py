@@ -11,11 +11,12 @@ import pytest
 from ceasefire import BadInput, TalksGame
 from experiments.versioning.identity import SEMANTICS
 from game import crises
-from game.exercise import precomputed
-from game.exercise.debrief import debrief, dominant
-from game.exercise.facts import Facts, Figure, Play, draft_digits
-from game.exercise.parts import CEASEFIRES, Exercise
-from game.treaties import RESPONSES, TREATIES, Doctrine, Regime, measures
+from game.exercise import lessons, precomputed
+from game.exercise.facts import Facts, Figure, Play
+from game.exercise.parts import Exercise
+from game.guarantees import Draft
+from game.order_effects import CEASEFIRES
+from game.treaties import RESPONSES, TREATIES, measures
 
 STALE = "stale: run `python -m game.exercise.precomputed`"
 
@@ -26,36 +27,37 @@ def stored():
     return Exercise(precomputed.stored_facts())
 
 
-def signed(facts, seed, treaty, doctrine, ceasefire):
+def signed(facts, draft, play):
     """Negotiate until a signable treaty is accepted, and return its game."""
-    talks = TalksGame(seed)
-    while not talks.propose(*treaty).agreed:
+    talks = TalksGame(play.seed)
+    while not talks.propose(**draft.terms).agreed:
         pass
-    return talks.sign(*doctrine, replication=crises.picked_replication(seed, ceasefire, SEMANTICS))
+    return talks.sign(replication=facts.replication(play))
 
 
-def test_six_stored_stakes_allow_a_deal_and_no_draft_suits_more_than_three(stored):
+def test_six_stored_stakes_allow_a_few_deals_each_and_no_draft_suits_more_than_two(stored):
     zones = [Facts({}).signable(seed, False) for seed in precomputed.stakes()]
     assert zones == [stored.facts.signable(seed, False) for seed in precomputed.stakes()]
-    assert len(zones) == 6 and all(zones)
-    assert max(Counter(treaty for zone in zones for treaty in zone).values()) <= 3
+    assert len(zones) == 6 and all(3 <= len(zone) <= 12 for zone in zones)
+    assert max(Counter(treaty for zone in zones for treaty in zone).values()) <= 2
+    assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) in (2, 3)
 
 
 def test_stored_branches_equal_those_of_a_game(stored):
     chance, decided = random.Random(1), 0
     for seed in precomputed.stakes():
-        for ceasefire in CEASEFIRES * 2:
-            treaty = chance.choice(stored.facts.signable(seed, False))
-            play = Play(seed, ceasefire, Regime(treaty, chance.choice(treaty.doctrines)))
-            game = signed(stored.facts, seed, treaty, play.regime.doctrine, ceasefire)
+        for ceasefire in chance.sample(CEASEFIRES, 4):
+            draft = chance.choice(list(stored.facts.signable(seed, False)))
+            play = Play(seed, ceasefire, draft.regime)
+            game = signed(stored.facts, draft, play)
             while crises.run_to_crisis(game):
-                assert stored.is_stored(f"story/{play.path}")
-                story = stored.part(f"story/{play.path}")
+                assert stored.is_stored(f"2/story/{play.path}")
+                story = stored.part(f"2/story/{play.path}")
                 assert story["crisis"] and story["day"] == game.decision.situation["hours"] // 24
                 play = play.then(chance.choice(RESPONSES))
                 game.choose(play.orders[-1])
-            story, decided = stored.part(f"story/{play.path}"), decided + len(play.orders)
-            assert len(play.orders) <= 3 and stored.is_stored(f"debrief/flexible/{play.path}")
+            story, decided = stored.part(f"2/story/{play.path}"), decided + len(play.orders)
+            assert len(play.orders) <= 3 and stored.is_stored(f"2/debrief/flexible/{play.path}")
             assert (story["ending"]["kind"], story["day"]) == (
                 game.outcomes["ending"],
                 int(game.outcomes["days_survived"]),
@@ -67,10 +69,10 @@ def test_stored_branches_equal_those_of_a_game(stored):
 @pytest.mark.slow
 def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
     seed = precomputed.stakes()[0]
-    regime = Regime(stored.facts.signable(seed, False)[0], Doctrine("support", "force"))
+    regime = next(iter(stored.facts.signable(seed, False))).regime
     play = stored.facts.finished(Play(seed, 1, regime))
     found = measures(regime, stored.facts.runs, SEMANTICS)
-    for section in stored.part(f"debrief/flexible/{play.path}")["sections"][:2]:
+    for section in stored.part(f"2/debrief/flexible/{play.path}")["sections"][2:]:
         [row] = [row for row in section["rows"] if row["mine"]]
         for cell, name in zip(row["cells"], ("survival", "war_risk", "cost"), strict=True):
             assert (cell["value"], cell["margin"]) == pytest.approx(
@@ -80,7 +82,7 @@ def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
 
 @pytest.mark.slow
 def test_the_export_is_complete_without_simulating_and_below_three_megabytes(stored, monkeypatch):
-    for name in ("measures", "rounds_of", "_first_game"):
+    for name in ("measures", "failures", "guarantee_rounds", "order_effects.Replays", "_first_game"):
         monkeypatch.setattr(f"game.exercise.facts.{name}", None)
     export = precomputed.exported()
 
@@ -95,108 +97,104 @@ def test_the_export_is_complete_without_simulating_and_below_three_megabytes(sto
     assert len(json.dumps(export, ensure_ascii=False, separators=(",", ":")).encode()) < 3e6
 
 
-def test_a_card_shows_a_gain_of_zero_or_more_exactly_where_its_side_accepts():
-    exercise = Exercise()
-    replies = exercise.part("talks/firm/2")["rounds"][0]["replies"]
-    for side, card in enumerate(exercise.part("cards/firm/2")["cards"][:2]):
-        cells = {
-            f"{row[0]}, {head}": text
-            for row in card["rows"]
-            for head, text in zip(card["heads"], row, strict=True)
-        }
-        shown = [cells[treaty.words][0] in "+0" for treaty in TREATIES]
-        assert shown == [replies[draft_digits(treaty)]["sides"][side]["accepts"] for treaty in TREATIES]
-
-
 @pytest.mark.parametrize(
     "path",
     [
-        "",
-        "talks",
-        "talks/soft/1",
-        "talks/firm/" + "9" * 20,
-        "doctrine/0123",
-        "story/1/1/0000/11/-",
-        "opening/",
+        "2/",
+        "2/draft/0000",
+        "2/doctrine/0000",
+        "2/story/8/7/1201/12/-",
+        "2/story/8/1/1201/02/-",
+        "2/story/8/1/0000/12/-",
+        "2/debrief/flexible/8/1/1201/12/-",
+        "2/debrief/firm/8/1/1201/12/2",
     ],
 )
-def test_a_path_that_no_play_reaches_is_refused(path):
+def test_a_path_that_no_play_reaches_is_refused(stored, path):
     with pytest.raises(BadInput):
-        Exercise().part(path)
+        stored.part(path)
+
+
+def has_decisive_order(facts, play):
+    """Return whether one changed order changes whether a cease-fire lasts, by its stored branches."""
+    endings = set()
+    while "crisis" in facts.situation(play):
+        endings |= {facts.situation(facts.finished(play.then(order)))["ending"][0] for order in RESPONSES}
+        play = play.then(play.regime.doctrine.major)
+    return "survived" in endings and len(endings) > 1
+
+
+def test_each_draft_has_six_cease_fires_of_which_three_are_picked_for_a_decisive_order(stored):
+    facts, by_chance = stored.facts, []
+    for seed in precomputed.stakes():
+        for draft in facts.signable(seed, False):
+            plays = [Play(seed, number, draft.regime) for number in CEASEFIRES]
+            picked = [play for play in plays if facts.pick(play).is_decisive]
+            assert len({*map(facts.replication, plays)}) == 6 and len(picked) == 3
+            assert all("crisis" in facts.situation(play) for play in plays)
+            assert all(has_decisive_order(facts, play) for play in picked)
+            by_chance += [has_decisive_order(facts, play) for play in plays if play not in picked]
+            for play in plays[:2]:
+                orders = stored.part(f"2/debrief/flexible/{facts.finished(play).path}")["sections"][0]
+                assert ("without looking at its ending" in orders["text"][0]) == (play not in picked)
+    assert 0 < sum(by_chance) < len(by_chance) / 3
+
+
+def test_a_firm_russia_is_offered_with_a_deal_and_otherwise_comes_with_a_warning(stored):
+    offered, other = (stored.part(f"2/talks/firm/{seed}") for seed in (precomputed.firm_seed(), 8))
+    assert offered["zone"]["drafts"] and not offered["warning"]
+    assert not other["zone"]["drafts"] and "no deal exists" in other["warning"]
+
+
+def test_russia_believes_less_after_a_broken_promise_than_after_a_kept_one(stored):
+    def beliefs(order):
+        stories = [stored.part(f"2/story/8/{number}/1201/12/{order}") for number in CEASEFIRES]
+        return [each["belief"]["gauges"][0]["share"] for each in stories]
+
+    assert sum(beliefs(0)) < sum(beliefs(1)) < sum(beliefs(2))
+
+
+def test_the_cards_rank_the_options_by_the_gains_of_their_party(stored):
+    russia, ukraine = (
+        {row[0]: row[2:] for row in card["ranking"]}
+        for card in stored.part("2/cards/flexible/8")["cards"][:2]
+    )
+    assert ukraine["Guarantee"] == ["Force", "Support", "Stay out"] and russia["Guarantee"][-1] == "Force"
+    assert russia["Front line"] == ukraine["Front line"][::-1]
 
 
 class Invented(Facts):
-    """Facts in which survival is a given function of the regime, with a margin of 2 points."""
+    """Facts in which each step of the promise and of the conduct adds to survival, with a margin of 2 points."""
 
-    def __init__(self, survival):
+    def __init__(self, by_promise, by_conduct):
         super().__init__({})
-        self.survival = survival
-
-    def signable(self, seed, firm):
-        return list(TREATIES[-2:])
-
-    def situation(self, play):
-        return {"day": 9, "ending": ["collapse", "", False]} if play.orders else {"day": 5, "crisis": []}
+        self.by_promise, self.by_conduct = by_promise, by_conduct
 
     def measures(self, regime, baseline=None):
-        def values(each):
-            firmness = RESPONSES.index(each.conduct or each.doctrine.major)
-            return {
-                "survival": self.survival(each),
-                "war_risk": 0.05 * (firmness == 2),
-                "cost": 10.0 * firmness,
-            }
+        def survival(each):
+            promise, conduct = map(
+                RESPONSES.index, (each.doctrine.major, each.conduct or each.doctrine.major)
+            )
+            return 0.4 + self.by_promise * promise + self.by_conduct * conduct
 
-        before = values(baseline) if baseline else Counter()
-        return {name: Figure(value - before[name], 0.02) for name, value in values(regime).items()}
+        value = survival(regime) - (survival(baseline) if baseline else 0)
+        return {"survival": Figure(value, 0.02), "war_risk": Figure(0, 0), "cost": Figure(0, 0)}
 
 
 @pytest.mark.parametrize(
-    ("survival", "order", "title", "words"),
+    ("by_promise", "by_conduct", "bluff", "more", "guarantee"),
     [
-        (
-            lambda r: 0.4 + 0.01 * (r.doctrine.major == "force"),
-            "force",
-            "A firmer promise is not clearly",
-            "no clear",
-        ),
-        (
-            lambda r: 0.4 + 0.1 * (r.doctrine.major == "force"),
-            "force",
-            "Deterrence has a price",
-            "40% to 50%",
-        ),
-        (
-            lambda r: 0.4 + 0.2 * (r.treaty == TREATIES[-2]),
-            "force",
-            "A more durable treaty",
-            "60% instead of 40%",
-        ),
-        (lambda r: 0.9, "force", "One outcome proves little", "90 of 100"),
-        (
-            lambda r: 0.5 - 0.2 * bool(r.conduct),
-            "support",
-            "A broken promise protects less",
-            "would serve better",
-        ),
-        (
-            lambda r: 0.4 + 0.1 * (r.doctrine.major == "force"),
-            "support",
-            "Breaking this promise",
-            "bluff still gains 10",
-        ),
+        (0.1, 0.1, "still pays in this model", "less than promising it", "could not be agreed"),
+        (0.0, 0.1, "less than a kept promise", "helps the cease-fire last", "could not be agreed"),
+        (0.0, 0.0, "no clear cost in survival", "does not clearly help", "clearly lasts longest"),
+        (-0.1, 0.0, "no clear cost in survival", "does not clearly help", "longest with no guarantee"),
     ],
 )
-def test_the_numbers_select_the_first_lesson(survival, order, title, words):
-    play = Play(1, 1, Regime(TREATIES[-1], Doctrine("support", "force")), (order,))
-    first = debrief(Invented(survival), play, False)["lessons"][0]
-    assert first["title"].startswith(title) and words in first["text"]
-
-
-def test_a_row_dominates_only_if_it_is_best_on_every_measure():
-    def row(*values):
-        return {name: Figure(x, 0) for name, x in zip(("survival", "war_risk", "cost"), values, strict=True)}
-
-    assert dominant({"a": row(0.5, 0.1, 3), "b": row(0.6, 0.1, 2)}) == "b"
-    assert dominant({"a": row(0.5, 0.1, 3), "b": row(0.6, 0.2, 2)}) is None
-    assert dominant({"a": row(0.5, 0.1, 2.1), "b": row(0.6, 0.1, 2.2)}) == "b"  # both costs are printed as 2
+def test_the_numbers_select_the_lessons(by_promise, by_conduct, bluff, more, guarantee):
+    facts, draft = Invented(by_promise, by_conduct), Draft(TREATIES[-1], "support")
+    first, second = lessons.conduct_lessons(facts, draft, Play(1, 1, draft.regime, ("force", "decline")))
+    assert first.title.endswith(bluff) and "you stayed out" in first.text
+    assert second.title.endswith(more) and "you used force" in second.text
+    assert lessons.guarantee_lesson(facts, draft, [draft]).title.endswith(guarantee)
+    treaty = lessons.treaty_lesson(facts, draft, [draft, draft.with_term("guarantee", "force")])
+    assert treaty.title.startswith("A more durable") == (by_promise + by_conduct > 0)

@@ -13,8 +13,9 @@ from experiments.talks.engine import course
 from experiments.talks.one_package import calibrated_runs
 from experiments.versioning.identity import SEMANTICS
 from game import records
-from game.exercise.facts import Facts
-from game.talks_game import ROUNDS, reply_to, rounds_of
+from game.exercise.earlier.facts import Facts
+from game.replies import reply_to
+from game.talks_game import ROUNDS, rounds_of
 from game.treaties import TREATIES, Doctrine, Regime, setting_of, treaty_places
 
 

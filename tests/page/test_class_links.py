@@ -38,13 +38,11 @@ def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def link(address: str) -> str:
-    """Return the link of table 1 after it has signed a treaty and chosen a doctrine."""
+    """Return the link of table 1 after it has signed a treaty with a guarantee of force."""
     seed = precomputed.stakes()[0]
-    replies = Exercise(precomputed.stored_facts()).part(f"talks/flexible/{seed}")["rounds"][1]["replies"]
-    draft = next(draft for draft, reply in replies.items() if reply["agreed"])
-    return (
-        f"{address}#model={SEMANTICS}&seed={seed}&table=1&drafts=0000.{draft}&doctrine=12&guess=70&at=story"
-    )
+    replies = Exercise(precomputed.stored_facts()).part(f"2/talks/flexible/{seed}")["rounds"][1]["replies"]
+    draft = next(draft for draft, reply in replies.items() if reply["agreed"] and draft.endswith("0"))
+    return f"{address}#model={SEMANTICS}&v=2&seed={seed}&table=1&drafts=00000.{draft}&doctrine=12&at=story"
 
 
 @pytest.fixture
@@ -65,7 +63,7 @@ def test_a_link_gives_one_row_however_it_was_sent(results: Page, link: str) -> N
     requests: list[str] = []
     results.on("request", lambda request: requests.append(request.url))
     plain = results.evaluate(PLOT, link)
-    assert plain["names"] == ["Table 1"] and "Guessed 70%" in plain["rows"][0]
+    assert plain["names"] == ["Table 1"] and "Guarantee of force" in plain["rows"][0]
     for text in (
         scanned(link),
         scanned(scanned(link)),

@@ -39,10 +39,10 @@ def one_file(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         yield f"{address}exercise.html"
 
 
-def accepted(library: Exercise, number: int) -> list[str]:
-    """Return the drafts that both sides accept in a round, counted from 1."""
-    replies = library.part(f"talks/flexible/{SEED}")["rounds"][number - 1]["replies"]
-    return [draft for draft, reply in replies.items() if reply["agreed"]]
+def accepted(library: Exercise, number: int, guarantee: str) -> list[str]:
+    """Return the drafts with a guarantee's digit that are accepted in a round, counted from 1."""
+    replies = library.part(f"2/talks/flexible/{SEED}")["rounds"][number - 1]["replies"]
+    return [draft for draft, reply in replies.items() if reply["agreed"] and draft.endswith(guarantee)]
 
 
 def check_accessibility(page: Page) -> None:
@@ -66,8 +66,8 @@ def choose(page: Page, digits: str) -> None:
 def play(page: Page, draft: str, look: Callable[[Page], None]) -> str:
     """Sign in round 2, promise force and stay out, all by keyboard; `look` at each screen and return the orders."""
     for digits, words in (
-        ("", "Begin the talks"), ("", "Write the first draft"), ("0000", "Propose"), ("", "Revise"),
-        (draft, "Propose"), ("", "Sign this treaty"), ("12", "Announce"), ("", "Start the cease-fire"),
+        ("", "Begin the talks"), ("", "Write the first draft"), ("00000", "Propose"), ("", "Revise"),
+        (draft, "Propose"), ("", "Sign this treaty"),
     ):  # fmt: skip
         choose(page, digits)
         look(page)
@@ -75,7 +75,7 @@ def play(page: Page, draft: str, look: Callable[[Page], None]) -> str:
     orders = ""
     while page.locator(".orders").count():
         look(page)
-        press(page, "Decline")
+        press(page, "Stay out")
         orders += "0"
     look(page)
     press(page, "Read the debrief")
@@ -87,14 +87,14 @@ def play(page: Page, draft: str, look: Callable[[Page], None]) -> str:
 def test_a_play_ends_with_the_debrief_of_the_library(
     context: BrowserContext, library: Exercise, request: pytest.FixtureRequest, where: str
 ) -> None:
-    page, address, draft = context.new_page(), request.getfixturevalue(where), accepted(library, 2)[0]
+    page, address, draft = context.new_page(), request.getfixturevalue(where), accepted(library, 2, "0")[0]
     if where == "served":
         address = f"{address.address}exercise.html"
     else:
         page.set_viewport_size({"width": 390, "height": 800})
         page.emulate_media(color_scheme="dark")
     orders = play(open_page(page, address), draft, check_accessibility)
-    debrief = library.part(f"debrief/flexible/{SEED}/1/{draft}/12/{orders}")
+    debrief = library.part(f"2/debrief/flexible/{SEED}/1/{draft[:4]}/12/{orders}")
     assert page.locator(".lessons p").all_inner_texts() == [each["text"] for each in debrief["lessons"]]
     cells = [cell["text"] for each in debrief["sections"] for row in each["rows"] for cell in row["cells"]]
     assert page.locator("#screen td").all_text_contents() == cells
@@ -102,6 +102,7 @@ def test_a_play_ends_with_the_debrief_of_the_library(
     assert classmate.text_content("#screen") == page.text_content("#screen")
     press(page, "firm Russia")
     assert "assumes a firm Russia" in page.inner_text("#screen")
+    assert f"seed={precomputed.firm_seed()}&" in page.url and "no deal" not in page.inner_text("#screen")
     page.go_back()
     page.wait_for_selector(".lessons")
 
@@ -116,10 +117,12 @@ def test_an_export_leads_to_the_exercise_and_back(context: BrowserContext, expor
 
 def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> None:
     seed = 2**64 - 1
-    address = f"{served.address}exercise.html#seed={seed}&russia=firm&drafts=0000.0001.0002.0010&at=reply"
+    address = (
+        f"{served.address}exercise.html#v=2&seed={seed}&russia=firm&drafts=00000.00010.00020.00100&at=reply"
+    )
     page = open_page(context.new_page(), address)
     press(page, "See what was possible")
-    talks = Exercise().part(f"talks/firm/{seed}")
+    talks = Exercise().part(f"2/talks/firm/{seed}")
     assert all(talks[key]["title"] in page.inner_text("#screen") for key in ("no_deal", "zone"))
     check_accessibility(page)
 
@@ -138,7 +141,10 @@ def test_a_wrong_link_gets_one_message(context: BrowserContext, one_file: str) -
         "seed=x": "needs a seed",
         "seed=987654": "ceasefire app",
         f"seed={SEED}&drafts=01": "drafts",
-        f"seed={SEED}&drafts=0000&doctrine=12&at=story": "not possible",
+        f"v=2&seed={SEED}&drafts=00000&doctrine=12&at=story": "not possible",
+        f"v=2&seed={SEED}&drafts=0000&at=reply": "drafts",
+        f"seed={SEED}&drafts=0000&at=reply": "needs a server",
+        f"v=3&seed={SEED}": "a later release",
         f"seed={SEED}&model=3": "needs a server",
         f"seed={SEED}&model={SEMANTICS + 1}": "a later release",
     }.items():
@@ -157,7 +163,15 @@ def test_the_links_of_release_0_5_0_show_their_games(context: BrowserContext, se
     press(page, "Plot the treaties")
     first, second = (row.locator("td").all_inner_texts() for row in page.locator("#plotted tbody tr").all())
     assert [cell.split()[0] for cell in first[2:5]] == ["93%", "0.9%", "43"]
-    assert (first[-1], second[-1]) == ("Lasts", "Still playing")
+    assert (first[-1], second[-1]) == ("Lasts", "Still playing") and "Guessed 70%" in first[2]
+    page = open_page(context.new_page(), finished.partition("&doctrine")[0] + "&at=reply")
+    press(page, "Sign this treaty")
+    choose(page, "12")
+    for words in ("Announce", "Support"):
+        press(page, words)
+    assert "Day 1023" in page.text_content("#screen")
+    page = open_page(context.new_page(), finished.partition("&guess")[0] + "&at=guess")
+    assert "Day 339" in page.text_content("#screen")
 
 
 def test_a_link_of_an_earlier_model_continues_under_it_on_a_server(
@@ -176,7 +190,7 @@ def test_a_link_of_an_earlier_model_continues_under_it_on_a_server(
     assert "would have signed 3 of the 81" in page.inner_text("#screen")
     earlier = page.url
     press(page, "Try these talks again")
-    assert "#model=9&" in page.url
+    assert "#v=1&model=9&" in page.url
     page = open_page(context.new_page(), f"{served.address}exercise.html#results")
     page.fill("#links", earlier)
     press(page, "Plot the treaties")
@@ -192,7 +206,7 @@ def test_exported_class_results_say_that_an_earlier_link_needs_a_server(
     assert "needs a server: run `ceasefire app`" in page.inner_text("#unread")
 
 
-def test_the_guide_prints_on_one_sheet_and_24_cards_on_twelve(
+def test_the_guide_the_background_and_each_card_print_on_one_sheet(
     context: BrowserContext, one_file: str, library: Exercise
 ) -> None:
     def sheets() -> set[int]:
@@ -201,23 +215,33 @@ def test_the_guide_prints_on_one_sheet_and_24_cards_on_twelve(
     page = open_page(context.new_page(), f"{one_file}#class")
     check_accessibility(page)
     assert sheets() == {1}
+    press(page, "Background")
+    check_accessibility(page)
+    assert sheets() == {1}
+    press(page, "Answer key")
+    listed = page.locator("#seed-keys section").first.locator("tbody tr")
+    assert listed.count() == len(library.facts.signable(SEED, False))
     press(page, "Role cards")
-    assert page.locator(".card").count() == 24 and sheets() == {12}
+    assert page.locator(".card").count() == 24 and sheets() == {24}
     page.select_option("#tables", "1")
-    cards = library.part(f"cards/flexible/{SEED}")["cards"]
-    gains = [cell for card in cards for row in card["rows"] for cell in row[1:]]
-    assert page.locator(".card tbody td").all_text_contents() == gains
+    cards = library.part(f"2/cards/flexible/{SEED}")["cards"]
+    ranked = [cell for card in cards for row in card["ranking"] for cell in row[1:]]
+    assert page.locator(".card tbody td").all_text_contents() == ranked
     check_accessibility(page)
 
 
 def test_pasted_links_are_plotted_and_their_text_stays_text(
     context: BrowserContext, one_file: str, library: Exercise
 ) -> None:
-    draft, link = accepted(library, 1)[0], f"{one_file}#seed={SEED}"
+    draft, weak, link = (
+        accepted(library, 1, "0")[0],
+        accepted(library, 1, "2")[0],
+        f"{one_file}#v=2&seed={SEED}",
+    )
     lines = [
         f"<i>Window</i> {link}&drafts={draft}&doctrine=12&at=story",
-        f"{link}&table=%3Ci%3EDoor%3C/i%3E&drafts={draft}&doctrine=00&at=story",
-        f"{link}&drafts=0000&at=debrief",
+        f"{link}&table=%3Ci%3EDoor%3C/i%3E&drafts={weak}&doctrine=00&at=story",
+        f"{link}&drafts=00000&at=debrief",
         "no link",
     ]
     page = open_page(context.new_page(), f"{one_file}#results")
@@ -225,7 +249,7 @@ def test_pasted_links_are_plotted_and_their_text_stays_text(
     press(page, "Plot the treaties")
     rows, doctrines = (
         page.locator("#plotted tbody tr").all_inner_texts(),
-        library.part(f"doctrine/{draft}")["doctrines"],
+        {"12": library.part(f"2/draft/{draft}"), "00": library.part(f"2/draft/{weak}")},
     )
     assert "<i>Window</i>" in rows[0] and "<i>Door</i>" in rows[1] and not page.locator("#plotted i").count()
     assert doctrines["12"]["survival"]["text"] in rows[0] and doctrines["00"]["cost"]["text"] in rows[1]
@@ -234,3 +258,19 @@ def test_pasted_links_are_plotted_and_their_text_stays_text(
     assert firm["x"] > absent["x"] and firm["y"] < absent["y"]
     check_accessibility(page)
     assert open_page(context.new_page(), page.url).text_content("#plotted") == page.text_content("#plotted")
+
+
+def test_a_reply_shows_its_odds_and_each_table_on_a_seed_has_its_own_cease_fire(
+    context: BrowserContext, one_file: str, library: Exercise
+) -> None:
+    draft = accepted(library, 1, "0")[0]
+    link, outlook = f"{one_file}#v=2&seed={SEED}&drafts={draft}", library.part(f"2/draft/{draft}")
+    page = open_page(context.new_page(), f"{link}&at=reply")
+    assert page.locator(".outlook circle.f").count() == round(100 * outlook["survival"]["value"])
+    assert outlook["war_risk"]["text"] in page.inner_text(".outlook")
+    for table, number in {1: 1, 3: 3, 5: 5, 7: 2, 9: 4, 11: 6}.items():
+        crisis = library.part(f"2/story/{SEED}/{number}/{draft[:4]}/12/-")["crisis"]
+        page.goto(f"{link}&table={table}&doctrine=12&at=story")
+        page.wait_for_selector(f"#screen .step:text-is('{crisis['step']}')")
+    page.goto(f"{link}&doctrine=11&at=story")
+    page.wait_for_selector("#screen .error:has-text('not possible')")

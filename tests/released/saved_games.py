@@ -75,6 +75,13 @@ EXERCISES = {
     "exercise-simulated-firm": (2, True),
 }
 """The seed of each exercise, and whether Russia is firm. Each is saved after two and four choices, and at its end."""
+GUARANTEED = {
+    "talks-guarantee-decline": (21, False, ("current", "none", "600", "phased", "decline")),
+    "talks-guarantee-support": (8, False, ("zone", "rear", "800", "phased", "support")),
+    "talks-guarantee-force": (29, True, ("withdrawal", "none", "800", "lifted", "force")),
+    "talks-guarantee-unsigned": (7, False, None),
+}
+"""The seed of each negotiation with a guarantee, whether Russia is firm, and the draft that is signed in round 2."""
 RESPONSES = ("decline", "support", "force")
 DEBRIEF_RUNS = 8
 
@@ -114,10 +121,14 @@ def continued(game):
 
 def continued_talks(talks):
     """Propose the last draft if no treaty is signed, and return each round's objections and the cease-fire's course."""
+    has_guarantee = "guarantee" in talks.record()["rounds"][-1]["draft"]
     if not talks.game:
-        talks.propose(**DRAFTS[-1])
+        talks.propose(**DRAFTS[-1], **({"guarantee": "support"} if has_guarantee else {}))
     rounds = [each["objections"] for each in talks.record()["rounds"]]
-    return {"rounds": rounds, "game": talks.game and continued(talks.game)}
+    found = {"rounds": rounds, "game": talks.game and continued(talks.game)}
+    if talks.game and has_guarantee:
+        found["ceasefires"] = picked_ceasefires(talks)
+    return found
 
 
 def draft_of(talks, digits):
@@ -236,6 +247,30 @@ def _save_talks(folder):
         talks.save(folder / f"{name}.json")
 
 
+def save_guaranteed(folder):
+    """Save the `GUARANTEED` talks, and return what each must lead to."""
+    import ceasefire
+
+    expected = {}
+    for name, (seed, firm, draft) in GUARANTEED.items():
+        talks = ceasefire.TalksGame(seed, firm=firm)
+        talks.propose(**DRAFTS[0], guarantee="force")
+        if draft:
+            talks.propose(*draft)
+            talks.sign().choose("support")
+        talks.save(folder / f"{name}.json")
+        expected[name] = continued_talks(talks)
+    return expected
+
+
+def picked_ceasefires(talks):
+    """Return the replication of each table's cease-fire under signed talks, since a link holds only its number."""
+    from game.order_effects import CEASEFIRES, pick
+
+    regime = talks.replies[-1].draft.regime
+    return [pick(regime, talks.seed, number, talks.model_version).replication for number in CEASEFIRES]
+
+
 def save_exercises(folder):
     """Save the `EXERCISES`, and return the numbers that each of their files must lead to."""
     import ceasefire
@@ -273,11 +308,12 @@ def main(folder):
     folder.mkdir(parents=True, exist_ok=True)
     _save_games(folder)
     _save_talks(folder)
-    others = (EXPECTED, *TALKS, *EXERCISES)
+    others = (EXPECTED, *TALKS, *GUARANTEED, *EXERCISES)
     paths = sorted(path for path in folder.glob("*.json") if not path.name.startswith(others))
     expected = {
         "games": {path.stem: continued(ceasefire.Game.load(path)) for path in paths},
-        "talks": {name: continued_talks(ceasefire.TalksGame.load(folder / f"{name}.json")) for name in TALKS},
+        "talks": {name: continued_talks(ceasefire.TalksGame.load(folder / f"{name}.json")) for name in TALKS}
+        | save_guaranteed(folder),
         "links": {seat: _link(seat, *rest) for seat, rest in LINKS.items()},
         "exercises": save_exercises(folder),
     }

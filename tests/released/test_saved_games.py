@@ -11,7 +11,7 @@ import pytest
 from ceasefire import BadInput, Game, TalksGame
 from experiments.settings.scenario import Scenario
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
-from game import records
+from game import guarantees, records
 from game.exercise.parts import Exercise
 from game.treaties import values_file
 from page import seat
@@ -75,6 +75,8 @@ def test_every_released_model_version_keeps_its_package_values():
     ]
     for version in {*SELECTABLE, *(record["model_version"] for record in saved)}:
         assert values_file(version).is_file(), "store them with that version: python -m game.treaties"
+        if version >= guarantees.FIRST_MODEL:
+            assert guarantees.values_file(version).is_file(), "store them: python -m game.guarantees"
 
 
 @pytest.mark.parametrize("name", ["russia-attacks-unfinished", "coalition-framework-finished"])

@@ -24,7 +24,7 @@ PICTURES = {
     "printed": (720, {"media": "print", "color_scheme": "dark"}),
 }
 FIRST = "first-screen.png"  # for the README
-DRAFT = "1010"  # a first draft in the exercise to which both sides object
+DRAFT = "10101"  # a first draft in the exercise to which both sides object
 COLOURS = 256
 
 
@@ -55,10 +55,10 @@ def dashboard(browser: Browser, path: Path) -> None:
 
 def exercise(browser: Browser, path: Path) -> None:
     """Save a screenshot of the exercise's negotiation, with both sides' objections to a first draft."""
-    page = browser.new_page(viewport={"width": 1060, "height": 900}, color_scheme="light")
+    page = browser.new_page(viewport={"width": 1060, "height": 1000}, color_scheme="light")
     with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address:
         Path(own, "index.html").write_text(exercise_page(files=True), "utf-8", newline="\n")
-        open_page(page, f"{address}#seed={stakes()[0]}&drafts={DRAFT}&at=draft")
+        open_page(page, f"{address}#v=2&seed={stakes()[0]}&drafts={DRAFT}&at=draft")
     top, bottom = page.evaluate(
         "() => ['#acts', '.actions'].map((each) => document.querySelector(each).getBoundingClientRect())"
     )

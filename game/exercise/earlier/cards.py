@@ -1,11 +1,11 @@
-"""The private role cards of a class, with each party's gains from the drafts."""
+"""The role cards of version 1, which its route still serves, with each party's gains from the drafts."""
 
 from __future__ import annotations
 
 from agents.talks.preferences import REFUSED
 from environment.formatting import typeset
 from environment.talks.packages import PARTIES
-from game.exercise.facts import Facts
+from game.exercise.earlier.facts import Facts
 from game.exercise.screens import FIRM_RUSSIA, FLEXIBLE_RUSSIA, Part, stated_red_lines
 from game.talks_game import ROUNDS, WEEKS_APART
 from game.treaties import ISSUES

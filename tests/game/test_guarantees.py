@@ -1,0 +1,121 @@
+"""The guarantee as a term: who objects to it, what it binds, and what orders do under it."""
+
+from __future__ import annotations
+
+import numpy as np
+import pytest
+
+from ceasefire import BadInput, TalksGame
+from environment.talks.packages import EUROPE, RUSSIA, UKRAINE
+from experiments.versioning.identity import SEMANTICS
+from game import crises, order_effects, records
+from game.guarantees import DRAFT_ISSUES, DRAFTS, PLACES, Draft, guarantee_values, simulated_values
+from game.replies import reply_with_guarantee
+from game.talks_game import guarantee_rounds
+from game.treaties import RESPONSES, Treaty
+
+TREATY = Treaty("zone", "rear", "800", "phased")
+FORCE = Draft(TREATY, "force")
+
+
+def first_gains(seed, firm=False):
+    return guarantee_rounds(seed, firm, SEMANTICS)[0][1]
+
+
+def test_a_stronger_guarantee_wins_ukraine_and_loses_russia():
+    accepted = sum((first_gains(seed) >= 0).reshape(81, 3, -1).sum(axis=0) for seed in range(1, 21))
+    force, support, decline = accepted
+    assert force[UKRAINE] > support[UKRAINE] > decline[UKRAINE]
+    assert force[RUSSIA] < support[RUSSIA] < decline[RUSSIA]
+
+
+@pytest.mark.long
+def test_the_stored_values_are_those_of_the_model():
+    assert guarantee_values(SEMANTICS)[2] == pytest.approx(simulated_values("decline", SEMANTICS), rel=1e-4)
+
+
+@pytest.mark.parametrize("firm", [False, True])
+def test_an_objection_is_close_exactly_if_a_change_on_that_issue_wins_the_signature(firm):
+    gains, directions = first_gains(29, firm), set()
+    for draft in DRAFTS:
+        reply = reply_with_guarantee(draft, gains)
+        for side, said in enumerate(reply.verdicts):
+            winning = [
+                (key, term.name)
+                for key, issue in DRAFT_ISSUES.items()
+                for term in issue.options
+                if gains[PLACES[draft.with_term(key, term.name)], side] >= 0
+            ]
+            assert said.accepts == (gains[PLACES[draft], side] >= 0)
+            assert said.accepts or said.close == bool(winning) == (said.objection in dict(winning))
+            if said.objection == "guarantee" and said.close:
+                is_stronger = RESPONSES.index(dict(winning)["guarantee"]) > RESPONSES.index(draft.guarantee)
+                assert ("stronger" if is_stronger else "weaker") in reply.words[side]
+                directions.add(is_stronger)
+    assert directions == {True, False}
+
+
+@pytest.mark.parametrize(
+    ("issue", "option", "objection"),
+    [
+        ("deployment", "none", "deployment"),
+        ("guarantee", "support", "guarantee"),
+        ("guarantee", "decline", None),
+        ("deployment", "forward", None),
+        ("sanctions", "kept", None),
+    ],
+)
+def test_europe_objects_only_if_it_prefers_no_troops_or_support(issue, option, objection):
+    gains = np.ones((len(DRAFTS), 4))
+    gains[:, EUROPE] = -2
+    gains[PLACES[FORCE.with_term(issue, option)], EUROPE] = -1
+    reply = reply_with_guarantee(FORCE, gains)
+    assert (reply.europe.objection, reply.agreed, len(reply.verdicts)) == (objection, not objection, 2)
+
+
+def test_signing_uses_the_agreed_guarantee_and_refuses_another():
+    talks = TalksGame(8)
+    assert talks.propose(*TREATY).europe is None
+    assert talks.propose(*TREATY, guarantee="support").agreed
+    for conflict in ({"major": "force"}, {"lesser": "decline"}):
+        with pytest.raises(BadInput, match="the agreed guarantee is support"):
+            talks.sign(**conflict)
+    assert crises.run_to_crisis(talks.sign(lesser="support")) and talks.doctrine == ("support", "support")
+    record = talks.record()
+    assert record["version"] == 3 and TalksGame.load(record).replies == talks.replies
+    assert "Europe accepts" in " ".join(TalksGame.describe(record).split())
+    record["doctrine"]["major"] = "force"
+    with pytest.raises(BadInput, match="the agreed guarantee"):
+        TalksGame.load(record | {"checksum": records.checksum(record)})
+
+
+@pytest.mark.parametrize(
+    ("model", "guarantee", "words"),
+    [(SEMANTICS, "forse", "did you mean 'force'"), (10, "force", "11 or later")],
+)
+def test_a_guarantee_that_cannot_be_proposed_uses_no_round(model, guarantee, words):
+    talks = TalksGame(model_version=model)
+    with pytest.raises(BadInput, match=words):
+        talks.propose(*TREATY, guarantee=guarantee)
+    assert talks.rounds_left == 4
+
+
+@pytest.mark.slow
+def test_a_survey_gives_the_means_of_games_that_are_played_with_each_order(monkeypatch):
+    def finished(game):
+        while game.decision:
+            game.delegate()
+        return game.outcomes["ending"] == "survived", game.outcomes["war_risk"]
+
+    played = []
+    for replication in range(12):
+        game = crises.start(FORCE.regime, 1, replication, SEMANTICS)
+        while crises.run_to_crisis(game):
+            played.append([finished(game.replayed((*game.choices, order))) for order in RESPONSES])
+            game.delegate()
+    monkeypatch.setattr(order_effects, "FEWEST_SURVEYED", 0)
+    survey, means = order_effects.survey(FORCE.regime, 12, SEMANTICS), np.mean(played, axis=0)
+    assert survey["crises"] == len(played) and 0 < means[0, 0] < 1 and means[0, 1] < means[2, 1]
+    for order, (survival, risk) in zip(RESPONSES, means, strict=True):
+        assert survey["levels"][order]["survival"][0] == pytest.approx(survival, abs=1e-4)
+        assert survey["changes"][order]["war_risk"][0] == pytest.approx(risk - means[2, 1], abs=1e-4)
