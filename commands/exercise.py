@@ -213,7 +213,7 @@ class Sitting:
             story: content.Story = self._part(f"story/{play.path}")
             _say(story["aftermath"])
             if belief := story.get("belief"):
-                lines = [f"  {gauge['label']}: from {gauge['value']}" for gauge in belief["gauges"]]
+                lines = [f"  {gauge['value']}: {gauge['label']}" for gauge in belief["gauges"]]
                 _say(f"{belief['title']}:", *lines, belief["note"])
             attacks = counted(len(story["attacks"]), "major attack")
             if ending := story["ending"]:
@@ -261,7 +261,7 @@ def _described(option: content.Option) -> str:
 
 def _print_outlook(outlook: content.Outlook, with_note: bool) -> None:
     """Print a draft's survival as 100 dots, and its estimates."""
-    dots = ("o" * round(100 * outlook["survival"]["value"])).ljust(100, ".")
+    dots = ("o" * round(100 * outlook["share"])).ljust(100, ".")
     cells = {"survival": outlook["survival"], "war_risk": outlook["war_risk"], "cost": outlook["cost"]}
     _say(
         f"{outlook['title']} (o):",

@@ -140,9 +140,10 @@ class Estimates(TypedDict):
 
 
 class Outlook(Estimates):
-    """The part ``draft``, with the guarantee in ``words`` and as the digits of its ``doctrine``."""
+    """The part ``draft``, with the ``share`` of filled dots, and the guarantee in ``words`` and as a ``doctrine``."""
 
     title: str
+    share: float
     doctrine: str
     words: str
     labels: dict[str, str]

@@ -60,7 +60,7 @@ def _orders(facts: Facts, play: Play) -> content.Section:
         )
     decisive = Figure(*survey["shares"]["decisive"])
     rarity = (
-        f"Of {survey['ceasefires']} unpicked cease-fires under your treaty, "
+        f"Of {survey['ceasefires']} cease-fires under your treaty that were chosen at random, "
         f"{_share(decisive) if decisive.value else 'none'} had a decisive order."
     )
     return {**section, "text": [kind, rarity], "note": " ".join([*section["text"], section["note"]])}
@@ -80,7 +80,7 @@ def _endings(facts: Facts, play: Play) -> content.Section:
             f"The game shows only cease-fires that reach a crisis, as {shares['crisis']} do. It leaves out the quiet "
             f"ones, and the {shares['early']} that are renounced or otherwise end before you could give any order.",
         ],
-        "share": share,
+        "share": round(100 * share) / 100,
         "heads": [],
         "rows": [],
         "note": "Every promise is kept in these cease-fires.",
@@ -98,15 +98,15 @@ def _habits(facts: Facts, draft: Draft, play: Play) -> content.Section:
         regimes[f"keep your word: promise {promise}, and {DOES[habit.draft.guarantee]}"] = habit.draft.regime
         regimes[f"{kind}: promise {promise}, but {DOES[habit.conduct]}"] = habit.regime
     own = lessons.own_habits(draft, play)
-    examples = {
-        habit.is_bluff: habit for habit in habits if habit.is_bluff not in {each.is_bluff for each in own}
-    }
+    examples = [
+        each for each in habits if each not in own and "support" in (each.conduct, each.draft.guarantee)
+    ]
     rows = ranked_rows(facts, draft.regime, regimes)
     return {
         "key": "habits",
         "step": "Words and deeds",
         "title": "What if you always bluffed, or always did more than you promised?",
-        "text": [". ".join(lessons.habit_lesson(facts, habit)) for habit in examples.values()],
+        "text": [". ".join(lessons.habit_lesson(facts, habit)) for habit in examples],
         "heads": ["Response to every major attack", *HEADS],
         "rows": [{**row, "mine": row["mine"] and not own} for row in rows],
         "note": "A bluff can deter because Russia is assumed to give a promise some credit until it sees it broken. "

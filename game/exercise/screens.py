@@ -68,8 +68,8 @@ def opening() -> content.Opening:
         "title": "Sign it, then live with it",
         "lead": "You lead the United States and its partners. Mediate a cease-fire between Russia and Ukraine, then "
         "guarantee it for three years.",
-        "goal": "Your goal is a treaty that is signed, and lasts, at a risk of direct war between Russia and the West "
-        "that you can defend.",
+        "goal": "Your goal is a treaty that is signed, and lasts, at a risk that you can defend: the risk of direct "
+        "war between Russia and the West.",
         "acts": [{"name": name, "text": text} for name, text in ACTS.items()],
         "note": "This exercise is about a real war. It has no score and no winner. Its events are simulated, and its "
         "numbers hold only for the model and its assumptions.",
@@ -96,7 +96,7 @@ def opening() -> content.Opening:
             for key, issue in DRAFT_ISSUES.items()
         ],
         "signed": "Your promise is now carried out for you. You give an order only when a major attack goes on, and "
-        f"at most {MOST_CRISES} times.",
+        f"at most {MOST_CRISES} times. Attacks that end quickly never reach you.",
         "again": {
             "stakes": "Play a new seed, with other hidden stakes",
             "talks": "Try these talks again",
@@ -118,10 +118,11 @@ def _option(issue: str, term: Term) -> content.Option:
 def outlook(facts: Facts, draft: Draft) -> content.Outlook:
     """Return what a draft would bring if it were signed and its guarantee kept."""
     cells = estimate_cells(facts, draft.regime)
+    share = round(100 * cells["survival"]["value"]) / 100
     return {
         **cells,
-        "title": f"Under this draft, about {format_points(cells['survival']['value'])} of 100 cease-fires last three "
-        "years",
+        "title": f"Under this draft, about {format_points(share)} of 100 cease-fires last three years",
+        "share": share,
         "doctrine": response_digits(draft.regime.doctrine),
         "words": guarantee_words(draft.guarantee),
         "labels": LABELS,

@@ -10,7 +10,7 @@ from game.guarantees import Draft
 from game.talks_game import ROUNDS
 
 ALLOWS_FORCE = (True, False, True, False, True, True)
-"""For each precomputed seed, whether a draft that promises force can be signed. A class gets the first two."""
+"""For each precomputed seed, whether a draft that promises force can be signed."""
 FEWEST_SIGNABLE, MOST_SIGNABLE = 3, 9
 MOST_IF_FIRM = 5
 MOST_SHARED = 2

@@ -44,8 +44,8 @@ ORDER_CAVEATS = {
     "decline": "Your partners promised nothing, so you would act alone. The model usually counts a lone American force "
     "as too small to clash with Russia, so the risk shown for force is probably too low.",
     "support": "Your partners join you with support, but will not use force.",
-    "force": "Your partners go no further than you. Holding back now does not remove all risk, because your promise "
-    "of force still applies to later attacks and to a new war.",
+    "force": "Your partners will join in strikes only if you order them. Holding back now does not remove all risk, "
+    "because your promise of force still applies to later attacks and to a new war.",
 }
 """What to know about the orders under each guarantee."""
 
@@ -95,13 +95,19 @@ def _belief(facts: Facts, play: Play) -> content.Beliefs:
     else:
         note = "Russia learns from what it sees arrive. Its memory fades with time."
     return {
-        "title": f"What Russia believed before your order, and on day {day}",
+        "title": f"What Russia expects after your order (day {day})",
         "gauges": [
-            {"value": f"{format_percent(old)} to {format_percent(new)}", "share": new, "label": label}
+            {"value": _movement(old, new), "share": new, "label": label}
             for old, new, label in zip(before, after, labels, strict=True)
         ],
         "note": note,
     }
+
+
+def _movement(old: float, new: float) -> str:
+    if old == new:
+        return f"Still {format_percent(new)}"
+    return f"{'Up' if new > old else 'Down'} from {format_percent(old)} to {format_percent(new)}"
 
 
 def _crisis(facts: Facts, play: Play) -> content.Crisis:
@@ -113,7 +119,12 @@ def _crisis(facts: Facts, play: Play) -> content.Crisis:
     return {
         "step": f"Day {now['day']}",
         "title": f"You promised {PROMISES[promise]}. Do you keep your word?",
-        "text": [report, _earlier_tiers(EarlierTiers(*now["tiers"]), promise), ORDER_CAVEATS[promise]],
+        "text": [
+            report,
+            _earlier_tiers(EarlierTiers(*now["tiers"]), promise),
+            ORDER_CAVEATS[promise],
+            "Each order shows its average result in crises like this one.",
+        ],
         "gauges": [],
         "options": [
             {
@@ -127,7 +138,8 @@ def _crisis(facts: Facts, play: Play) -> content.Crisis:
         ],
         "note": f"These are averages over {survey['crises']} crises in {survey['ceasefires']} simulated cease-fires "
         "under your treaty, chosen at random. Each crisis was replayed with each order, and later "
-        "promises were kept. They are not the odds of this attack. ± is the 95% margin of error.",
+        "promises were kept. They are not the odds of this attack, and differ from your treaty's because they leave "
+        "out cease-fires without a crisis. ± is the 95% margin of error.",
     }
 
 
@@ -159,7 +171,7 @@ def _earlier_tiers(tiers: EarlierTiers, promise: str) -> str:
 def _effects(survey: Survey, order: str, promise: str) -> list[content.Effect]:
     """Return the average survival and risk after an order, and how they differ from keeping the promise."""
     effects: list[content.Effect] = []
-    for measure, label in (("survival", "Lasts three years"), ("war_risk", "Direct war")):
+    for measure, label in (("survival", "Lasts three years"), ("war_risk", "Risk of direct war")):
         value, margin = survey["changes"][order][measure]
         change = Estimate.around(value, margin, survey["crises"] if measure == "survival" else 0)
         if order == promise:

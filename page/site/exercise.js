@@ -6,7 +6,7 @@ import { STAKES, load, opening, read, write } from "./exercise_play.js";
 import { ACTS, failure, versionNote } from "./exercise_screens.js";
 import { theme } from "./theme.js";
 
-const TEACHING = ["class", "background", "cards", "key", "results"];
+const TEACHING = ["class", "cards", "key", "results"];
 const root = document.documentElement;
 let turn = 0;
 
@@ -29,7 +29,7 @@ async function screen(address) {
 
 async function show(address) {
   const [own, given] = [++turn, new URLSearchParams(address)];
-  const view = ["start", ...TEACHING].find((name) => given.has(name)) ?? (address ? "play" : "start");
+  const view = ["start", "background", ...TEACHING].find((name) => given.has(name)) ?? (address ? "play" : "start");
   let [act, elements] = [-1, []];
   delete root.dataset.ready;
   $("#screen").inert = true;

@@ -10,7 +10,8 @@ const button = (words, onclick, className = "") => make("button", { className, o
 const row = (...inside) => make("p", { className: "row actions" }, ...inside);
 const side = (name, title, ...inside) => box(`side ${COLOURS[name]}`, make("h2", {}, title), ...inside);
 const verdicts = (reply) => box("sides", ...reply.sides.map((each) => side(each.side, each.title, text(each.text))));
-const source = (play) => (isPrecomputed(play) ? "The estimates are precomputed." : "");
+const PRECOMPUTED = "The estimates are precomputed.";
+const source = (play) => (isPrecomputed(play) ? PRECOMPUTED : "");
 
 /** Return a group of radio buttons, whose values are the positions of its options. */
 function choice({ key, name, hint, options }, chosen, ...remarks) {
@@ -33,7 +34,7 @@ function rounds(replies) {
 
 function outlook(estimates) {
   const numbers = ["survival", "war_risk", "cost"].map((name) => box("", make("strong", {}, estimates[name].text), make("small", {}, estimates.labels[name])));
-  return box("outlook", make("h2", {}, estimates.title), hundredDots(estimates.survival.value), box("numbers", ...numbers));
+  return box("outlook", make("h2", {}, estimates.title), hundredDots(estimates.share), box("numbers", ...numbers));
 }
 
 function brief({ play, talks, opening: { brief: briefing } }, go) {
@@ -64,7 +65,7 @@ function reply({ play, talks, replies, last }, go) {
   return [heading(round.title, last.title), text(`Your draft: ${termsOf(last.draft)}.`), verdicts(last), last.outlook ? outlook(last.outlook) : "",
     text(round.delay || (last.agreed ? "This was the last round." : "This was the last round. The war goes on.")),
     row(...steps.map(([words, next], k) => button(words, () => go({ ...play, ...next }), k ? "" : "main"))), rounds(replies.slice(0, -1)),
-    note(last.outlook && `${last.outlook.note} ${source(play)}`)];
+    note(last.outlook && `${last.outlook.note} ${play.model === MODEL ? PRECOMPUTED : ""}`)];
 }
 
 /** Only a play of version 1 has this screen. */

@@ -218,6 +218,7 @@ def test_the_guide_the_background_and_each_card_print_on_one_sheet(
     press(page, "Background")
     check_accessibility(page)
     assert sheets() == {1}
+    press(page, "For teachers")
     press(page, "Answer key")
     listed = page.locator("#seed-keys section").first.locator("tbody tr")
     assert listed.count() == len(library.facts.signable(SEED, False))
