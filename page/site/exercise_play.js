@@ -32,7 +32,7 @@ const FIELDS = {
 
 export function write(play) {
   const changed = Object.entries(FIELDS).filter(([key, [usual]]) => key in play && play[key] !== usual).map(([key]) => [key, play[key]]);
-  const always = play.drafts ? { model: MODEL, v: VERSION } : {}; // replies depend on both, so their link always names them
+  const always = play.drafts || (play.model ?? MODEL) !== MODEL ? { model: MODEL, v: VERSION } : {}; // replies depend on both, so their link always names them
   return String(new URLSearchParams({ ...always, ...Object.fromEntries(changed) }));
 }
 export const linkTo = (play) => `${location.href.split("#")[0]}#${write(play)}`;

@@ -190,7 +190,7 @@ def test_a_link_of_an_earlier_model_continues_under_it_on_a_server(
     assert "would have signed 3 of the 81" in page.inner_text("#screen")
     earlier = page.url
     press(page, "Try these talks again")
-    assert "#v=1&model=9&" in page.url
+    assert "#model=9&v=1&" in page.url
     page = open_page(context.new_page(), f"{served.address}exercise.html#results")
     page.fill("#links", earlier)
     press(page, "Plot the treaties")
