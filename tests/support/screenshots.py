@@ -24,7 +24,7 @@ PICTURES = {
     "printed": (720, {"media": "print", "color_scheme": "dark"}),
 }
 FIRST = "first-screen.png"  # for the README
-DRAFT = "10101"  # a first draft in the exercise to which both sides object
+DRAFT = "10101"  # a first draft in the exercise to which all three parties object
 COLOURS = 256
 
 
