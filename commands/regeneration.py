@@ -106,7 +106,7 @@ def remaining_steps(
     if ask_estimates.why_outdated():
         yield Step("python -m page.ask_estimates", 2700, ask_estimates.renew)
     if exercise.why_outdated():
-        yield Step("python -m game.exercise.precomputed", 500, exercise.renew)
+        yield Step("python -m game.exercise.precomputed", 900, exercise.renew)
     for name in unmade(results):
         if name not in STUDIES and (names is None or name in names):
             do = partial(make_results, results, name, workers)
