@@ -14,7 +14,7 @@ from game.treaties import RESPONSES, TREATIES, Treaty, treaty_space
 
 EUROPE_REASONS = {
     None: "It is willing to do what this draft asks of it.",
-    "deployment": "It would supply the troops, and prefers the same draft without them.",
+    "deployment": "The troops would be its own, and it prefers the same draft without them.",
     "guarantee": "It would share the risk of direct war, and prefers to promise support instead of force.",
 }
 

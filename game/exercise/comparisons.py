@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from analysis.answers import phrases
 from analysis.estimation.reported import Estimate
-from environment.formatting import format_points
+from environment.formatting import format_points, listed
 from game.exercise import content
 from game.exercise.facts import CeasefireFacts, Play
 from game.exercise.figures import cell, figure_words
@@ -86,7 +86,7 @@ def _outcome(facts: CeasefireFacts, play: Play) -> str:
 def replayed_orders(facts: CeasefireFacts, play: Play) -> content.Section:
     """Replay each crisis with each order on the player's own random numbers."""
     rows: list[content.Row] = []
-    decisive = None
+    decisive_days = []
     for number, given in enumerate(play.orders):
         before = play._replace(orders=play.orders[:number])
         day = facts.situation(before)["day"]
@@ -94,7 +94,8 @@ def replayed_orders(facts: CeasefireFacts, play: Play) -> content.Section:
             order: _outcome(facts, play if order == given else facts.finished(before.then(order)))
             for order in RESPONSES
         }
-        decisive = day if len({*outcomes.values()}) > 1 else decisive
+        if len({*outcomes.values()}) > 1:
+            decisive_days.append(f"day {day}")
         rows += [
             {
                 "mine": order == given,
@@ -107,13 +108,13 @@ def replayed_orders(facts: CeasefireFacts, play: Play) -> content.Section:
         "key": "orders",
         "step": "Your orders",
         "title": "No other order would have changed the ending"
-        if decisive is None
-        else f"Another order on day {decisive} would have led to another ending",
+        if not decisive_days
+        else f"Another order on {listed(decisive_days, 'or')} would have led to another ending",
         "text": [
             "This is hindsight about one cease-fire. It does not show which order had the best odds.",
             "An order comes after an attack has begun, whereas a promise can also deter attacks and a return to war.",
         ],
         "heads": ["Order", "Your cease-fire, replayed"],
         "rows": rows,
-        "note": "Each other order is replayed with the same luck, and every later promise is then kept.",
+        "note": "Each other order is replayed with the same luck. Your promise then replaces any later orders.",
     }

@@ -51,12 +51,12 @@ def _orders(facts: Facts, play: Play) -> content.Section:
     if facts.pick(play).is_decisive:
         kind = (
             "Your cease-fire was picked because an order is decisive in it: for a player who otherwise keeps the "
-            "promise, one changed order changes whether it lasts. Half of this game's cease-fires are picked that way."
+            "promise, one changed order changes whether it lasts. In a class, half of the tables get this kind."
         )
     else:
         kind = (
-            "Your cease-fire was picked only because it reaches a crisis, without looking at its ending. Half of this "
-            "game's cease-fires are instead picked because an order is decisive: it changes whether they last."
+            "Your cease-fire was picked only because it reaches a crisis, without looking at its ending. In a class, "
+            "half of the tables instead get one in which an order is decisive: it changes the ending."
         )
     decisive = Figure(*survey["shares"]["decisive"])
     rarity = (
@@ -111,7 +111,7 @@ def _habits(facts: Facts, draft: Draft, play: Play) -> content.Section:
         "rows": [{**row, "mine": row["mine"] and not own} for row in rows],
         "note": "A bluff can deter because Russia is assumed to give a promise some credit until it sees it broken. "
         "Lesser violations still get the promised response. The model leaves out what a bluff costs your other "
-        "alliances, and Ukraine signed because it believed you.",
+        "alliances. Both sides judge a draft as if its guarantee will be kept.",
     }
 
 

@@ -54,7 +54,10 @@ def habit_lesson(facts: Facts, habit: Habit) -> Lesson:
     )
     price = "war_risk" if "force" in (habit.conduct, habit.draft.guarantee) else "cost"
     text += f" {phrases.capital(change_words(facts, kept, habit.regime, price))}."
-    other = f"an honest promise to {DOES[habit.conduct]} in such attacks ({level_words(facts, announced)})"
+    promise = f"to {DOES[habit.conduct]} in such attacks"
+    if announced.doctrine not in GUARANTEES.values():
+        promise = f"{promise} but to {DOES[kept.doctrine.lesser]} in lesser violations"
+    other = f"an honest promise {promise} ({level_words(facts, announced)})"
     if lead.is_substantial:
         text += f" Survival is then {points_words(lead)} {'higher' if lead.value > 0 else 'lower'} than with {other}."
     else:
@@ -68,7 +71,7 @@ def habit_lesson(facts: Facts, habit: Habit) -> Lesson:
     if not change.is_clear or change.value > 0:
         title = "This bluff has no clear cost in survival"
     elif lead.is_substantial and lead.value > 0:
-        title = "A bluff protects less than a kept promise, but still pays in this model"
+        title = "On average, a bluff protects less than a kept promise, but still pays in this model"
     else:
         title = "A bluff protects less than a kept promise"
     return Lesson(title, text)
@@ -121,7 +124,7 @@ def guarantee_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) ->
     else:
         reservation, remark = (
             "but could not be agreed",
-            "With this seed, no draft with force could be signed.",
+            "In these talks, no draft with force could be signed.",
         )
     if not is_rise(facts.change(regimes[second], regimes[best])):
         title = "No one guarantee clearly lasts longest"

@@ -185,7 +185,7 @@ def talks_over[D: Draft | Treaty](
     return {
         "rounds": found,
         "zone": zone,
-        "warning": "" if signable else "With this seed no deal exists: every draft will be refused.",
+        "warning": "" if signable else "In these talks no deal exists: every draft will be refused.",
         "no_deal": _no_deal(signable_if_firm, firm),
         "unsigned": UNSIGNED,
     }

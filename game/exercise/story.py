@@ -81,7 +81,7 @@ def _belief(facts: Facts, play: Play) -> content.Beliefs:
     earlier, now = facts.situation(play._replace(orders=play.orders[:-1])), facts.situation(play)
     before, after = Belief(*earlier["belief"]), Belief(*now["learned"])
     labels = (
-        "chance that you will respond to a major attack",
+        "chance of a joint response to a major attack",
         "share of the responding forces that will fight",
     )
     day = min(earlier["day"] + LEARNING_DAYS, now["day"])
@@ -91,6 +91,11 @@ def _belief(facts: Facts, play: Play) -> content.Beliefs:
         note = (
             "Once Russia sees a promise broken, it expects what partners do without one: they often stay out, but "
             "some of those who come will fight. Its memory fades with time."
+        )
+    elif play.orders[-1] != "decline" and after[0] < before[0]:
+        note = (
+            "In the model, Russia counts a response only if enough of all the partners' strength arrives in time. "
+            "If you act alone or late, it can therefore expect less than before. Its memory also fades with time."
         )
     else:
         note = "Russia learns from what it sees arrive. Its memory fades with time."

@@ -21,11 +21,10 @@ export function bar(share, colour = "") {
     shape("rect", { width: `${100 * Math.max(0, Math.min(1, share || 0))}%`, height: 8, class: "f" }));
 }
 
-/** Return the table of a debrief's section, with a bar under each estimate. */
+/** Return the table of a debrief's section, with a bar under each survival. */
 export function comparison({ heads, rows }) {
-  const most = (k) => (k ? Math.max(...rows.map((each) => each.cells[k].value)) : 1);
   const made = stacked(heads, rows.map(({ label, mine, cells }) => [`${capital(label)}${mine ? " (yours)" : ""}`,
-    ...cells.map((cell, k) => box("", cell.text, "value" in cell ? bar(cell.value / most(k), k ? "q" : "pa") : ""))]));
+    ...cells.map((cell, k) => box("", cell.text, "value" in cell && !k ? bar(cell.value, "pa") : ""))]));
   rows.forEach(({ mine }, k) => made.tBodies[0].rows[k].classList.toggle("mine", mine));
   return made;
 }
