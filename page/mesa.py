@@ -21,7 +21,7 @@ from environment.framework_names import PLAN
 from environment.log import STANCES
 from environment.model import CeasefireModel
 from environment.parameters import VIOLATORS
-from experiments.settings.plain_names import CALIBRATED
+from experiments.settings.plain_names import CALIBRATED, plain_framework
 from page import mesa_pictures as pictures
 from page.mesa_chart import course
 from page.mesa_model import MODEL_LOCK, DashboardModel
@@ -38,7 +38,7 @@ STYLE = (
 )
 
 OPENING: dict[str, Any] = {
-    "framework": PLAN,
+    "framework": plain_framework(PLAN),
     "violator": CALIBRATED,
     "reliability": 0.41,
     "us.initial_stance": "conditional",
@@ -54,7 +54,7 @@ def _select(key: str, label: str, values: Iterable[str]) -> dict[str, Any]:
 
 
 CONTROLS: dict[str, Any] = {
-    "framework": _select("framework", "Framework", frameworks.shipped()),
+    "framework": _select("framework", "Framework", [*map(plain_framework, frameworks.shipped())]),
     "violator": _select("violator", "Russia’s incentive to attack", [CALIBRATED, *VIOLATORS]),
     "us.initial_stance": _select("us.initial_stance", "Initial US stance", STANCES),
     "reliability": Slider("Initial reliability", OPENING["reliability"], 0.0, 1.0, 0.01),

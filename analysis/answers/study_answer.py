@@ -415,7 +415,10 @@ class StudyAnswer:
             leading = self.cases.ranked[:MOST_NAMED]
             first = f"{self._lasting(*leading)}{self._baselines(point)}"
             further = [self._leader(), self._risks_of_leading()]
-        return [f"{self.opening}, {first}.", *(capital(text) for text in further if text)]
+        opening = self.opening
+        if self.settings and count > 1 and self.table.parameters == ("framework",):
+            opening = f"{opening}, with the given assumptions"  # they follow only after three long sentences
+        return [f"{opening}, {first}.", *(capital(text) for text in further if text)]
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the main figure."""
@@ -495,10 +498,10 @@ class StudyAnswer:
 
     def _risks(self, points: Sequence[int]) -> str:
         """Return a sentence on the risk of direct war under some frameworks; empty if none of them has any."""
-        risks = {self.subject(point): self.table.get(WAR, point) for point in points}
+        risks = {point: self.table.get(WAR, point) for point in points}
         if not any(risk.value > 0 for risk in risks.values()):
             return ""
-        parts = [f"{self._yearly(risk)} under {subject}" for subject, risk in risks.items()]
+        parts = [f"{self._yearly(risk, point)} under {self.subject(point)}" for point, risk in risks.items()]
         return f"{self._risk_name} is {listed(parts)}."
 
     def at(self, point: int, only: str = "") -> str:
@@ -545,11 +548,15 @@ class StudyAnswer:
         if not row.value > 0:
             return ""
         if self._over_period:
-            return f"{self._risk_name} is {self._yearly(row)}."
-        return f"the risk of direct war between Russia and the partners is {self._yearly(row)}."
+            return f"{self._risk_name} is {self._yearly(row, point)}."
+        return f"the risk of direct war between Russia and the partners is {self._yearly(row, point)}."
 
-    def _yearly(self, row: Estimate) -> str:
+    def _yearly(self, row: Estimate, point: int) -> str:
         if row.value == 0:
+            framework, settings = self.study.settings_at(self.study.rows()[point])
+            has_own_clauses = any(key.startswith(("framework.", "measures.")) for key in settings)
+            if framework == "snapback" and not has_own_clauses:  # it has no measure that involves combat
+                return "zero by assumption"
             return "zero in these runs"
         return f"{format_percent(row.value, 1)} per year{self.brackets(row, 1)}"
 
@@ -559,7 +566,7 @@ class StudyAnswer:
         if not war:
             return self._risks(leading)
         others = [
-            f"{self._yearly(self.table.get(WAR, point))} under {self.subject(point)}"
+            f"{self._yearly(self.table.get(WAR, point), point)} under {self.subject(point)}"
             for point in leading
             if point not in self.cases.riskiest_and_safest
         ]

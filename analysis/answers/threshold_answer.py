@@ -263,10 +263,11 @@ class ThresholdAnswer(StudyAnswer):
             survival = self.interpolated(self.table.survival)
             share = format_percent(survival.value) + self.brackets(survival)
             return f"At the threshold, {self.survival_name} is {share}."
-        risk = f"At the threshold, {self._risk_name} is {self._yearly(self.interpolated(WAR))}"
+        risk = f"At the threshold, {self._risk_name} is {self._yearly(self.interpolated(WAR), 0)}"
         if self.rival is None:
             return f"{risk}."
-        return f"{risk}, compared with {self._yearly(self.table.get(WAR, self.rival))} {self.at(self.rival)}."
+        rival_risk = self._yearly(self.table.get(WAR, self.rival), self.rival)
+        return f"{risk}, compared with {rival_risk} {self.at(self.rival)}."
 
     def _qualification(self) -> str:
         """Return a sentence on the values at which the target is met, or at which that is not clear."""

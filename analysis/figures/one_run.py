@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from analysis.answers.labels import VIOLATION_NAMES
@@ -20,7 +21,9 @@ SIDES = {"Russia": (Colour.RUSSIA, "s", 0.13), "Ukraine": (Colour.UKRAINE, "o", 
 """Colour, marker and vertical offset of each side."""
 
 
-def plot_violations(ax: Axes, ceasefire: CeasefireHistory, title: str, last_day: float = math.inf) -> Axes:
+def plot_violations(
+    ax: Axes, ceasefire: CeasefireHistory, title: str, last_day: float = math.inf, remarks: Sequence[str] = ()
+) -> Axes:
     """Plot each violation at its start and its highest level, and the responses, up to `last_day`; return `ax`."""
     horizon = min(last_day, float(ceasefire.scenario.values["scenario.days"]))
     for side, (colour, marker, offset) in SIDES.items():
@@ -52,7 +55,10 @@ def plot_violations(ax: Axes, ceasefire: CeasefireHistory, title: str, last_day:
             fontsize=9,
         )
     rows = dict(enumerate(VIOLATION_NAMES, 1))
-    notes = ["Each violation is marked at its start and its highest level; a line shows its duration."]
+    notes = [
+        *remarks,
+        "Each violation is marked at its start and its highest level; a line shows its duration.",
+    ]
     if ceasefire.scenario.framework.tiers:
         rows |= _plot_responses(ax, ceasefire)
         notes.append("A triangle marks a call to respond, and is filled if the required strength arrived.")

@@ -37,6 +37,8 @@ ENDINGS = {
     "direct_war": "direct war between Russia and the partners",
 }
 
+CAVEAT = "Only the ending and the duration are typical; the other events belong to this one run."
+
 
 class TypicalFailure(Result):
     """A stored run with the commonest kind of early ending, and the median duration of that kind.
@@ -134,14 +136,14 @@ class TypicalFailure(Result):
         wording = self._wording
         survival = wording.table.row(wording.table.survival, self._point).value
         sentences = [
-            f"{wording.opening}, {format_percent(survival)} of cease-fires last {wording.period} {self._place}.",
             *self._commonest(),
+            f"Of all cease-fires, {format_percent(survival)} last {wording.period}.",
         ]
         notes = [
             f"Brackets: 95% Monte Carlo intervals, from {counted(len(self._failures), 'failure')} in "
             f"{counted(self._count, 'run')} {wording.basis_words}.",
             "Survival is adjusted to reduce Monte Carlo error, so it can differ from the share of runs that lasted. "
-            "Only the ending and the duration are typical; the other events belong to this one run.",
+            + CAVEAT,
             wording.assumption_note(),
         ]
         return Answer(
@@ -158,11 +160,14 @@ class TypicalFailure(Result):
         """Return the sentences on how common this kind of failure is, and when it comes."""
         kind, day = next(iter(self._shares)), int(self._history.days)
         if len(self._failures) == 1:
-            return [f"Only one run failed, so it may not be typical: it ended in {kind} on day {day}."]
+            return [
+                f"Only one run failed {self._place}, so it may not be typical: it ended in {kind} on day {day}."
+            ]
         count, *others = self._failures["kind"].value_counts()
-        rank = "One of the commonest failures" if count in others else "The commonest failure"
+        rank = "one of the commonest failures" if count in others else "the commonest failure"
         return [
-            f"{rank} is {kind}, which ends {count:,} of the {len(self._failures):,} runs that fail.",
+            f"{self._wording.opening}, {rank} {self._place} is {kind}, "
+            f"which ends {count:,} of the {len(self._failures):,} runs that fail.",
             f"The median failure of this kind comes on day {day}, as in the run described below.",
         ]
 
@@ -176,7 +181,7 @@ class TypicalFailure(Result):
         from analysis.figures.one_run import plot_violations
 
         title = f"In a typical failure {self._place}, the {ending_sentence(self._history)}"
-        return plot_violations(axes_or_new(ax), self._history, title, 1.1 * self._history.days + 1)
+        return plot_violations(axes_or_new(ax), self._history, title, 1.1 * self._history.days + 1, [CAVEAT])
 
     def _reproduction(self) -> Reproduction:
         reproduction = self._repeat_study()

@@ -27,7 +27,7 @@ def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
     assert "last two years under the plan, " in first and first.count("% under ") == 2
     assert "the plan the best of 3 frameworks, ahead of snapback" in lead
     assert f"over two years is {two_years.estimate('war', 1).value:.1%} per year" in risks
-    assert "under the plan, zero in these runs under snapback" in risks
+    assert "under the plan, zero by assumption under snapback" in risks
 
 
 def test_equal_frameworks_have_no_leader():
