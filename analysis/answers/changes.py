@@ -42,8 +42,15 @@ from environment.errors import BadInput, RunFailed, notice
 from environment.formatting import format_percent, format_points
 from environment.user_files import user_path
 from experiments.designs.study_commands import as_options, compare_again, without_folders
-from experiments.settings.keys import setting_of
-from experiments.settings.plain_names import CALIBRATED, INCENTIVE, VIOLATOR, expanded, stored_settings
+from experiments.settings.keys import setting_of, spec_of
+from experiments.settings.plain_names import (
+    CALIBRATED,
+    INCENTIVE,
+    UNDERLYING,
+    VIOLATOR,
+    expanded,
+    stored_settings,
+)
 from experiments.settings.ranges import ends_of
 from experiments.storage.integrity import has_changes, inspect_folder
 from experiments.storage.layout import CHANGED
@@ -160,7 +167,16 @@ class ChangeResults(Result):
 
     def _memo_answer(self) -> Answer:
         answer = self._single(titled=True) if self._is_single else self._ranking()
-        return replace(answer, notes=[*answer.notes, *self.results.failure_notes()])
+        return replace(answer, notes=[*self._default_notes(), *answer.notes, *self.results.failure_notes()])
+
+    def _default_notes(self) -> list[str]:
+        """Return a note on the defaults of the main settings that a single change replaces, if they applied."""
+        study = self.results.study
+        if not self._is_single or study.settings or study.scenario != "baseline":
+            return []
+        specs = {key: spec_of(key) for key in ("reliability", *UNDERLYING) if key in self.changes[0]}
+        defaults = {key: spec.value for key, spec in specs.items() if spec}
+        return [f"Before the change, {describe_settings(defaults)}."] if defaults else []
 
     def _reproduction(self) -> Reproduction:
         if self._is_single:

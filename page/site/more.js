@@ -77,7 +77,7 @@ export function more(view, { remember }) {
     const final = () => [
       make("p", { className: "row" }, "Download:", files ? "" : button("Memo (Word)", memo, "main"), button("Table (CSV)", () => save("ceasefire-table.csv", csv)),
         button("Chart (SVG)", () => save("ceasefire-chart.svg", chart)), button("Python code", () => save("ceasefire_question.py", code))),
-      make("img", { src: `data:image/svg+xml,${encodeURIComponent(chart)}`, alt: title })];
+      make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(chart)}`, alt: title }))];
     $("#more-answer").className = "";
     $("#more-answer").replaceChildren(
       request ? "" : make("p", { className: "caveat" }, make("b", {}, "Provisional."), ` This rests on only ${runs} runs for each case, so do not quote it. The final answer has a chart and a memo.`),

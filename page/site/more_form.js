@@ -6,8 +6,8 @@ import { field, frameworkFields, labelled, search, select, specs, title } from "
 
 const HORIZON = "scenario.days";
 const PLAIN = {
-  reliability: { name: "Reliability of the partners, in %", scale: 100, hint: "One value, or a range such as 20 to 70. The value lies in a range with a chance of 90%." },
-  arrival_hours: { name: "Time to arrive, in hours", hint: "One value, or a range such as 24 to 96." },
+  reliability: { name: "Reliability of the partners, in %", scale: 100, hint: "One value, or a range that you are 90% sure of, such as 20 to 70. The default is 41, so that range also raises the average." },
+  arrival_hours: { name: "Time to arrive, in hours", hint: "From a partner’s decision. One value, or a range such as 24 to 96." },
   bad_faith: { name: "Chance of bad faith, in %", scale: 100, hint: "One value, or a range such as 10 to 40." },
   [HORIZON]: { name: "Horizon, in years", scale: 1 / 365, ranges: false, hint: "How long a cease-fire must last, up to 10 years." },
 };

@@ -2,7 +2,7 @@
 
 const NUMBER = /^[+-]?(\d+[.,]?\d*|[.,]\d+)(e[+-]?\d+)?$/i;
 const RANGE = /\d\s*(\.\.+|[-–—…:]|to)\s*-?[.,]?\d/;
-const ENDS = /^(.*?\d)\s*(?:\.\.+|[-–—…]|to)\s*(-?[.,]?\d.*)$/;
+const ENDS = /^(.*?[^\se.])\s*(?:\.\.+|[-–—…]|to)\s*(-?[.,]?\d.*)$/;
 const THOUSANDS = /^[+-]?[1-9]\d{0,2},\d{3}$/;
 
 /** Remove the rounding error of a change of units. */
