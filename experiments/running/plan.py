@@ -22,7 +22,7 @@ from experiments.engines import ENGINES
 from experiments.running.shards import RUN_MEMORY, Fixed, Task
 from experiments.storage.points import points_csv
 from experiments.versioning.identity import LIBRARIES, SHARD_FORMAT, SHORT, shard_metadata, version_provenance
-from packaging_support.names import FOLDERS
+from packaging_support.names import FOLDERS, VERSION
 
 PACKAGES = ("ceasefire", "mesa", "numba", "numpy", "pandas", "pyarrow", "pydantic", "scipy")
 STUDY_FILE, PROVENANCE, POINTS_FILE = "study.toml", "provenance.json", "points.csv"
@@ -191,6 +191,8 @@ def library_versions() -> dict[str, str | None]:
 
 @cache  # each call parses a package's whole description
 def _version(package: str) -> str | None:
+    if package == "ceasefire":  # the metadata of an editable installation can be those of an earlier release
+        return VERSION
     try:
         return metadata.version(package)
     except metadata.PackageNotFoundError:

@@ -240,8 +240,8 @@ class CommittedStudy(Results):
         """Yield the rows of `tidy`. The default is those of the printed table, since others may not be committed."""
         return super().selected(*(quantities or MAIN))
 
-    def _reproduction(self) -> Reproduction:
-        return Reproduction.of_study(self.study, Reproduction.of_new_runs().provenance)
+    def _reproduction(self, change: Mapping[str, Any] | None = None) -> Reproduction:
+        return Reproduction.of_study(self.study, Reproduction.of_new_runs().provenance, change)
 
     def _committed_tables(self) -> list[tuple[str, CommittedTable]]:
         return [(name, table) for name, table in self.tables.items() if isinstance(table, CommittedTable)]

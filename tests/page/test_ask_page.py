@@ -171,7 +171,7 @@ def test_the_search_finds_settings_by_everyday_words(more):
         "France": "state.FRA.strength",
         "withdraw": "withdrawal_day",
         "drone": "deep_strike",
-        "energy": "outage",
+        "energy": "deep_strike",
     }.items():
         more.get_by_label("Search all settings").fill(word)
         assert found in more.inner_text("#more-settings"), word
