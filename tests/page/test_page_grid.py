@@ -15,6 +15,7 @@ from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison
 from environment.log import ENDINGS
+from experiments.settings.plain_names import stored_framework, stored_settings
 from experiments.uncertainty.parameter_sets import set_index
 from page import grid
 from page.document import findings_page, served_page, single_file, stored
@@ -53,8 +54,9 @@ def test_a_gain_is_the_estimate_and_never_a_difference_of_rounded_counts(positio
 def test_the_page_names_the_command_of_each_position(positions):
     for name, request in grid.positions().items():
         _, _, framework, *flags = shlex.split(headline(positions[name])["command"])
-        assert framework == request.framework
-        assert flags[1::2] == [f"{key}={value}" for key, value in request.settings.items()]
+        assert stored_framework(framework) == request.framework
+        typed = stored_settings(dict(flag.split("=") for flag in flags[1::2]))
+        assert typed == {key: str(value) for key, value in request.settings.items()}
 
 
 @pytest.mark.parametrize("name", [USUAL, "strongly 0.9 without"])
