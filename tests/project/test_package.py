@@ -41,13 +41,14 @@ print(ceasefire.Results.__name__, ceasefire.__version__)
 """
 
 
-def output_of(words: Sequence[str | Path], cwd: Path, **variables: str) -> str:
+def output_of(words: Sequence[str | Path], cwd: Path, allow_warnings: bool = True, **variables: str) -> str:
     """Run a program, assert that it succeeds, and return its standard output."""
     env = {key: value for key, value in os.environ.items() if key not in NOT_PASSED} | variables
     found = subprocess.run(
         words, cwd=cwd, env=env, capture_output=True, text=True, timeout=1200, check=False, encoding="utf-8"
     )
     assert found.returncode == 0, f"{words}: {found.stdout}\n{found.stderr}"
+    assert allow_warnings or "warning" not in found.stderr.lower(), found.stderr
     return found.stdout
 
 
@@ -84,9 +85,12 @@ def installed(built, tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def without_extras(built, tmp_path_factory):
-    """Install only the wheel; return the environment's scripts folder."""
-    return environment_with(tmp_path_factory.mktemp("plain") / "env", *built.glob("*.whl"))
+def installed_by_pip(built, tmp_path_factory):
+    """Install only the wheel, with plain pip; return the environment's Python."""
+    folder = tmp_path_factory.mktemp("pip")
+    python = environment_with(folder / "env", "pip") / "python"
+    output_of([python, "-m", "pip", "install", "--quiet", "--no-compile", *built.glob("*.whl")], folder)
+    return python
 
 
 def environment_with(folder: Path, *packages: str | Path) -> Path:
@@ -117,11 +121,11 @@ def test_the_description_renders_on_a_package_index_without_broken_links(built):
     + [ROOT / "docs" / f"{name}.md" for name in ("game", "report", "how-to/negotiations")],
     ids=lambda page: page.stem,
 )
-def test_a_page_runs_as_a_script_from_the_wheel_and_prints_what_it_shows(without_extras, tmp_path, page):
+def test_a_page_runs_as_a_script_from_the_wheel_and_prints_what_it_shows(installed_by_pip, tmp_path, page):
     blocks = [block for block in runnable(page.read_text("utf-8")) if block["language"] == "python"]
     blocks = [block for block in blocks if "SeatEnv" not in block["code"]]  # needs the extra `game`
     (tmp_path / "example.py").write_text("\n".join(block["code"] for block in blocks), "utf-8")
-    found = output_of([without_extras / "python", "example.py"], tmp_path)
+    found = output_of([installed_by_pip, "example.py"], tmp_path, allow_warnings=False)
     assert trimmed(found) == "\n".join(filter(None, map(stored_text, blocks)))
 
 
