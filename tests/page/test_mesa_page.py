@@ -331,6 +331,7 @@ def test_panels_follow_the_run_and_one_that_raises_says_so(context: BrowserConte
         page.locator(".panel-clock", has_text="hour 1003").wait_for(timeout=PATIENCE)
         page.locator(".panel-raises", has_text="at hour 3").wait_for(timeout=PATIENCE)
         page.get_by_text("Open the web app").click()
+        page.get_by_role("link", name="Watch", exact=True).click(timeout=PATIENCE)
         page.click("#collapses", timeout=PATIENCE)
         page.wait_for_selector("#play:has-text('Pause')", timeout=PATIENCE)
         page.close()

@@ -46,7 +46,12 @@ def parsed(text: str) -> Signature:
 
 def accepts(new: Signature, old: Signature) -> bool:
     """Return whether every call that fitted `old` also fits `new`, with each argument in the same parameter."""
-    before = [each for each in old.parameters.values() if not re.match(r"self$|cls$|_", each.name)]
+    # Private parameters are not promised, but one that remains counts for the position of those after it.
+    before = [
+        each
+        for each in old.parameters.values()
+        if each.name not in ("self", "cls") and (not each.name.startswith("_") or each.name in new.parameters)
+    ]
     after = new.replace(
         parameters=[each for each in new.parameters.values() if each.name not in ("self", "cls")]
     )

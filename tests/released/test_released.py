@@ -365,6 +365,12 @@ def test_a_signature_may_only_gain_optional_arguments(new: str, works: bool) -> 
     assert accepts(parsed(new), parsed("(a, b=..., *, c=...)")) is works
 
 
+def test_a_private_parameter_counts_for_the_position_of_later_ones() -> None:
+    old = parsed("(a, _b=..., c=...)")
+    assert accepts(old, old)
+    assert not accepts(parsed("(a, c=..., _b=...)"), old)
+
+
 def test_former_names_are_aliases_of_the_current_objects() -> None:
     from agents.russia import Solved
     from experiments import cluster

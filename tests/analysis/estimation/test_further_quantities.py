@@ -100,7 +100,7 @@ def test_all_tables_of_a_comparison_include_quiet_cease_fires_and_choices(tmp_pa
     words = ("multi-tier", "--runs", "40", "--days", "90", "--workers", "1", "--out", str(tmp_path / "out"))
     text = printed("compare", *words, "--all")
     choices = text.partition("What partners choose")[2].partition("Major attacks, and")[0]
-    shares = [word for word in choices.partition("multi-tier")[2].split() if word.endswith("%")]
+    shares = [word for word in choices.partition("the plan")[2].split() if word.endswith("%")]
     expected = [Results(tmp_path / "out").table.row(key, 0).value for key in CHOICES]
     assert [float(share.strip("<>%")) / 100 for share in shares] == pytest.approx(expected, abs=0.01)
     assert "lasts and is quiet" in text
