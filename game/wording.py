@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from analysis.answers.labels import short_title
 from analysis.one_run.summary import describe_parameters
 from environment import tables
 from environment.compiled_scenario import QUORUM, RUSSIA, SIDES, World
@@ -62,7 +63,7 @@ def briefing(seats: Sequence[str], scenario: Scenario, orders: Mapping[str, str]
         [
             "This is a table-top exercise about a real war. Its events are simulated, and there is no score.",
             " ".join(role),
-            f"Framework: {framework.title}. {framework.summary}".strip(),
+            f"Framework: {short_title(framework)}. {framework.summary}".strip(),
             f"The exercise uses {describe_parameters(scenario)}. A major attack that lasts "
             f"{scenario.values['endings.collapse_hours']:g} hours ends the cease-fire.",
         ]

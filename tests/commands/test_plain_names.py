@@ -29,6 +29,11 @@ def test_a_run_has_plain_names(options):
     assert "the plan" in text and "incentive=high" in text and not STORED.findall(text)
 
 
+def test_the_list_of_frameworks_has_plain_titles():
+    text = printed("list")
+    assert "The plan without the United States" in text and "24 h / 72 h" not in text
+
+
 @pytest.mark.slow
 def test_readers_get_plain_names_and_programs_get_stored_ones(tmp_path, unrendered):
     results = ceasefire.compare(

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.labels import describe_key, describe_value, framework_title
+from analysis.answers.labels import describe_key, describe_value, framework_title, short_title
 from analysis.answers.setting_words import without_folder
 from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
@@ -99,7 +99,7 @@ def content(data: ReportContext, tables: Sequence[Table], figures: Sequence[Draw
         frameworks=tuple(
             (
                 framework.name,
-                framework.title,
+                short_title(framework),
                 tuple((clause.id, clause.sentence) for clause in clauses(framework)),
             )
             for name in framework_names(study)

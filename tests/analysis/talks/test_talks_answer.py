@@ -53,11 +53,11 @@ def test_an_agreement_is_answered_in_three_sentences():
     course = Course(meetings=[meeting(DEAL)], truces=[truce("survived", 400.0)])
     assert answer_sentences(TABLE, course) == [
         "In this simulated negotiation Russia and Ukraine agree after 7 rounds on withdrawal from the rest of Donetsk "
-        "oblast into a demilitarised zone, with the 24 h / 72 h plan for 50 years; the cease-fire lasts for the "
+        "oblast into a demilitarised zone, with the plan for 50 years; the cease-fire lasts for the "
         "remaining 400 days.",
         'Ukraine gives up most on "Line and Donbas" (it wanted: the line of contact) and "Western deployment"; '
         'Russia gives up most on "Guarantee" (it wanted: monitors only) and "Line and Donbas".',
-        "With the 24 h / 72 h plan instead of monitoring only and the other terms unchanged, Ukraine prefers 67% of "
+        "With the plan instead of monitoring only and the other terms unchanged, Ukraine prefers 67% of "
         "the packages to war instead of 0%, and Russia 67% instead of 78%.",
     ]
     assert [line.split("  ")[1] for line in terms_table(TABLE, course) if " both " in line] == [
