@@ -313,6 +313,8 @@ class StudyAnswer:
         value = (
             format_points(row.value, digits, signed=True) if baseline else format_percent(row.value, digits)
         )
+        if quantity == WAR and row.value == 0 and self._excludes_combat(line.point):
+            return value
         return value + self.brackets(row, digits)
 
     def _digits(self, quantity: str, row: Estimate, baseline: str = "") -> int:
@@ -492,9 +494,12 @@ class StudyAnswer:
         lead, leader, rival = cases.lead(first, second), self.subject(first), self.subject(second)
         if cases.best is None:
             return f"{phrases.NO_LEADER}: {phrases.tie(lead, leader, rival)}."
+        margin = self.in_points(lead)
+        if self.interval(lead)[0] < 0:
+            margin += "; the lead is clear on average, but may not hold for all parameter values"
         if count > 2:
-            return f"That makes {leader} the best of {count} frameworks, ahead of {rival} by {self.in_points(lead)}."
-        return f"That puts {leader} ahead by {self.in_points(lead)}."
+            return f"That makes {leader} the best of {count} frameworks, ahead of {rival} by {margin}."
+        return f"That puts {leader} ahead by {margin}."
 
     def _risks(self, points: Sequence[int]) -> str:
         """Return a sentence on the risk of direct war under some frameworks; empty if none of them has any."""
@@ -551,13 +556,15 @@ class StudyAnswer:
             return f"{self._risk_name} is {self._yearly(row, point)}."
         return f"the risk of direct war between Russia and the partners is {self._yearly(row, point)}."
 
+    def _excludes_combat(self, point: int) -> bool:
+        """Return whether a design point has the built-in framework in which no partner's measure involves combat."""
+        framework, settings = self.study.settings_at(self.study.rows()[point])
+        has_own_clauses = any(key.startswith(("framework.", "measures.")) for key in settings)
+        return framework == "snapback" and not has_own_clauses
+
     def _yearly(self, row: Estimate, point: int) -> str:
         if row.value == 0:
-            framework, settings = self.study.settings_at(self.study.rows()[point])
-            has_own_clauses = any(key.startswith(("framework.", "measures.")) for key in settings)
-            if framework == "snapback" and not has_own_clauses:  # it has no measure that involves combat
-                return "zero by assumption"
-            return "zero in these runs"
+            return "zero by assumption" if self._excludes_combat(point) else "zero in these runs"
         return f"{format_percent(row.value, 1)} per year{self.brackets(row, 1)}"
 
     def _risks_of_leading(self) -> str:
@@ -592,9 +599,12 @@ class StudyAnswer:
 
     @property
     def definitions(self) -> str:
-        """The sentences with which a chart explains the short names of its frameworks."""
+        """The sentences with which a chart explains its frameworks' short names and any assumed good faith."""
         shown = {self.subject(line.point) for line in self.lines}
-        return " ".join(sentence for name, sentence in DEFINITIONS.items() if SHORT_NAMES[name] in shown)
+        sentences = [sentence for name, sentence in DEFINITIONS.items() if SHORT_NAMES[name] in shown]
+        if self._chances_of_bad_faith == {0}:
+            sentences.append(VALUES_PEACE)
+        return " ".join(sentences)
 
     def early_period_notes(self) -> list[str]:
         """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
@@ -665,12 +675,15 @@ class StudyAnswer:
             and not values.get(KEEP_OTHERS)
         )
 
-    def assumption_note(self) -> str:
-        """Return the note on what is assumed about Russia."""
+    @property
+    def _chances_of_bad_faith(self) -> set[float]:
         usual = (self.defaults or {}).get(UNMEANT, 0)
         given = [expanded(self.study.settings_at(row)[1]).get(UNMEANT, usual) for row in self._grid]
-        chances = {float(end) for chance in given for end in ends_of(chance) or [chance]}
-        faith = VALUES_PEACE
+        return {float(end) for chance in given for end in ends_of(chance) or [chance]}
+
+    def assumption_note(self) -> str:
+        """Return the note on what is assumed about Russia."""
+        chances, faith = self._chances_of_bad_faith, VALUES_PEACE
         if chances != {0}:
             faith = "Russia signs in bad faith." if chances == {1} else "Russia may sign in bad faith."
         elif self._incentive_moves_renunciations:

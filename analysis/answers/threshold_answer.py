@@ -21,7 +21,7 @@ from environment.formatting import format_percent, format_points, listed, signif
 from experiments.designs.study import default_question
 from experiments.designs.study_model import DEFAULT
 from experiments.settings.keys import spec_of
-from experiments.settings.plain_names import expanded
+from experiments.settings.plain_names import ARRIVAL, expanded
 from experiments.settings.what_ifs import is_what_if
 
 
@@ -284,7 +284,9 @@ class ThresholdAnswer(StudyAnswer):
     def basis_note(self, marks: str = "Brackets") -> str:
         """Return the sentences on the runs and on what the intervals cover."""
         runs = min(len(point.arms[OWN]) for point in self.table.points.values())
+        origin = " Arrival time counts from the decision to respond." if self.setting == ARRIVAL else ""
         return (
             f"{marks}: {self.interval_name}s ({runs:,} runs {self.basis_words}, seed {self.study.seed}). "
-            "They cover only simulation error. Values between those tested are interpolated."
+            "They cover only simulation error, which more runs reduce. "
+            f"Values between those tested are interpolated.{origin}"
         )

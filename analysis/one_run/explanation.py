@@ -119,7 +119,9 @@ class Explanation(NamedTuple):
         if self.saved is None:
             return f"{none}{', nor would any two of them together' if self.pairs_tried else ''}."
         how = (
-            f"{none} alone, but it would have lasted with both" if self.pair else "It would have lasted with"
+            f"{none} alone, but it would have lasted with two together:"
+            if self.pair
+            else "It would have lasted with"
         )
         return f"{how} {self.saved.change.given}. {self.saved.fate}".rstrip()
 

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 from matplotlib.figure import Figure
+from matplotlib.text import Text
 
 import ceasefire
+from analysis.answers.study_answer import StudyAnswer
 from analysis.storage.range_values import with_range_values
 from api.in_memory import results_in_memory
 from experiments.sweep import scenario_at
@@ -28,6 +30,27 @@ def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
     assert "the plan the best of 3 frameworks, ahead of snapback" in lead
     assert f"over two years is {two_years.estimate('war', 1).value:.1%} per year" in risks
     assert "under the plan, zero by assumption under snapback" in risks
+
+
+@pytest.mark.parametrize("low", [-0.01, 0.01])
+def test_a_lead_whose_interval_includes_zero_is_qualified(two_years, monkeypatch, low):
+    monkeypatch.setattr(StudyAnswer, "interval", lambda self, row: (low, 0.9))
+    assert ("clear on average" in two_years.wording.sentences()[1]) == (low < 0)
+
+
+@pytest.mark.parametrize("bad_faith", [0, 0.3])
+def test_charts_say_when_good_faith_is_assumed(bad_faith):
+    results = simulated(frameworks=["plan"], settings={"bad_faith": bad_faith}, runs=8, days=30)
+    for plot in (results.plot, results.plot_survival):
+        texts = plot(Figure().subplots()).figure.findobj(Text)
+        words = " ".join(word for text in texts for word in text.get_text().split())
+        assert ("assumed not to sign merely" in words) == (bad_faith == 0)
+
+
+def test_a_risk_that_is_zero_by_assumption_has_no_interval():
+    varied = {"parameters": {"reliability": [0.2, 0.9]}, "target": {"survival": 0.7}}
+    lines = str(simulated(framework="snapback", runs=40, days=60, **varied)).splitlines()
+    assert [line.split()[-1] for line in lines if line.startswith(("20%  ", "90%  "))] == ["0.0%", "0.0%"]
 
 
 def test_equal_frameworks_have_no_leader():

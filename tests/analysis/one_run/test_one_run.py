@@ -331,7 +331,7 @@ CONCLUSIVE = {"verification.success": 1.0}
         (
             [],
             [COMMITTED | CONCLUSIVE],
-            "None of the 6 changes tried would have saved it alone, but it would have lasted with both "
+            "None of the 6 changes tried would have saved it alone, but it would have lasted with two together: "
             "conclusive, undisputed inquiries and the United States",
         ),
         (
