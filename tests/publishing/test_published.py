@@ -238,8 +238,8 @@ source = "a test"
 meaning = "a mechanism that is switched off"
 
 [line.openings]"""
-EVERYTHING = len(PUBLISHED.plan.steps) + 11 + 3
-"""The number of steps: the paper's, the briefings, the web answers, the package values and the exercise."""
+EVERYTHING = len(PUBLISHED.plan.steps) + 12 + 4
+"""The number of steps: the paper's, the briefings, the web answers, Ask, the package values and the exercise."""
 
 
 @needs_git
