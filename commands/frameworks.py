@@ -10,7 +10,17 @@ from environment import tables
 from environment.errors import BadInput, ManyFaults
 from environment.formatting import filled, for_terminal
 from environment.framework_text import describe
-from environment.frameworks import Framework, caveats, from_text, leaves, load, load_measures, schema, shipped
+from environment.frameworks import (
+    Framework,
+    caveats,
+    from_text,
+    leaves,
+    load,
+    load_measures,
+    schema,
+    shipped,
+    short_title,
+)
 from environment.sourced import table_of
 from environment.toml_files import is_toml
 from experiments.designs.study import name_of
@@ -29,7 +39,7 @@ def _load(name: str, settings: Mapping[str, Any]) -> Framework:
 def list_command() -> None:
     """Print the name and title of each built-in framework."""
     for name in shipped():
-        print(filled(_load(name, {}).title, first=f"{name:<20} ", rest=" " * 21))
+        print(filled(short_title(_load(name, {})), first=f"{name:<20} ", rest=" " * 21))
     print("", *(filled(caveat) for caveat in caveats(shipped())), sep="\n")
     print("ceasefire frameworks show NAME describes one in plain English, clause by clause.")
 

@@ -6,7 +6,6 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from analysis.answers.labels import short_title
 from commands.output import print_json
 from environment import frameworks
 from environment.platforms import text_width
@@ -62,7 +61,7 @@ def _lines(kind: str, entries: Sequence[Entry], described: bool) -> Iterator[str
     indent = 4 + max(len(entry.name) for entry in entries)
     for entry in entries:
         label = f"  {entry.name}"
-        title = short_title(frameworks.load(entry.name)) if kind == "frameworks" else entry.title
+        title = frameworks.short_title(frameworks.load(entry.name)) if kind == "frameworks" else entry.title
         for text in (title, entry.description if described else "", *entry.caveats):
             for line in textwrap.wrap(text, max(text_width() - indent, 20), break_on_hyphens=False):
                 yield label.ljust(indent) + line

@@ -6,13 +6,13 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from analysis.answers.labels import describe_value, short_title
+from analysis.answers.labels import describe_value
 from analysis.estimation.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from analysis.one_run.summary import describe_parameters, outcome_lines
 from api.single import run
 from commands.options import offered
 from environment.formatting import aligned, for_terminal
-from environment.frameworks import caveats
+from environment.frameworks import caveats, short_title
 from environment.log import write
 from environment.outcomes import Outcome
 from environment.parameters import schema

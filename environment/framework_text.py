@@ -8,7 +8,17 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from environment.formatting import counted, exact, filled, listed
-from environment.frameworks import TIER_KEYS, Framework, Sourced, Tier, caveats, leaves, load_measures, schema
+from environment.frameworks import (
+    TIER_KEYS,
+    Framework,
+    Sourced,
+    Tier,
+    caveats,
+    leaves,
+    load_measures,
+    schema,
+    short_title,
+)
 from environment.triggers import AT_LEAST, TRIGGER_TYPES
 
 STATES = {
@@ -97,7 +107,7 @@ def describe(framework: Framework) -> str:
     sources: dict[str, int] = {}
     values = {key: leaf for key, leaf in leaves(framework).items() if not _is_unbound(key, leaf)}
     parts = [
-        f"{framework.name}: {framework.title}",
+        f"{framework.name}: {short_title(framework)}",
         *map(filled, [framework.summary, *caveats([framework.name])]),
         "",
     ]

@@ -192,7 +192,10 @@ class Framework(Table):
         if given.get("name") in shipped():
             raise BadInput("name", given["name"], "a name that no built-in framework has")
         if self.name in shipped() and given.keys() - {"name", "title", "summary"}:
-            marked = {"title": f"{self.title} (modified)", "summary": f"A modified form of {self.name}."}
+            marked = {
+                "title": f"{short_title(self)} (modified)",
+                "summary": f"A modified form of {self.name}.",
+            }
             given = {"name": f"{self.name}-modified", **marked} | given
         return _edited(to_mapping(self), given)
 
@@ -264,7 +267,7 @@ class Framework(Table):
             f"calls {', '.join(tier.called.value)}; decision {tier.decision.value}"
             for key, tier in zip(TIER_KEYS, self.tiers, strict=False)
         ]
-        heading = f"Framework {self.name!r}: {self.title}"
+        heading = f"Framework {self.name!r}: {short_title(self)}"
         return "\n".join([heading, *(lines or ["  no agreed response"]), *caveats([self.name])])
 
     __str__ = __repr__
@@ -463,6 +466,13 @@ CAVEATS: Mapping[str, str] = MappingProxyType(
         )
     }
 )
+
+
+def short_title(framework: Framework) -> str:
+    """Return a framework's title for readers. That of the built-in plan, or of a variant, begins with "The plan"."""
+    if framework.name not in shipped():
+        return framework.title
+    return framework.title.replace(load(PLAN).title, "The plan")
 
 
 def caveats(names: Iterable[object]) -> list[str]:

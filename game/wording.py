@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from analysis.answers.labels import short_title
 from analysis.one_run.summary import describe_parameters
 from environment import tables
 from environment.compiled_scenario import QUORUM, RUSSIA, SIDES, World
 from environment.formatting import listed, who
-from environment.frameworks import load_measures
+from environment.frameworks import load_measures, short_title
 from environment.log import STANCES
 from environment.parties import AT_START, CALLED, CAME, COMING, WILL_NOT
 from environment.state import ATTACK

@@ -31,7 +31,7 @@ from analysis.one_run.history import simulate_history
 from analysis.storage.atomic_folder import place_whole
 from environment.framework_names import PLAN
 from environment.framework_text import differences
-from environment.frameworks import caveats, load, shipped
+from environment.frameworks import caveats, load, shipped, short_title
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.designs.study import DEFAULT_SEED
@@ -123,7 +123,7 @@ def _quick_answer(request: str, runs: int) -> dict[str, Any]:
         name = f"your own framework “{framework.name}”"
         changed_clauses = differences(own_framework(asked.text), load(asked.framework))
     elif asked.framework != PLAN:
-        name = f"the framework “{framework.title}”"
+        name = f"the framework “{short_title(framework)}”"
     settings = describe_setup({**asked.fitted, **asked.settings}, asked.scenario)
     text = [own_reply(own, before, runs, describe_period(days), settings, name)]
     if changed_clauses:

@@ -12,7 +12,6 @@ from functools import lru_cache, partial
 from itertools import combinations
 from typing import Any
 
-from analysis.answers.labels import short_title
 from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
 from analysis.one_run.summary import ending_sentence
@@ -20,7 +19,7 @@ from api.sweeps import comparison
 from environment import frameworks, tables
 from environment.errors import BadInput, nearest
 from environment.framework_names import PLAN
-from environment.frameworks import Framework
+from environment.frameworks import Framework, short_title
 from environment.log import record
 from environment.parameters import Value, schema
 from experiments.compiled import run, simulate_many

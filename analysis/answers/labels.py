@@ -138,16 +138,9 @@ def framework_title(framework: str, study: Study | None = None) -> str:
         if sum(study.files[file].get("name") == name for file in same_title) > 1:
             return f"{title} ({numbered_name(name, framework, study)})"
         return f"{title} ({name})" if len(same_title) > 1 else str(title)
-    return short_title(frameworks.load(framework)) if framework in frameworks.shipped() else str(framework)
-
-
-def short_title(framework: Framework) -> str:
-    """Return a framework's title. That of the built-in plan, or of a built-in variant, begins with "The plan"."""
-    from environment import frameworks
-
-    if framework.name not in frameworks.shipped():
-        return framework.title
-    return framework.title.replace(frameworks.load(PLAN).title, "The plan")
+    if framework in frameworks.shipped():
+        return frameworks.short_title(frameworks.load(framework))
+    return str(framework)
 
 
 SHORT_NAMES = {
@@ -180,6 +173,8 @@ def framework_subject(framework: str, study: Study) -> str:
 
 def describe_framework(framework: Framework) -> str:
     """Return a loaded framework as a sentence names it. A user's framework keeps its own title."""
+    from environment.frameworks import short_title
+
     if framework.name in SHORT_NAMES and short_title(framework) == framework_title(framework.name):
         return SHORT_NAMES[framework.name]
     return f"“{framework.title}”"

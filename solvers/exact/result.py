@@ -18,7 +18,7 @@ from analysis.estimation.estimates import Estimate
 from analysis.figures.colours import GREY, Colour
 from analysis.formats.table_files import with_copies
 from environment.formatting import PARENTHESES, counted, estimated, fixed, format_points, listed
-from environment.frameworks import caveats
+from environment.frameworks import caveats, short_title
 from environment.user_files import output_folder, write_files
 from solvers.exact.policy_text import level_name, policy_sentences
 from solvers.exact.policy_trace import PolicyReader
@@ -257,7 +257,7 @@ def write_framework(folder: Path, solved: SolvedFramework) -> None:
     if solved.game_tree:
         texts[f"{name}-game.efg"] = solved.game_tree
     states = with_copies({f"{name}-states.csv": states_csv(side)})  # copying the moves would take 5 s
-    figures = policy_map(solution, solution.joint.world.framework.title)
+    figures = policy_map(solution, short_title(solution.joint.world.framework))
     write_files(folder, states | texts | {f"figures/{name}-{file}": data for file, data in figures.items()})
     save(as_arrays(solution.joint, solution.result.policy), folder / f"{name}.npz")
 

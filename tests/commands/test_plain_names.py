@@ -29,8 +29,9 @@ def test_a_run_has_plain_names(options):
     assert "the plan" in text and "incentive=high" in text and not STORED.findall(text)
 
 
-def test_the_list_of_frameworks_has_plain_titles():
-    text = printed("list")
+@pytest.mark.parametrize("command", ["list", "frameworks"])
+def test_the_list_of_frameworks_has_plain_titles(command):
+    text = printed(command)
     assert "The plan without the United States" in text and "24 h / 72 h" not in text
 
 
@@ -62,3 +63,16 @@ def test_readers_get_plain_names_and_programs_get_stored_ones(tmp_path, unrender
         assert "multi-tier" in {*table["framework"]}
     assert "multi-tier" in {row["framework"] for row in results.to_dict()["tidy"]}
     assert "multi-tier" in (results.folder / "effect.csv").read_text("utf-8")
+
+
+def test_a_framework_is_shown_with_its_plain_title():
+    plan = ceasefire.Framework.load("plan")
+    assert printed("frameworks", "show", "plan").startswith("multi-tier: The plan\n")
+    assert repr(plan).startswith("Framework 'multi-tier': The plan\n")
+    assert plan.replace({"tier_2.deadline_hours": 48}).title == "The plan (modified)"
+    assert plan.to_dict()["title"] == "The 24 h / 72 h plan"
+
+
+def test_a_users_framework_keeps_its_title():
+    own = ceasefire.Framework.load("plan").replace(name="mine", title="The 24 h / 72 h plan, as I read it")
+    assert "The 24 h / 72 h plan, as I read it" in repr(own)

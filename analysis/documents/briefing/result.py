@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.answer import Answer, axes_or_new, wrapped
-from analysis.answers.labels import short_title
 from analysis.answers.phrases import capital
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup
@@ -33,6 +32,7 @@ from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
 )
 from analysis.formats.tables import text_table
+from environment.frameworks import short_title
 from environment.user_files import write_files
 
 if TYPE_CHECKING:

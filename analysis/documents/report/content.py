@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.labels import describe_key, describe_value, framework_title, short_title
+from analysis.answers.labels import describe_key, describe_value, framework_title
 from analysis.answers.setting_words import without_folder
 from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
@@ -24,7 +24,7 @@ from environment import frameworks
 from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError
 from environment.framework_text import clauses
-from environment.frameworks import Framework
+from environment.frameworks import Framework, short_title
 from environment.platforms import shell_join
 from experiments.designs.study import Study
 from experiments.talks.setting import guarantees_of
