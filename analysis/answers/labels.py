@@ -88,12 +88,18 @@ VIOLATION_NAMES = (
     "major attacks",
 )
 """Names of the five levels of violation, which the outcomes ``violations_1`` to ``violations_5`` count."""
+KEY_LABELS = {
+    VIOLATOR: INCENTIVE,
+    "response.preagreed_mean_hours": "mean extra delay of a pre-agreed response (h)",
+    "response.preagreed_minimum_hours": "minimum delay of a pre-agreed response (h)",
+}
+"""Labels of the keys that do not read well as words."""
 
 
 def describe_key(key: str) -> str:
     """Turn a parameter key or an outcome name into a readable label."""
-    if key == VIOLATOR:
-        return INCENTIVE
+    if key in KEY_LABELS:
+        return KEY_LABELS[key]
     kind, _, level = key.partition("_")
     if kind == "violations" and level.isdigit():
         return VIOLATION_NAMES[int(level) - 1]

@@ -10,6 +10,8 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 import ceasefire
+from analysis.effects.reach import TOO_FEW
+from analysis.effects.reach_text import reach_sentence
 from commands.cli import main
 from tests.support.command_line import printed
 
@@ -76,3 +78,10 @@ def test_a_framework_is_shown_with_its_plain_title():
 def test_a_users_framework_keeps_its_title():
     own = ceasefire.Framework.load("plan").replace(name="mine", title="The 24 h / 72 h plan, as I read it")
     assert "The 24 h / 72 h plan, as I read it" in repr(own)
+
+
+def test_the_parts_of_the_arrival_time_have_plain_labels():
+    row = {"outcome": "days_survived", "target": 0.5, "at": "", "status": TOO_FEW}
+    for part in ("mean", "minimum"):
+        sentence = reach_sentence(row | {"parameter": f"response.preagreed_{part}_hours"})
+        assert "delay of a pre-agreed response" in sentence and not STORED.findall(sentence)
