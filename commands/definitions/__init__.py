@@ -1,0 +1,1 @@
+"""Define the commands and their options. A command's implementation is imported only when it runs."""
