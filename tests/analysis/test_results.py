@@ -220,7 +220,7 @@ def test_failed_runs_are_reported_and_too_many_give_one_error(folder, monkeypatc
             lost = (runs["arm"] == "full") & (runs["point"] == 1) & (runs["replication"] >= least)
             return runs.assign(status=np.where(lost, "failed", runs["status"].astype(str)))
 
-        monkeypatch.setattr("analysis.results.load", read)
+        monkeypatch.setattr("analysis.study.runs.load", read)
 
     failing(38)
     assert "2 runs failed" in invoke(str(folder)).output

@@ -31,7 +31,9 @@ def docstrings(name):
     public = (
         ceasefire if name == "ceasefire" else getattr(import_module(RETURNED.get(name, "ceasefire")), name)
     )
-    return doctest.DocTestFinder(recurse=inspect.isclass(public), exclude_empty=False).find(public, name)
+    finder = doctest.DocTestFinder(recurse=inspect.isclass(public), exclude_empty=False)
+    parts = [base for base in getattr(public, "__mro__", ()) if base.__module__.startswith("analysis.study.")]
+    return [docstring for owner in (public, *parts) for docstring in finder.find(owner, name)]
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -178,13 +178,13 @@ def test_compare_events_takes_timestamps_rows_and_numpy_counts():
 def test_methods_of_results_take_numpy_values(monkeypatch):
     results = object.__new__(ceasefire.Results)
     results.study, results._provenance = parse_study({"parameters": {"reliability": [0.1, 0.9]}}, "test"), {}
-    monkeypatch.setattr("analysis.results.is_reproducible", lambda provenance: True)
+    monkeypatch.setattr("analysis.study.survival.is_reproducible", lambda provenance: True)
     results.core_runs = pd.DataFrame()
     monkeypatch.setattr(
         "experiments.direct_runs.restraint_runs.restraint_logs",
         lambda scenario, seed, runs, **_: (scenario, runs),
     )
-    monkeypatch.setattr("analysis.results.restraint_from_logs", lambda *logs: logs)
+    monkeypatch.setattr("analysis.study.survival.restraint_from_logs", lambda *logs: logs)
     scenario, runs = results.restraint(np.float64(1), np.float64(4))
     assert repr((scenario.settings["reliability"], runs)) == "(0.9, 4)"
     with pytest.raises(BadInput, match=r"target: got 1\.1;"):

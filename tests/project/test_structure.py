@@ -127,7 +127,7 @@ def test_estimators_figures_and_documents_import_no_engine() -> None:
         and not module.startswith(SIMULATING)
     ]
     assert found == [
-        ("analysis.results", "experiments.direct_runs.restraint_runs")
+        ("analysis.study.survival", "experiments.direct_runs.restraint_runs")
     ]  # `Results.restraint` needs event logs
 
 
@@ -150,7 +150,7 @@ def test_only_readers_and_writers_of_released_files_import_the_means_per_paramet
         for name in import_graph().predecessors("analysis.storage.likely")
         if not name.startswith("compat")
     }
-    assert importers == {"analysis.storage.conclusion", "analysis.results", "api.briefings"}
+    assert importers == {"analysis.storage.conclusion", "analysis.study.levels", "api.briefings"}
 
 
 def test_nothing_below_the_documents_imports_them() -> None:

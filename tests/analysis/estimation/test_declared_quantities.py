@@ -134,7 +134,7 @@ def test_the_answer_reads_no_further_columns_and_a_complete_table_needs_no_folde
         read.update(columns)
         return load(folder, columns, *more, **options)
 
-    monkeypatch.setattr("analysis.results.load", recording)
+    monkeypatch.setattr("analysis.study.runs.load", recording)
     repr(results)
     assert "war_risk" in read and read.isdisjoint(columns_needed(["missed", "comes"]))
     results.table.read_all_columns()
