@@ -82,3 +82,23 @@ def as_name(text: str) -> str | None:
     """
     plain = normalize("NFKD", text[:200].casefold()).encode("ascii", "ignore").decode()
     return re.sub("[^a-z0-9]+", "-", plain).strip("-")[:60].strip("-") or None
+
+
+CLASS_REFERENCE = re.compile(r"(\w+)@[0-9a-f]{16}")
+"""Matches the text that stands for a class object in a study: the class's name and its digest."""
+OWN_KEY = re.compile(r"(russia|ukraine|coalition|usa)\.([^\W\d_]\w*)")
+"""Matches the setting for an attribute of a user's class, such as ``russia.patience``."""
+
+
+def class_name(rule: object) -> str | None:
+    """Return the name of the user's class that a value of ``rules.*`` stands for; None for any other value.
+
+    >>> class_name("mine.py:Dove"), class_name("Dove@0123456789abcdef"), class_name("quantal")
+    ('Dove', 'Dove', None)
+    """
+    if not isinstance(rule, str):
+        return None
+    if ".py:" in rule:
+        return rule.rpartition(":")[2] or rule
+    reference = CLASS_REFERENCE.fullmatch(rule)
+    return reference[1] if reference else None
