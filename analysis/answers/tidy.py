@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
 from analysis.estimation.estimate_table import (
     FIRST_CASE,
-    MONITORING_ONLY,
-    OWN,
-    SPLIT,
-    UKRAINE_ALONE,
-    WITHOUT_RESPONSE,
     EstimateTable,
 )
-from analysis.estimation.estimates import NOTHING, ROW_COLUMNS, Estimate
-from analysis.estimation.quantities import ATTACKS, HOLDS, LASTS, QUANTITIES, RELATIVE_QUANTITIES, WAR
+from analysis.estimation.estimates import ROW_COLUMNS, Estimate
+from analysis.estimation.quantities import LASTS
+from analysis.estimation.vocabulary import Selection as Selection
+from analysis.estimation.vocabulary import look_up, vocabulary
 from environment.errors import BadInput, nearest
 from experiments.designs.study_model import DEFAULT
 from experiments.settings.plain_names import INCENTIVE, INCENTIVE_KEYS, PLAIN_LEVELS
@@ -29,42 +26,18 @@ MAIN = ("survival", "contribution", "war_risk")
 """The quantities of the printed table."""
 USUAL = (*MAIN, "cost", "major_attacks", "survival_ukraine_alone", "survival_monitoring_only")
 COLUMNS = ("quantity", "estimate", "p05", "p95", "mc_error")
-SUFFIXES = {"": OWN, "_ukraine_alone": UKRAINE_ALONE, "_monitoring_only": MONITORING_ONLY}
 DECIMALS = 10
 """Numbers are rounded to this many decimals, so that pandas reads them back from CSV unchanged."""
 
 
-class Selection(NamedTuple):
-    """What a quantity of the tidy table selects from the table of estimates."""
-
-    key: str
-    baseline: str = ""
-    arm: str = OWN
-
-    def estimate(self, table: EstimateTable, point: int) -> Estimate:
-        """Return the estimate at a design point. A framework without a response has no partners' contribution."""
-        if self.baseline == UKRAINE_ALONE and table.points[point].framework in WITHOUT_RESPONSE:
-            return NOTHING
-        return table.get(self.key, point, self.baseline, self.arm)
-
-
-def selections(names: Sequence[Any], survival: str, ranked: bool = False) -> dict[str, Selection]:
+def selections(
+    names: Sequence[Any], survival: str, ranked: bool = False, own_outcomes: Sequence[str] = ()
+) -> dict[str, Selection]:
     """Return the named quantities, or else the usual ones.
 
     `survival` is the key of survival to the horizon. A `ranked` study also has the difference from its first case.
     """
-    levels = {"survival": survival, "one_year_survival": HOLDS, "war_risk": WAR, "major_attacks": ATTACKS}
-    levels |= {key: key for key in QUANTITIES}
-    known = {
-        name + end: Selection(key, arm=arm) for name, key in levels.items() for end, arm in SUFFIXES.items()
-    }
-    known |= {
-        "contribution": Selection(survival, UKRAINE_ALONE),
-        "gain": Selection(survival, MONITORING_ONLY),
-    }
-    known |= {
-        key: Selection(key, UKRAINE_ALONE if key in SPLIT else MONITORING_ONLY) for key in RELATIVE_QUANTITIES
-    }
+    known = vocabulary(survival, own_outcomes)
     if ranked:
         known["survival_change"] = Selection(survival, FIRST_CASE)
     usual = [*USUAL]
@@ -72,8 +45,8 @@ def selections(names: Sequence[Any], survival: str, ranked: bool = False) -> dic
         usual.append("one_year_survival")
     if ranked:
         usual.append("survival_change")
-    allowed = f"{', '.join(USUAL)}, or another quantity that help(Results.tidy) describes"
-    return {name: known[name] for name in chosen_quantities(names, known, allowed) or usual}
+    chosen = [(name, look_up(name, known)) for name in unpacked(names) or usual]
+    return dict(chosen)
 
 
 def unpacked(names: Sequence[Any]) -> tuple[Any, ...]:
@@ -81,12 +54,12 @@ def unpacked(names: Sequence[Any]) -> tuple[Any, ...]:
     return tuple(names[0] if len(names) == 1 and isinstance(names[0], list | tuple) else names)
 
 
-def chosen_quantities(names: Sequence[Any], known: Collection[str], allowed: str = "") -> list[str]:
+def chosen_quantities(names: Sequence[Any], known: Collection[str]) -> list[str]:
     """Return the quantities that were asked for, one by one or in a list; raise `BadInput` for an unknown one."""
     names = unpacked(names)
     for name in names:
         if not isinstance(name, str) or name not in known:
-            raise BadInput("quantity", name, allowed or ", ".join(known), nearest=nearest(str(name), known))
+            raise BadInput("quantity", name, ", ".join(known), nearest=nearest(str(name), known))
     return [*names]
 
 
