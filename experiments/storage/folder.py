@@ -38,16 +38,18 @@ from experiments.storage.lock import (
 )
 from experiments.versioning.identity import is_reproducible
 
+RESULTS = Path("results")
+"""The folder that contains the default results folders."""
 BEGINNING = {LEASE, LEDGER, TEMPORARY, *SHARD_FOLDERS, "study.toml", "provenance.json", "points.csv"}
 
 
-def free_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
+def free_folder(study: Study, seed: int, root: Path = RESULTS) -> Path:
     """Return the first unused default folder name for a study and seed."""
     return next(path for path in _names(study, seed, root) if not os.path.lexists(path))
 
 
 @contextmanager
-def new_folder(study: Study, seed: int, root: Path = Path("results")) -> Iterator[Path]:
+def new_folder(study: Study, seed: int, root: Path = RESULTS) -> Iterator[Path]:
     """Create the first unused default folder and yield it. Simultaneous calls get different folders.
 
     A folder that is still empty at the end is removed, and so is a `root` that was created for it.
@@ -66,7 +68,7 @@ def new_folder(study: Study, seed: int, root: Path = Path("results")) -> Iterato
                 root.rmdir()
 
 
-def last_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
+def last_folder(study: Study, seed: int, root: Path = RESULTS) -> Path:
     """Return the latest existing default folder for a study and seed, or the first name if none exists."""
     last = None
     for path in _names(study, seed, root):
