@@ -30,7 +30,7 @@ def test_only_equal_scenarios_share_tables():
 def test_changing_a_model_does_not_change_the_next():
     expected = records(CeasefireModel(resolve()))
     first = CeasefireModel(fixed_parameters=True)
-    first.parties[1][0].reliability = 0.01
+    first.parties.responders[0].reliability = 0.01
     first.world.values["verification.delay_hours"] = 1.0
     first.world.ladder["exposure"][:] = 0
     first.run_until(48)
