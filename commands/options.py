@@ -175,6 +175,11 @@ replication_option = option(
     default=0,
     show_default=False,
 )
+quantity_option = option(
+    "--quantity",
+    help="Answer about this quantity, such as violations or cost; `ceasefire list` shows all.",
+    metavar="NAME",
+)
 fixed_parameters_option = option(
     "--fixed-parameters",
     help="Hold the calibrated parameters at their defaults instead of drawing them from the posterior.",
@@ -246,6 +251,7 @@ SWEEP = (
         type=float,
         metavar="POINTS",
     ),
+    quantity_option,
     setting,
     option(
         "--seed",
@@ -286,3 +292,4 @@ class Options:
     days: float | None = None
     fixed_parameters: bool = False
     margin: float | None = None
+    quantity: str | None = None

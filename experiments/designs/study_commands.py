@@ -21,7 +21,7 @@ def sweep_again(study: Study) -> str:
     if study.name not in shipped_studies():
         return FROM_FILE
     shipped = load_study(study.name)
-    changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision}
+    changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "quantity": study.quantity}
     changes["runs"] = None if study.incentive_runs else study.runs
     changes["violators"] = study.violators  # additional incentives do not affect the other runs
     changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
@@ -31,6 +31,7 @@ def sweep_again(study: Study) -> str:
     words = ["ceasefire", "sweep", study.name, *_runs_option(study), "--seed", str(study.seed)]
     words += ["--precision", f"{study.precision:g}"] if study.precision else []
     words += ["--days", repr(study.days).removesuffix(".0")] if study.days != shipped.days else []
+    words += ["--quantity", study.quantity] if study.quantity else []
     words += ["--fixed-parameters"] if study.fixed_parameters != shipped.fixed_parameters else []
     return shell_join([*words, *as_options("--set", with_plain_incentive(more))])
 
@@ -40,7 +41,7 @@ def compare_again(study: Study, *more: str) -> str:
     if tuple(study.parameters) != ("framework",):
         return sweep_again(study)
     names = study.parameters["framework"]
-    free = {"seed", "days", "precision", "fixed_parameters", "arms", "files", "violators"}
+    free = {"seed", "days", "precision", "fixed_parameters", "arms", "files", "violators", "quantity"}
     free |= set() if study.incentive_runs else {"runs", "incentive_runs"}
     if compare_study(names, study.settings, study.scenario).model_dump(exclude=free) != study.model_dump(
         exclude=free
@@ -60,6 +61,8 @@ def compare_again(study: Study, *more: str) -> str:
         words += ["--precision", f"{study.precision:g}"]
     if study.days:
         words += ["--days", repr(study.days).removesuffix(".0")]
+    if study.quantity:
+        words += ["--quantity", study.quantity]
     if study.fixed_parameters:
         words.append("--fixed-parameters")
     if study.arms == NESTED:
