@@ -45,12 +45,36 @@ for runs in map(int, sys.stdin):
     results(scenario, 1, range(runs))
     print(1000 * (time.process_time() - start) / runs)
 """
+REPEAT = """
+import contextlib, statistics, sys, tempfile, time
+import ceasefire
+
+def what_if(number):
+    changes = {"response.preagreed_mean_hours": 36 + number}
+    str(ceasefire.compare("plan", changes=changes, runs=int(sys.argv[1]) or None, progress=False))
+
+def model(number):
+    ceasefire.CeasefireModel(seed=number)
+
+def seconds(call, number):
+    start = time.perf_counter()
+    call(number)
+    return time.perf_counter() - start
+
+with tempfile.TemporaryDirectory() as empty, contextlib.chdir(empty):
+    what_if(0)
+    model(0)
+    for turn, _ in enumerate(sys.stdin, 1):
+        print(seconds(what_if, turn), statistics.median(seconds(model, 20 * turn + k) for k in range(20)))
+"""
+"""After a first what-if and a first model, prints the elapsed time of further ones, with new values and seeds."""
 PARTS = {
     "run": ("run_ms",),
     "first-line": ("first_line_seconds",),
     "command": ("command_seconds", "peak_mb"),
     "cold": ("cold_first_line_seconds",),
     "talks": ("talks_seconds",),
+    "second": ("second_what_if_seconds", "second_model_ms"),
 }
 """The available measurements and the figures that each produces."""
 
@@ -153,6 +177,18 @@ class Checkout:
         print(self.runs or RUNS, file=self._engine.stdin, flush=True)
         return {"run_ms": float(self._engine.stdout.readline())}
 
+    @cached_property
+    def _session(self) -> subprocess.Popen[str]:
+        words = ["-c", REPEAT, str(self.runs or 0)]
+        return self.ending.enter_context(python(words, self.folder, self.cache, stdin=subprocess.PIPE))
+
+    def second(self) -> Figures:
+        """Time a what-if about the partners and the construction of a model, in a process that has done both before."""
+        assert self._session.stdin and self._session.stdout
+        print(file=self._session.stdin, flush=True)
+        what_if, model = map(float, self._session.stdout.readline().split())
+        return {"second_what_if_seconds": what_if, "second_model_ms": 1000 * model}
+
     def sweep(self) -> Figures:
         """Time ``sweep reliability`` with the model already compiled."""
         took = self.reliability(self.cache, self.runs)
@@ -180,6 +216,7 @@ MEASURES: dict[str, Callable[[Checkout], Figures]] = {
     "command": Checkout.sweep,
     "cold": Checkout.cold,
     "talks": Checkout.talks,
+    "second": Checkout.second,
 }
 
 

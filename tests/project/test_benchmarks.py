@@ -273,6 +273,29 @@ def test_the_runs_of_two_checkouts_take_turns(capsys):
     assert 0 < took["least"] <= took["ratio"] <= took["most"]
 
 
+FAKE_LIBRARY = """
+import time
+def compare(*_, changes, seen=[], **__):
+    assert changes not in seen
+    seen.append(changes)
+    time.sleep(0.05)
+def CeasefireModel(seed):
+    time.sleep(0.002)
+"""
+
+
+@pytest.mark.slow
+def test_later_what_ifs_are_timed_with_new_values(tmp_path, monkeypatch, capsys):
+    pytest.importorskip("psutil")
+    from benchmarks import against
+
+    (tmp_path / "ceasefire.py").write_text(FAKE_LIBRARY, "utf-8")
+    monkeypatch.setattr(against, "ROOT", tmp_path)
+    against.main([str(tmp_path), "--only", "second", "--rounds", "2"])
+    found = last_line(capsys.readouterr().out)
+    assert found["second_what_if_seconds"]["this"] > 0.04 and found["second_model_ms"]["other"] > 1
+
+
 FAKE_SWEEP = """
 import json, pathlib, subprocess, sys
 out = pathlib.Path(sys.argv[-1])
