@@ -9,8 +9,11 @@ from __future__ import annotations
 import sys
 from importlib.metadata import requires
 from importlib.util import find_spec
+from pathlib import Path
 
+from environment import platforms
 from environment.platforms import python_command, shell_join, shell_quote
+from environment.sources import ROOT
 from packaging_support.names import PACKAGE, PREFIX
 
 
@@ -35,9 +38,14 @@ def how_to_install(extra: str, command: str = "") -> str:
         else:
             pip = f"{own} -m pip install"
         return f"{pip} {shell_join(libraries(extra))}"
-    return (
-        f"{python} -m uv run --extra {extra} {command}" if command else f"{python} -m uv sync --extra {extra}"
-    )
+    if platforms.SYSTEM == platforms.WINDOWS:
+        return (
+            f"{python} -m uv run --extra {extra} {command}"
+            if command
+            else f"{python} -m uv sync --extra {extra}"
+        )
+    script = "./run" if Path.cwd() == ROOT else shell_quote(str(ROOT / "run"))
+    return f"{script} --extra {extra} {command or 'ceasefire --version'}"
 
 
 def as_typed() -> str:

@@ -29,6 +29,7 @@ jobs:
     timeout-minutes: 45
     env:
       UV_PYTHON: ${{ matrix.python }}  # overrides .python-version
+      RUN: ${{ matrix.os == 'windows-latest' && 'python -m uv run' || './run' }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -38,11 +39,12 @@ jobs:
           python-version: ${{ matrix.python }}
       - name: Install uv
         id: uv
+        if: runner.os == 'Windows'
         run: python -m pip install uv
       - name: Run the main study
-        run: python -m uv run ceasefire sweep reliability
+        run: ${{ env.RUN }} ceasefire sweep reliability
       - name: Verify its results
-        run: python -m uv run ceasefire verify results/reliability-seed1
+        run: ${{ env.RUN }} ceasefire verify results/reliability-seed1
       - name: Run the quick tests
-        if: ${{ !cancelled() && steps.uv.outcome == 'success' }}
-        run: python -m uv run pytest
+        if: ${{ !cancelled() && steps.uv.outcome != 'failure' }}
+        run: ${{ env.RUN }} pytest

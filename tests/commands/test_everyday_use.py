@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import errno
 import os
+import shlex
 import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +17,6 @@ from analysis.effects import estimates
 from environment import extras, frameworks, platforms
 from environment.compiler.code_cache import VARIABLE, CodeStore
 from environment.errors import BadInput, CeasefireError
-from environment.platforms import python_command
 from environment.sources import ROOT
 from experiments.designs.study_files import _resolve_rule_path
 from experiments.running import plan, progress
@@ -216,12 +217,13 @@ def test_a_party_on_another_drive_of_windows_is_found(tmp_path, monkeypatch):
     assert _resolve_rule_path("own.py:Mine", tmp_path) == f"{tmp_path / 'own.py'}:Mine"
 
 
-def test_a_checkout_names_its_own_extra():
-    assert extras.how_to_install("cluster") == f"{python_command()} -m uv sync --extra cluster"
-    assert (
-        extras.how_to_install("app", "ceasefire app")
-        == f"{python_command()} -m uv run --extra app ceasefire app"
-    )
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows cannot run the script")
+def test_a_checkout_names_its_own_extra(tmp_path, monkeypatch):
+    monkeypatch.chdir(extras.ROOT)
+    assert extras.how_to_install("cluster") == "./run --extra cluster ceasefire --version"
+    monkeypatch.chdir(tmp_path)
+    words = shlex.split(extras.how_to_install("app", "ceasefire app"))
+    assert words == [str(extras.ROOT / "run"), "--extra", "app", "ceasefire", "app"]
 
 
 def test_an_installed_package_names_the_missing_libraries(monkeypatch):

@@ -51,7 +51,7 @@ def commands(blocks: list[Fence]) -> list[list[str]]:
             continue
         for line in block.body.replace("\\\n", " ").splitlines():
             for part in re.split("&&| [|>] ", line.removeprefix("$ ")):
-                bare = re.sub(r"^python3 -m uv run (--extra \w+ )*", "", part.strip())
+                bare = re.sub(r"^\./run (--extra \w+ )*", "", part.strip())
                 if re.match(r"(ceasefire|pytest)(\s|$)", bare):
                     found.append(shlex.split(bare, comments=True))
     return found

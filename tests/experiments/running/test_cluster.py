@@ -322,7 +322,7 @@ def test_an_unreachable_scheduler_fails_before_anything_is_written(tmp_path, nob
 
 def test_without_dask_the_message_says_how_to_install_it(tmp_path, nobody, monkeypatch):
     monkeypatch.setitem(sys.modules, "distributed", None)
-    with pytest.raises(CeasefireError, match="uv sync --extra cluster"), connected(f"tcp://{nobody}"):
+    with pytest.raises(CeasefireError, match="--extra cluster"), connected(f"tcp://{nobody}"):
         pass
 
 

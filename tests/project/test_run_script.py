@@ -1,0 +1,103 @@
+"""The script `run` finds or installs uv. Python, venv and pip are real; uv is a local stand-in that prints its call."""
+
+from __future__ import annotations
+
+import shlex
+import shutil
+import subprocess
+import sys
+import zipfile
+from importlib.util import find_spec
+from pathlib import Path
+
+import pytest
+
+from environment.sources import ROOT
+
+pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform == "win32", reason="needs a POSIX shell")]
+
+UV = '#!/bin/sh\nprintf "%s\\n" "$(pwd)" "$@"\nexit 7\n'
+PYTHON = f'exec {shlex.quote(sys.executable)} -S "$@"'
+"""Python without its installed packages, which may include pip or uv."""
+WITHOUT_VENV = f'[ "$2" != venv ] || exit 1\n{PYTHON}'
+
+
+class Machine:
+    """A clone with a space in its name, and a search path that has neither Python nor uv."""
+
+    def __init__(self, home):
+        self.home, self.clone, self.programs = home, home / "my clone", home / "bin"
+        self.clone.mkdir()
+        self.programs.mkdir()
+        shutil.copy(ROOT / "run", self.clone)
+        for name in ("dirname", "grep", "mkdir", "mv", "readlink", "rm", "uname"):
+            (self.programs / name).symlink_to(shutil.which(name))
+
+    def add(self, name, script):
+        (self.programs / name).write_text(f"#!/bin/sh\n{script}\n", "utf-8")
+        (self.programs / name).chmod(0o755)
+
+    def publish_uv(self):
+        with zipfile.ZipFile(self.home / "uv-1-py3-none-any.whl", "w") as wheel:
+            program = zipfile.ZipInfo("uv-1.data/scripts/uv")
+            program.external_attr = 0o100755 << 16
+            wheel.writestr(program, UV)
+            wheel.writestr("uv-1.dist-info/METADATA", "Metadata-Version: 2.1\nName: uv\nVersion: 1\n")
+            wheel.writestr("uv-1.dist-info/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\n")
+            wheel.writestr("uv-1.dist-info/RECORD", "")
+
+    def run(self):
+        variables = {"PATH": str(self.programs), "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": self.home.as_uri()}
+        words = ["my clone/run", "ceasefire", "two words", "*"]
+        return subprocess.run(words, cwd=self.home, env=variables, capture_output=True, encoding="utf-8")
+
+    def assert_runs(self):
+        done = self.run()
+        expected = [str(self.home), "run", "--project", str(self.clone), "ceasefire", "two words", "*"]
+        assert (done.returncode, done.stdout.splitlines()) == (7, expected), done.stderr
+
+
+@pytest.fixture
+def machine(tmp_path):
+    return Machine(tmp_path)
+
+
+def test_an_installed_uv_gets_the_arguments_and_the_callers_folder(machine):
+    machine.add("uv", UV)
+    machine.assert_runs()
+    assert not (machine.clone / ".uv").exists()
+
+
+@pytest.mark.parametrize("has_venv", [True, False])
+def test_uv_is_installed_once_in_place_of_a_broken_one(machine, has_venv):
+    bundled = find_spec("ensurepip")
+    pip = bundled and next(Path(bundled.origin).parent.glob("_bundled/pip-*.whl"), None)
+    if not pip:
+        pytest.skip("this Python bundles no pip")
+    machine.add(
+        "python3", PYTHON if has_venv else f"export PYTHONPATH={shlex.quote(str(pip))}\n{WITHOUT_VENV}"
+    )
+    machine.add("uv", "exit 2")
+    (machine.clone / ".uv").mkdir()
+    (machine.clone / ".uv" / "uv").touch(0o755)
+    machine.publish_uv()
+    machine.assert_runs()
+    (machine.programs / "python3").unlink()
+    machine.assert_runs()
+    assert [path.name for path in (machine.clone / ".uv").iterdir()] == ["uv"]
+
+
+@pytest.mark.parametrize(
+    ("python", "advice"),
+    [
+        ("exit 1", "Python 3.9"),
+        (WITHOUT_VENV, "python3-venv"),
+        ('[ "$2" != venv ] && [ "$3" != install ]', "connection"),
+    ],
+    ids=["too old", "neither venv nor pip", "offline"],
+)
+def test_a_failed_installation_says_what_is_needed_and_leaves_nothing(machine, python, advice):
+    machine.add("python3", python)
+    done = machine.run()
+    assert (done.returncode, done.stdout) == (1, "") and advice in done.stderr.splitlines()[-1]
+    assert not list(machine.clone.glob(".uv/*"))
