@@ -5,9 +5,9 @@ from __future__ import annotations
 import math
 from typing import TYPE_CHECKING, NamedTuple
 
+from analysis.answers.setting_words import setting_label, value_words
 from environment.formatting import fixed
 from environment.framework_names import PLAN
-from experiments.settings.plain_names import INCENTIVE, INCENTIVE_KEYS, PLAIN_LEVELS, VIOLATOR
 from experiments.settings.what_ifs import is_what_if
 
 if TYPE_CHECKING:
@@ -68,7 +68,7 @@ def improvement_sign(outcome: str) -> int:
 def effect_label(outcome: str) -> str:
     """Say what the column ``effect`` means for an outcome, including its sign if an increase is an improvement."""
     sign = " (negative is an increase, which is better)" if outcome in MORE_IS_BETTER else ""
-    return f"relative reduction in {describe_key(outcome)}{sign}"
+    return f"relative reduction in {outcome_name(outcome)}{sign}"
 
 
 def format_outcome(value: object) -> str:
@@ -88,22 +88,19 @@ VIOLATION_NAMES = (
     "major attacks",
 )
 """Names of the five levels of violation, which the outcomes ``violations_1`` to ``violations_5`` count."""
-KEY_LABELS = {
-    VIOLATOR: INCENTIVE,
-    "response.preagreed_mean_hours": "mean extra delay of a pre-agreed response (h)",
-    "response.preagreed_minimum_hours": "minimum delay of a pre-agreed response (h)",
-}
-"""Labels of the keys that do not read well as words."""
+
+
+def outcome_name(outcome: str) -> str:
+    """Return the name of an outcome's column in words."""
+    kind, _, level = outcome.partition("_")
+    if kind == "violations" and level.isdigit():
+        return VIOLATION_NAMES[int(level) - 1]
+    return outcome.replace("_", " ")
 
 
 def describe_key(key: str) -> str:
-    """Turn a parameter key or an outcome name into a readable label."""
-    if key in KEY_LABELS:
-        return KEY_LABELS[key]
-    kind, _, level = key.partition("_")
-    if kind == "violations" and level.isdigit():
-        return VIOLATION_NAMES[int(level) - 1]
-    return key.removeprefix("framework.").replace(".", " ").replace("_", " ")
+    """Return the label of a setting, or the name of an outcome."""
+    return outcome_name(key) if key.startswith("violations_") else setting_label(key)
 
 
 def describe_incentive(violator: str, drawn: bool) -> str:
@@ -186,15 +183,24 @@ def describe_framework(framework: Framework) -> str:
     return f"“{framework.title}”"
 
 
-def describe_value(key: str, value: str) -> str:
-    """Return the stored name of a framework or of an incentive as readers see it, and any other value unchanged.
+def describe_value(key: str, value: object) -> str:
+    """Return a framework's short name, or the value of any other setting in words. An empty cell stays empty.
 
     >>> describe_value("framework", "multi-tier"), describe_value("violator", "hardly")
     ('the plan', 'low')
     """
     if key == "framework":
-        return SHORT_NAMES.get(value, value)
-    return PLAIN_LEVELS.get(value, value) if key in INCENTIVE_KEYS else value
+        return SHORT_NAMES.get(str(value), str(value))
+    return "" if value == "" else value_words(key, value)
+
+
+def labelled_value(key: str, value: object) -> str:
+    """Return a setting with its value, for a caption, a legend or the title of a panel.
+
+    >>> labelled_value("framework.tier_2.deadline_hours", 48)
+    'deadline of tier 2 = 48 hours'
+    """
+    return f"{setting_label(key)} = {describe_value(key, value)}" if key else ""
 
 
 def numbered_name(name: str, framework: str, study: Study) -> str:

@@ -11,7 +11,7 @@ import pandas as pd
 from analysis.answers import phrases
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Case, Cases
-from analysis.answers.labels import RELIABILITY, describe_key, improvement_sign
+from analysis.answers.labels import RELIABILITY, improvement_sign, outcome_name
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.panel import paired_estimates
@@ -53,7 +53,7 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     shown, left_out = strongest_and_weakest(table, MOST_POINTS_SHOWN, "design points")
     heads = [
         wording.first_heading,
-        f"{describe_key(name)}\n{change_word(name)}",
+        f"{outcome_name(name)}\n{change_word(name)}",
         f"lasts\n{wording.period}",
         "risk of direct war\nper year",
     ]
@@ -103,7 +103,7 @@ def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: fl
 
 
 def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str:
-    estimated, name = table[table["effect"].notna()], describe_key(outcome)
+    estimated, name = table[table["effect"].notna()], outcome_name(outcome)
     if estimated.empty:
         return f"The effect on {name} is unknown, because there was none with monitoring only."
     cases = _cases(results, estimated, outcome)

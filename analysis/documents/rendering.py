@@ -14,7 +14,6 @@ from typing import Any, Literal
 
 import jinja2
 
-from analysis.answers.labels import describe_key
 from analysis.figures.frame import words_in
 from environment.errors import CeasefireError, RunFailed
 from environment.extras import how_to_install
@@ -51,7 +50,7 @@ class Drawing:
         if alt:
             return title, alt
         missing = f"The tables list the plotted values. {self.caption}"  # old figures have no description
-        return describe_key(self.name.replace("-", " ")).capitalize(), missing
+        return self.name.replace("-", " ").replace("_", " ").capitalize(), missing
 
     @property
     def title(self) -> str:

@@ -11,24 +11,17 @@ import pandas as pd
 from analysis.answers.labels import (
     RELIABILITY,
     describe_incentive,
-    describe_key,
-    format_parameter,
     improvement_sign,
+    outcome_name,
 )
 from analysis.answers.phrases import capital
+from analysis.answers.setting_words import is_share, setting_name, tick_words
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NOWHERE, TOO_FEW
 from analysis.estimation.quantities import COMMITMENTS_KEPT, ENDS
 from environment.formatting import estimated, format_points
-from environment.parameters import schema
+from experiments.settings.labels import label_of
 
-PROBABILITY = "probability"
 HALF = 0.5
-WHO = {
-    "reliability.coalition": "the coalition",
-    "reliability.usa": "the United States",
-    "reliability.ukraine": "Ukraine's forces",
-}
-"""The party to which each reliability parameter refers."""
 NAMES = {
     ATTACKS: "major attacks a year",
     "violence": "violence summed to the horizon",
@@ -41,7 +34,7 @@ PLURAL = ("major attacks", "days", "violations", "deadlines")
 def reach_sentence(row: Mapping[Any, Any]) -> str:
     """Return a sentence that describes one row of `analysis.effects.reach.reach_table`."""
     outcome, parameter = str(row["outcome"]), str(row["parameter"])
-    name = NAMES.get(outcome, describe_key(outcome))
+    name = NAMES.get(outcome, outcome_name(outcome))
     many = name.startswith(PLURAL)
     change = "rise" if outcome != ATTACKS and improvement_sign(outcome) < 0 else "fall"
     changes = change if many else f"{change}s"
@@ -49,11 +42,11 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
     at = f" ({row['at']})" if row["at"] else ""
     status = row["status"]
     if status == TOO_FEW:
-        return f"These runs are too few to say at which {_plain(parameter)} {name} {changes} {by}{at}."
+        return f"These runs are too few to say at which value of {setting_name(parameter)} {name} {changes} {by}{at}."
     if status == EVERYWHERE:
         tested = f"{_value(parameter, row['first'])} to {_value(parameter, row['last'])}"
         tested += _unit(parameter)
-        return f"{subject} {changes} {by} or more at every {_plain(parameter)} tested, {tested}{at}."
+        return f"{subject} {changes} {by} or more at every tested value of {setting_name(parameter)}, {tested}{at}."
     if status == NOWHERE:
         end = row["last"] if row["rising"] else row["first"]
         return (
@@ -69,7 +62,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
         known = "" if math.isnan(sum(ends)) else f" [{ends[0]:.0f}, {ends[1]:.0f}]"
         once = f"partners keep {bound} {kept:.0f} of 100 commitments{known}"
         return f"{subject} {changes} {by} once {once}, at a reliability of {setting}{at}."
-    return f"{subject} {changes} {by} once {_plain(parameter)} is {bound} {setting}{at}."
+    return f"{subject} {changes} {by} once {setting_name(parameter)} is {bound} {setting}{at}."
 
 
 def describe_target(target: float) -> str:
@@ -83,16 +76,12 @@ def reach_lines(table: pd.DataFrame, drawn: bool = False) -> list[str]:
     return [f"- {describe_incentive(row['violator'], drawn)}: {reach_sentence(row)}" for row in rows]
 
 
-def _plain(parameter: str) -> str:
-    return f"reliability of {WHO[parameter]}" if parameter in WHO else describe_key(parameter)
-
-
 def _value(parameter: str, value: float) -> str:
-    return format_parameter(parameter, value, percent=".0f")
+    return tick_words(parameter, value, 2 if is_share(parameter) else 3)
 
 
 def _place(parameter: str, value: float) -> str:
-    return f"{_plain(parameter)} {_value(parameter, value)}{_unit(parameter)}"
+    return f"where {setting_name(parameter)} is {_value(parameter, value)}{_unit(parameter)}"
 
 
 def _end(parameter: str, value: float, row: Mapping[Any, Any]) -> str:
@@ -105,8 +94,8 @@ def _end(parameter: str, value: float, row: Mapping[Any, Any]) -> str:
 
 
 def _unit(parameter: str) -> str:
-    spec = schema().get(parameter)
-    return "" if spec is None or spec.unit in (PROBABILITY, "share", "ratio") else f" {spec.unit}"
+    unit = label_of(parameter).unit.removeprefix("%").strip()
+    return f" {unit}" if unit else ""
 
 
 def _best(row: Mapping[Any, Any]) -> str:

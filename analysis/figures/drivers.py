@@ -10,10 +10,11 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.answers.labels import describe_key
+from analysis.answers.labels import describe_value
+from analysis.answers.setting_words import axis_label, is_share, setting_label
 from analysis.estimation.estimates import mean_estimate
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
-from analysis.figures.frame import captioned, house_style, panels, plain
+from analysis.figures.frame import captioned, house_style, in_percent, panels, plain
 from analysis.sensitivity.drivers import Sensitivity, main_quantity, sensitivity_table
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, WAR
 
@@ -64,7 +65,10 @@ def _shares(part: SubFigure, main: Sensitivity, war: Sensitivity | None) -> None
     """Plot Sobol' indices on the left, and second-order indices or those for the risk of war on the right."""
     left, right = part.subplots(1, 2, gridspec_kw={"width_ratios": (1.5, 1)})
     rows = main.table.iloc[:MOST_BARS]
-    names = [f"{describe_key(key)}  {rank}" for key, rank in zip(rows.index, _rank_ranges(rows), strict=True)]
+    names = [
+        textwrap.fill(f"{setting_label(key)} {rank}", 38)
+        for key, rank in zip(rows.index, _rank_ranges(rows), strict=True)
+    ]
     title = f"{QUANTITIES[main.quantity]}: share by parameter\n(in brackets: 95% interval of its rank)"
     _bars(left, rows, {"total": Colour.PLAN, "first": SKY}, names, title)
     left.legend(loc="lower right")
@@ -72,7 +76,7 @@ def _shares(part: SubFigure, main: Sensitivity, war: Sensitivity | None) -> None
     if len(pairs):
         pairs = pairs.sort_values("share", ascending=False, kind="stable").iloc[:MOST_PAIRS]
         names = [
-            " with\n".join(map(describe_key, pair))
+            textwrap.fill(" × ".join(map(setting_label, pair)), 36)
             for pair in pairs[["first", "second"]].itertuples(index=False)
         ]
         title = "pairs: share due to\ntheir interaction"
@@ -112,24 +116,28 @@ def _dependence(part: SubFigure, main: Sensitivity) -> None:
     ends = main.outputs.points["moved"].isin(ENDS).to_numpy() & main.used
     y = main.outputs.quantity(main.quantity)[ends].mean(1)
     for axes, key in zip(grid, keys, strict=True):
-        _means(axes, main.outputs.values[key][ends].reset_index(drop=True), y)
-        axes.set_title("\n".join(textwrap.wrap(describe_key(key), 24)))
+        _means(axes, key, main.outputs.values[key][ends].reset_index(drop=True), y)
+        axes.set_xlabel(textwrap.fill(axis_label(key), 26))
         axes.axhline(float(y.mean()), color=GREY, lw=0.7, ls=":")
     for axes in grid[::across]:
         axes.set_ylabel("mean " + ("effect" if main.quantity == EFFECT else "fall"))
 
 
-def _means(axes: Axes, x: pd.Series[Any], y: Any) -> None:
+def _means(axes: Axes, key: str, x: pd.Series[Any], y: Any) -> None:
     """Plot a quantity's mean and interval for each bin, or each category, of a parameter."""
     numeric = pd.api.types.is_numeric_dtype(x)
     if numeric and x.nunique() > BINS:
         parts = pd.qcut(x, BINS, labels=False, duplicates="drop").to_numpy()
         places = [float(x[parts == part].mean()) for part in np.unique(parts)]
         line = "o-"
+        if is_share(key):
+            in_percent(axes.xaxis)
     else:
         names, parts = np.unique(x if numeric else x.astype(str), return_inverse=True)
         places, line = [*range(len(names))], "o"
-        axes.set_xticks(places, [str(name)[:11] for name in names], fontsize=7)
+        axes.set_xticks(
+            places, [describe_value(key, name) for name in names], fontsize=7, rotation=30, ha="right"
+        )
         axes.set_xlim(-0.5, len(names) - 0.5)
     means = [mean_estimate(y[parts == part]) for part in np.unique(parts)]
     axes.vlines(places, [m.low for m in means], [m.high for m in means], color=Colour.PLAN, lw=1.5)
@@ -143,7 +151,7 @@ def draw_screening(results: Sequence[Sensitivity], caption: str) -> dict[str, by
     if not shown:
         return {}
     with house_style():
-        figure = Figure(figsize=(4.6 * len(shown) + 0.6, 6.2))
+        figure = Figure(figsize=(5.6 * len(shown) + 0.6, 6.2))
         figure.set_layout_engine("constrained", w_pad=0.12)  # long names at the left edge
         for axes, each in zip(np.atleast_1d(figure.subplots(1, len(shown))), shown, strict=True):
             _strengths(axes, each)
@@ -171,7 +179,7 @@ def _strengths(axes: Axes, each: Sensitivity) -> None:
     axes.scatter(rows["mu_star"], place, c=PURPLE, marker="x", s=14, label="mu*")
     noise = float(each.table["mu_star_noise"].mean())
     axes.axvline(noise, color=BLACK, lw=1, ls="--", label="mu* of noise alone")
-    axes.set_yticks(place, [*map(describe_key, rows.index)], fontsize=7)
+    axes.set_yticks(place, [*map(setting_label, rows.index)], fontsize=7)
     axes.set_ylim(-0.7, len(rows) - 0.3)
     axes.set_title(QUANTITIES[each.quantity])
     axes.legend(loc="lower right", fontsize=7)

@@ -15,7 +15,8 @@ from matplotlib.colors import Normalize
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
-from analysis.answers.labels import RELIABILITY, describe_key, format_parameter
+from analysis.answers.labels import RELIABILITY
+from analysis.answers.setting_words import axis_label, setting_name, tick_words, value_words
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.quantities import HOLDS, describe_period
 from analysis.figures.colours import PURPLE
@@ -175,7 +176,7 @@ def held_finding(charts: Sequence[Map], period: str) -> str:
         same = [each for each in charts if np.array_equal((each.y, each.x)[axis], values)]
         steps = np.concatenate([each.effect.take(-1, axis) - each.effect.take(0, axis) for each in same])
         if len(values) > 1 and not np.isnan(steps).all():
-            change = f"raising {describe_key(key)} from {_tick(key, values[0])} to {_tick(key, values[-1])}"
+            change = f"raising {setting_name(key)} from {tick_words(key, values[0])} to {value_words(key, values[-1])}"
             last = "last" if parts else f"last {period}"  # the period is named once
             parts.append(f"{change} makes {_more(steps)} {last}")
     if not parts:
@@ -199,10 +200,6 @@ def _span(shares: Floats) -> str:
 def _of_100(share: float) -> str:
     """Format a share as a whole percentage, with ">99" where rounding would wrongly give 100."""
     return format_percent(share, symbol="") if share > 0.5 else format_points(share)
-
-
-def _tick(key: str, value: float) -> str:
-    return format_parameter(key, value, "g", "g")
 
 
 class _MapWords(NamedTuple):
@@ -340,10 +337,10 @@ def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:
         _contours(axes, drawn)
     axes.set_xlim(-0.5, len(drawn.x) - 0.5)
     axes.set_ylim(-0.5, len(drawn.y) - 0.5)
-    axes.set_xticks(range(len(drawn.x)), [_tick(drawn.across, value) for value in drawn.x])
-    axes.set_yticks(range(len(drawn.y)), [_tick(drawn.up, value) for value in drawn.y])
-    axes.set_xlabel(describe_key(drawn.across))
-    axes.set_ylabel(describe_key(drawn.up))
+    axes.set_xticks(range(len(drawn.x)), [tick_words(drawn.across, value) for value in drawn.x])
+    axes.set_yticks(range(len(drawn.y)), [tick_words(drawn.up, value) for value in drawn.y])
+    axes.set_xlabel(textwrap.fill(plain(axis_label(drawn.across)), 44))
+    axes.set_ylabel(textwrap.fill(plain(axis_label(drawn.up)), 36))
     axes.set_title(textwrap.fill(plain(drawn.title), 44))
 
 

@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.answers.labels import describe_key
+from analysis.answers.setting_words import axis_label, is_share, setting_label
 from analysis.figures.colours import GREY, PURPLE, Colour
 from analysis.figures.frame import captioned, house_style, in_percent, plain
 from analysis.figures.sweep import Line, at_words, numeric_names
@@ -53,7 +53,9 @@ def draw_over_sample(
             figure = Figure(figsize=(7.0, 4.2), layout="constrained")
             axes = figure.subplots()
             _curve(axes, table, values.iloc[:, 0].to_numpy(float), marks)
-            axes.set_xlabel(x_label or describe_key(values.columns[0]))
+            axes.set_xlabel(x_label or axis_label(values.columns[0]))
+            if is_share(values.columns[0]):
+                in_percent(axes.xaxis)
         else:
             figure = Figure(figsize=(7.2, 1.3 + 0.42 * len(table)), layout="constrained")
             _rows(figure.subplots(), table)
@@ -104,7 +106,7 @@ def _rows(axes: Axes, table: pd.DataFrame) -> None:
     axes.set_yticks(place, [*map(place_text, table.to_dict("records"))])
     axes.axvline(0, color=GREY, lw=0.8)
     axes.set_ylim(-0.6, len(table) - 0.4)
-    axes.set_xlabel(f"deterrence effect ({', '.join(describe_key(str(key)) for key in varied(table))})")
+    axes.set_xlabel(f"deterrence effect ({', '.join(setting_label(str(key)) for key in varied(table))})")
     axes.legend(loc="lower left", bbox_to_anchor=(0, 1.0), ncols=3)
 
 

@@ -11,7 +11,8 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from agents.talks.bargaining import Floats
-from analysis.answers.labels import is_reliability
+from analysis.answers.labels import describe_value
+from analysis.answers.setting_words import axis_label, is_share, setting_label
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
 from analysis.figures.frame import captioned, house_style, in_percent, label_ends, plain
 from analysis.figures.sweep import Line, at_words
@@ -60,14 +61,14 @@ def draw_talks(
                 drawn(axes, x, rows, numeric)
                 if name:
                     axes.set_title(
-                        f"{axes.get_title('left')}\n{plain(f'{varied(table).columns[1]}: {name}')}"
+                        f"{axes.get_title('left')}\n{plain(f'{setting_label(varied(table).columns[1])}: {name}')}"
                     )
                 in_percent(axes.yaxis)
                 axes.grid(axis="y", alpha=0.25, linewidth=0.6)
                 if numeric:
                     _mark(axes, marks, named=drawn is _agreement and axes is panels[-1])
                 _ticks(axes, values, x, numeric)
-            panels[-1].set_xlabel(plain(x_label) or ", ".join(values.columns))
+            panels[-1].set_xlabel(plain(x_label or "; ".join(map(axis_label, values.columns))))
             keys = panels[0].get_legend_handles_labels()
             half.legend(*keys, loc="outside lower center", ncols=2, columnspacing=1.0, fontsize=7.5)
         return captioned(
@@ -94,7 +95,7 @@ def plot_agreement(ax: Axes, table: pd.DataFrame, title: str, x_label: str = "")
     label_ends(ax, ends)
     _ticks(ax, values, x, numeric)
     in_percent(ax.yaxis)
-    ax.set_xlabel(plain(x_label) or ", ".join(values.columns))
+    ax.set_xlabel(plain(x_label or "; ".join(map(axis_label, values.columns))))
     ax.set_ylabel("Share (95% interval)")
     set_title(ax, title)
     return ax
@@ -115,7 +116,10 @@ def _series(table: pd.DataFrame) -> list[tuple[str, pd.DataFrame, pd.DataFrame]]
     if len(values.columns) == 2 and _positions(values.iloc[:, :1])[1]:
         groups = values.groupby(values.columns[1], sort=False).indices
         if len(groups) <= len(DASHES):
-            return [(str(name), table.iloc[at], values.iloc[at, :1]) for name, at in groups.items()]
+            return [
+                (describe_value(values.columns[1], name), table.iloc[at], values.iloc[at, :1])
+                for name, at in groups.items()
+            ]
     return [("", table, values)]
 
 
@@ -128,9 +132,10 @@ def _positions(values: pd.DataFrame) -> tuple[Floats, bool]:
 
 def _ticks(axes: Axes, values: pd.DataFrame, x: Floats, numeric: bool) -> None:
     if not numeric:
-        axes.set_xticks(x, [*map(_wrapped, values.itertuples(index=False))], fontsize=7.5)
+        rows = (tuple(map(describe_value, values.columns, row)) for row in values.itertuples(index=False))
+        axes.set_xticks(x, [*map(_wrapped, rows)], fontsize=7.5)
         axes.margins(x=0.12)
-    elif is_reliability(values.columns[0]):
+    elif is_share(values.columns[0]):
         in_percent(axes.xaxis)
 
 

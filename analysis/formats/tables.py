@@ -12,11 +12,11 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from analysis.answers.setting_words import setting_label
 from analysis.formats.named_numbers import NamedEstimate, finite
 from analysis.formats.point_columns import Row, joined
 from analysis.formats.table_files import csv_text
 from environment.formatting import aligned
-from experiments.settings.plain_names import INCENTIVE, VIOLATOR
 
 MOST_ROWS = 120
 """Maximum number of rows that a document shows of a table. Its CSV file has all rows."""
@@ -206,10 +206,8 @@ def latex_text(text: object) -> str:
 
 
 def stacked_key(key: str) -> str:
-    """Return the last two parts of a dotted key on two lines, for a narrow column heading."""
-    if key == VIOLATOR:
-        return INCENTIVE
-    return "\n".join(key.replace("_", " ").split(".")[-2:])
+    """Return the label of a setting on several lines, for a narrow column heading."""
+    return narrow_head(setting_label(key))
 
 
 def narrow_head(head: str, width: int = HEAD_WIDTH) -> str:

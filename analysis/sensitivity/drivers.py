@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answers.labels import describe_key
+from analysis.answers.setting_words import setting_label
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.formats.tables import Table
 from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, sobol_indices
@@ -64,7 +64,7 @@ class Sensitivity:
     @property
     def strongest(self) -> list[str]:
         """Readable names of the most influential parameters."""
-        return [describe_key(key) for key in self.table.index[:MOST_NAMED]]
+        return [setting_label(key) for key in self.table.index[:MOST_NAMED]]
 
 
 def sensitivities(results: Sequence[Outputs], sample: Sample) -> list[Sensitivity]:
@@ -147,7 +147,7 @@ def ranks_text(each: Sensitivity) -> str:
             "mu*": [f"{value:.3g}" for value in rows["mu_star"]],
             "mu* by\nnoise alone": [f"{value:.3g}" for value in rows["mu_star_noise"]],
         }
-    columns = {"rank": _intervals(rows, "rank", 0), "parameter": [*map(describe_key, rows.index)]} | columns
+    columns = {"rank": _intervals(rows, "rank", 0), "parameter": [*map(setting_label, rows.index)]} | columns
     return f"{head}\n\n{Table.of(columns).text()}"
 
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answers.labels import describe_key, describe_value
+from analysis.answers.labels import labelled_value
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimation.residuals import adjusted_outcome
 from environment.errors import RunFailed
@@ -103,11 +103,7 @@ def grid_text(at: Mapping[str, Any]) -> str:
 
 def grid_words(at: Mapping[str, Any], before: str = "") -> str:
     """Format grid values in brackets after a space; empty if there is no grid."""
-    return (
-        f" ({before}{', '.join(f'{describe_key(key)} {describe_value(key, str(value))}' for key, value in at.items())})"
-        if at
-        else ""
-    )
+    return f" ({before}{', '.join(labelled_value(key, value) for key, value in at.items())})" if at else ""
 
 
 def outputs(

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers.labels import describe_key, framework_title
+from analysis.answers.labels import framework_title, labelled_value
 from analysis.estimation.estimate_table import FIXED
 from analysis.formats.point_columns import with_parameters
 from analysis.study.runs import StudyRuns
@@ -41,13 +41,14 @@ class SurvivalAnalyses(StudyRuns):
 
     @cached_property
     def _titled_arms(self) -> pd.DataFrame:
-        """The runs with self-explanatory arm names for figures: ``reliability 0.5`` instead of ``0.5``."""
-        begin = f"{describe_key(self.parameters[0])} " if len(self.parameters) == 1 else ""
+        """The runs with self-explanatory arm names for figures: ``partners' reliability = 50%`` instead of ``0.5``."""
 
         def named(arm: str) -> str:
             if arm.startswith(COMPARISON_ARM):
                 return arm.replace(COMPARISON_ARM, "monitoring only")
-            return framework_title(arm, self.study) if self.parameters == ("framework",) else begin + arm
+            if self.parameters == ("framework",):
+                return framework_title(arm, self.study)
+            return labelled_value(self.parameters[0], arm) if len(self.parameters) == 1 else arm
 
         return self._arms.assign(**{name: self._arms[name].map(named) for name in ("arm", "reference")})
 

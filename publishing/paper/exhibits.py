@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.setting_words import setting_name
+from analysis.answers.setting_words import setting_label
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.quantities import YEAR
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
@@ -281,7 +281,7 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
         rows = [
             (
                 r["parameter"],
-                setting_name(r["parameter"]).removeprefix("the "),
+                setting_label(r["parameter"]),
                 _between(r, "first"),
                 _between(r, "total"),
                 str(int(r["rank"])),

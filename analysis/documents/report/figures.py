@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
-from analysis.answers.labels import describe_key
+from analysis.answers.labels import outcome_name
 from analysis.answers.range_results import main_ranking
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
@@ -58,7 +58,7 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
 def _effect(data: ReportContext) -> Drawing:
     study, files = data.study, draw_study(data.results, data.caption(), data.theory)
     caption = (
-        f"Outcome: {describe_key(study.outcomes[0])}. Effect = 1 - framework / monitoring only, on the same "
+        f"Outcome: {outcome_name(study.outcomes[0])}. Effect = 1 - framework / monitoring only, on the same "
         "random numbers."
     )
     return Drawing("effect", data.caption(caption), files)
@@ -114,7 +114,7 @@ def _spread(data: ReportContext, point: ComparedArms) -> Drawing:
     caption = "Cumulative distribution over runs, at the design point with the median effect; "
     caption += "numbered markers are the single runs listed below."
     return Drawing(
-        "spread", data.caption(caption), draw_spread(arms, marked, describe_key(outcome), data.caption())
+        "spread", data.caption(caption), draw_spread(arms, marked, outcome_name(outcome), data.caption())
     )
 
 

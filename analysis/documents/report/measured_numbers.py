@@ -16,7 +16,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.labels import describe_incentive, describe_key, describe_value
+from analysis.answers.labels import (
+    describe_incentive,
+    labelled_value,
+    outcome_name,
+)
 from analysis.answers.phrases import capital
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.quantities import ENDS, HEADLINE, Quantity, describe_period
@@ -265,7 +269,7 @@ class Naming:
             source |= where | ({"outcome": str(row["outcome"])} if "outcome" in row else {})
             replay = replays(point, violator) if replays else self.replay
             words = {
-                "outcome": describe_key(str(row.get("outcome"))),
+                "outcome": outcome_name(str(row.get("outcome"))),
                 "framework": f"“{self.title_at(point)}”",
             }
             for column in columns:
@@ -329,9 +333,9 @@ class Naming:
         return where | ({"framework": self.title_at(int(row["point"]))} if "framework" in where else {})
 
     def place_words(self, row: Row) -> str:
-        """Describe a row's design point in words, such as "reliability 0.5"."""
+        """Describe a row's design point in words, such as "partners' reliability = 50%"."""
         return ", ".join(
-            f"“{value}”" if key == "framework" else f"{describe_key(key)} {describe_value(key, value)}"
+            f"“{value}”" if key == "framework" else labelled_value(key, value)
             for key, value in self.titled(row).items()
         )
 

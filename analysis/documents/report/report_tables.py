@@ -7,11 +7,13 @@ import io
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import starmap
 from typing import Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.labels import describe_key, improvement_sign
+from analysis.answers.labels import describe_value, improvement_sign, outcome_name
+from analysis.answers.setting_words import setting_label
 from analysis.documents.report.measured_numbers import (
     BEFORE,
     DECLARED,
@@ -160,8 +162,8 @@ def measured_table(
     keys += [key for column in columns for key in (column.key, *(() if column.bare else column.interval))]
     keys += [key for column in columns for key in column.interval]
     return number_table(
-        [*map(describe_key, data.study.varied()), *(column.head for column in shown)],
-        [data.naming.titled(row).values() for row in first.to_dict("records")],
+        [*map(setting_label, data.study.varied()), *(column.head for column in shown)],
+        [[*starmap(describe_value, data.naming.titled(row).items())] for row in first.to_dict("records")],
         [[None if math.isnan(each.value) else each for each in row] for row in numbers],
         frame[[*dict.fromkeys(keys)]],
         measured=len(shown),
@@ -331,7 +333,7 @@ def effect_tables(data: ReportContext) -> list[Table]:
         return [*_other_effects(data, outcomes)]
     split = "General + immediate + denial = effect." if has_parts(primary) else ""
     effect = (
-        f"Outcome: {describe_key(outcomes[0])}. Effect = 1 - mean under the framework / mean with monitoring only, on "
+        f"Outcome: {outcome_name(outcomes[0])}. Effect = 1 - mean under the framework / mean with monitoring only, on "
         f"the same random numbers. {split}"
     )
     days = (
@@ -379,7 +381,7 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
             rows,
             columns,
             name=f"effect-{outcome.replace('_', '-')}",
-            title=f"Effect on {describe_key(outcome)}",
+            title=f"Effect on {outcome_name(outcome)}",
             caption=data.caption(f"A positive effect is a {change} compared with {control}."),
             prefix=f"{outcome}-",
         )
@@ -487,7 +489,7 @@ def single_runs_table(data: ReportContext) -> Table | None:
         replay = f"{command} --replication {run.replication}" if command else "-"
         rows.append((str(number), run.words, str(run.replication), fixed(run.value, 2), replay))
     return text_table(
-        ("run", "why", "replication", describe_key(outcome), "replay"),
+        ("run", "why", "replication", outcome_name(outcome), "replay"),
         "lllll",
         rows,
         name="single-runs",
