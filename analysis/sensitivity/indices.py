@@ -11,6 +11,10 @@ neither their numerators nor their denominators. First-order indices follow Salt
 Communications 181: 259-270, table 2 b), total-order indices follow Jansen (1999; table 2 f there), and second-order
 indices follow Saltelli (2002). With r = 1, or without noise, they equal SALib's.
 
+Noise that the points of a row share does not bias these products, but it can swamp them. With ``within_rows``, the
+variance and all indices are instead sums of squared differences between points of one row (Jansen 1999), in which
+shared noise cancels. ``sensitivity.csv`` has the first form, and the answer about a named quantity has the second.
+
 This module does not optimise the trade-off between points and replications (Mazo 2021, SIAM/ASA J. Uncertainty
 Quantification 9: 1-31), compute indices of the noise variance (Zhu and Sudret 2021), or average indices over fixed
 random seeds (Hart, Alexanderian and Gremaud 2017).
@@ -58,12 +62,15 @@ class SobolIndices:
         Sum of the first orders: the share that needs no interaction.
     mean
         The quantity's mean over the sampled points.
+    exceeds_noise
+        Whether the variance of the true means is clearly positive. Otherwise the indices may be ratios of noise.
     """
 
     table: pd.DataFrame
     pairs: pd.DataFrame
     additive: Estimate
     mean: float
+    exceeds_noise: bool = True
 
 
 class _Products:
@@ -77,12 +84,14 @@ class _Products:
         d, the number of parameters.
     second
         Whether a row has BA points.
+    within_rows
+        Whether to use only differences between the points of a row.
     """
 
-    def __init__(self, y: Floats, size: int, second: bool) -> None:
+    def __init__(self, y: Floats, size: int, second: bool, within_rows: bool) -> None:
         r = y.shape[2]
-        scale = float(y.mean(2).std())
-        y = (y - y.mean()) / (scale if scale > 0 else 1.0)  # as in SALib: the estimators depend on centring
+        self.scale = float(y.mean(2).std()) or 1.0
+        y = (y - y.mean()) / self.scale  # as in SALib: the estimators depend on centring
         means = y.mean(2)
         away = y - means[:, :, None]
         a, b, ab = 0, y.shape[1] - 1, range(1, size + 1)
@@ -94,22 +103,36 @@ class _Products:
             without_noise: Floats = plain - (away[:, i] * away[:, j]).sum(1) / (r * (r - 1))
             return without_noise
 
+        def half_squared_difference(i: int, j: int) -> Floats:
+            return (product(i, i) - 2 * product(i, j) + product(j, j)) / 2
+
+        def covariance(i: int, j: int) -> Floats:
+            if within_rows:
+                return half_squared_difference(a, b) - half_squared_difference(i, j)
+            return product(i, j) - self.ab
+
+        self.within_rows = within_rows
         aa, bb, self.ab = product(a, a), product(b, b), product(a, b)
         self.squares = aa + bb
         self.sums = means[:, a] + means[:, b]
         self.excess = self.sums**2 - (self.squares + 2 * self.ab)  # noise in the square of the mean
-        self.first = np.stack([product(b, k) - self.ab for k in ab], 1)
-        self.total = np.stack([(aa - 2 * product(a, k) + product(k, k)) / 2 for k in ab], 1)
+        self.first = np.stack([covariance(b, k) for k in ab], 1)
+        self.total = np.stack([half_squared_difference(a, k) for k in ab], 1)
         pairs = combinations(range(size), 2) if second else ()
-        orders = [product(1 + size + j, 1 + k) - self.ab for j, k in pairs]
+        orders = [covariance(1 + size + j, 1 + k) for j, k in pairs]
         self.second = np.stack(orders, 1) if orders else np.empty((len(y), 0))
+
+    def variance(self, weights: Floats) -> Floats:
+        """Return the variance of the true means, in units of `scale` squared, for each resample."""
+        if self.within_rows:
+            return weights @ (self.squares / 2 - self.ab)
+        mean = weights @ self.sums / 2
+        bias = weights @ self.excess / (4 * weights.shape[1])
+        return weights @ self.squares / 2 - mean**2 + bias
 
     def indices(self, weights: Floats) -> tuple[Floats, Floats, Floats]:
         """Return first-, total- and second-order indices for (resamples, rows) weights whose rows sum to 1."""
-        rows = weights.shape[1]
-        mean = weights @ self.sums / 2
-        bias = weights @ self.excess / (4 * rows)
-        variance = weights @ self.squares / 2 - mean**2 + bias
+        variance = self.variance(weights)
         v = np.where(variance > np.finfo(float).eps, variance, np.nan)[:, None]
         first, total = weights @ self.first / v, weights @ self.total / v
         j, k = np.array([*combinations(range(first.shape[1]), 2)], int).reshape(-1, 2).T
@@ -122,7 +145,7 @@ class _Products:
 
 
 def sobol_indices(
-    y: Floats, keys: Sequence[str], second_order: bool = False, *, resamples: int = RESAMPLES, seed: int = 1
+    y: Floats, keys: Sequence[str], second_order: bool = False, *, resamples: int = RESAMPLES, seed: int = 1, within_rows: bool = False
 ) -> SobolIndices:
     """Estimate Sobol' indices, with bootstrap intervals over the independent rows of the base sample.
 
@@ -131,6 +154,8 @@ def sobol_indices(
     y
         (points, replications) in SALib's order: A, AB of each key, (BA of each key,) B, row after row. One row's points
         may share random numbers; two rows' may not.
+    within_rows
+        Whether to use the estimators in which the noise that a row's points share cancels.
 
     Returns
     -------
@@ -143,15 +168,17 @@ def sobol_indices(
     rows = len(blocks)
     if rows < LEAST_ROWS:
         raise ValueError(f"the sample has {rows} rows, but Sobol' indices need at least {LEAST_ROWS}")
-    products = _Products(blocks, size, second_order)
+    products = _Products(blocks, size, second_order, within_rows)
     even = np.full((1, rows), 1 / rows)
     weights = np.random.default_rng(seed).multinomial(rows, even[0], resamples) / rows
     first, total, second = products.indices(even)
     firsts, totals, seconds = products.indices(weights)
-    naive = _Products(blocks.mean(2, keepdims=True), size, second_order).indices(even)
+    naive = _Products(blocks.mean(2, keepdims=True), size, second_order, within_rows).indices(even)
     ends = blocks[:, [0, -1]]
     noise = float(ends.var(axis=2, ddof=1).mean()) if replications > 1 else math.nan
     variance = float(ends.mean(2).var()) - (noise / replications if replications > 1 else 0.0)
+    if within_rows:
+        variance = float(products.variance(even)[0]) * products.scale**2
     columns = (
         interval_columns("first", first, firsts)
         | interval_columns("total", total, totals)
@@ -169,6 +196,7 @@ def sobol_indices(
         pairs.assign(**interval_columns("share", second, seconds)),
         Estimate(float(additive[0]), float(low[0]), float(high[0]), math.nan),
         float(ends.mean()),
+        bool(np.quantile(products.variance(weights), TAILS[0]) > np.finfo(float).eps),
     )
 
 
