@@ -29,6 +29,9 @@ def threshold(
     contribution: float | None = None,
     war_risk: float | None = None,
     matches: str | Path | Framework | None = None,
+    quantity: str | None = None,
+    at_least: float | None = None,
+    at_most: float | None = None,
     within: tuple[float, float] | str | None = None,
     framework: str | Path | Framework = PLAN,
     settings: Mapping[str, Any] | None = None,
@@ -50,6 +53,10 @@ def threshold(
         The largest acceptable risk of direct war per year.
     matches : str, Path or Framework, optional
         A framework whose survival is the target. It keeps the default of `setting`; all other settings apply to both.
+    quantity : str, optional
+        Any other quantity that has a target, such as "violations". ``ceasefire list`` shows the names.
+    at_least, at_most : float, optional
+        The smallest or the largest acceptable value of `quantity`. A percentage is given as a share: 0.1 is 10%.
     within : (float, float), optional
         The range to search. The default is 0 to 1 for a reliability, and otherwise the setting's plausible range.
     framework : str, Path or Framework, default "plan"
@@ -75,6 +82,7 @@ def threshold(
     'always met'
     """
     target = {"survival": survival, "contribution": contribution, "war_risk": war_risk, "matches": matches}
+    target |= {"quantity": quantity, "at_least": at_least, "at_most": at_most}
     try:
         study = threshold_study(setting, target, within, framework)
         return cast("Results", sweep(study, settings=settings, **keywords))

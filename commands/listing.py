@@ -1,4 +1,4 @@
-"""``ceasefire list``: print the built-in studies, scenarios and frameworks."""
+"""``ceasefire list``: print the built-in studies, scenarios, frameworks and quantities."""
 
 from __future__ import annotations
 
@@ -14,15 +14,21 @@ from experiments.designs import study
 from experiments.settings import scenario
 
 KINDS = {
-    "studies": (study.SHIPPED, "ceasefire sweep NAME"),
-    "scenarios": (scenario.SHIPPED, "ceasefire run --scenario NAME"),
-    "frameworks": (frameworks.DATA / "frameworks", "ceasefire compare NAME"),
+    "studies": "ceasefire sweep NAME",
+    "scenarios": "ceasefire run --scenario NAME",
+    "frameworks": "ceasefire compare NAME",
+    "quantities": "ceasefire compare plan --quantity NAME",
 }
-"""For each kind of built-in, the folder of its TOML files and a command that uses one."""
+"""For each kind of built-in, a command that uses one."""
+FOLDERS = {
+    "studies": study.SHIPPED,
+    "scenarios": scenario.SHIPPED,
+    "frameworks": frameworks.DATA / "frameworks",
+}
 
 
 class Entry(NamedTuple):
-    """A built-in study, scenario or framework. The description of a study is its question."""
+    """A built-in study, scenario, framework or quantity. The description of a study is its question."""
 
     name: str
     title: str
@@ -31,15 +37,29 @@ class Entry(NamedTuple):
 
 
 def built_ins(kind: str) -> list[Entry]:
-    """Return the built-in "studies", "scenarios" or "frameworks", sorted by name."""
-    folder, _ = KINDS[kind]
+    """Return the built-ins of one of the `KINDS`, sorted by name."""
+    if kind == "quantities":
+        return sorted(_quantities())
     entries = []
-    for path in folder.glob("*.toml"):
+    for path in FOLDERS[kind].glob("*.toml"):
         table = read_toml(path)
         description = table["question" if kind == "studies" else "summary"]
         caveats = frameworks.caveats([path.stem]) if kind == "frameworks" else []
         entries.append(Entry(path.stem, table["title"], description, caveats))
     return sorted(entries)
+
+
+def _quantities() -> Iterator[Entry]:
+    from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES, SURVIVAL_NAMES  # loads NumPy
+
+    for name, words in SURVIVAL_NAMES.items():
+        yield Entry(name, words, "Unit: %." if name == "survival" else "Unit: percentage points.", [])
+    for each in QUANTITIES.values():
+        unit = (each.unit or "number") + (" per year in force" if each.yearly else "")
+        yield Entry(each.name, each.words.format(year="a year"), f"Unit: {unit}. {each.note}".strip(), [])
+    for name, relative in RELATIVE_QUANTITIES.items():
+        baseline = "Ukraine alone" if relative.kind == "split" else "monitoring only"
+        yield Entry(name, relative.words, f"Unit: {relative.unit}. The baseline is {baseline}.", [])
 
 
 def list_command(kind: str | None, form: str) -> None:
@@ -57,7 +77,7 @@ def list_command(kind: str | None, form: str) -> None:
 
 def _lines(kind: str, entries: Sequence[Entry], described: bool) -> Iterator[str]:
     """Yield the heading of one kind of built-in, then its names with their wrapped texts."""
-    yield f"{kind.capitalize()} ({KINDS[kind][1]}):"
+    yield f"{kind.capitalize()} ({KINDS[kind]}):"
     indent = 4 + max(len(entry.name) for entry in entries)
     for entry in entries:
         label = f"  {entry.name}"

@@ -29,7 +29,7 @@ from environment.errors import BadInput
 from environment.frameworks import Framework
 from experiments.designs.design import Design
 from experiments.designs.study import override
-from experiments.designs.study_model import Target
+from experiments.designs.targets import GOALS
 from experiments.running.in_memory import RecentShards, simulate_piece
 from experiments.settings.keys import DAYS
 from experiments.settings.plain_names import plain_framework, with_plain_incentive
@@ -59,7 +59,7 @@ class Question:
         request, target = CeasefireRequest.parse(data), dict(data.get("target") or {})
         # This checks every key and the horizon before a study, which may name files, gets the settings.
         _ = replace(request, settings=with_values(request.settings, WHERE, {})).undrawn
-        arguments = ["setting", "within", *Target.model_fields]
+        arguments = ["setting", "within", *GOALS]
         if target.keys() - arguments:
             raise BadInput("target", [*target], ", ".join(arguments))
         if "matches" in target:
@@ -81,7 +81,7 @@ class Question:
         request = self.request
         framework: str | Framework = own_framework(request.text) if request.text else request.framework
         if self.target:
-            goal = {key: value for key, value in self.target.items() if key in Target.model_fields}
+            goal = {key: value for key, value in self.target.items() if key in GOALS}
             study = threshold_study(self.target["setting"], goal, self.target.get("within"), framework)
             study = override(study, WHERE, scenario=request.scenario, settings=self.settings)
         else:

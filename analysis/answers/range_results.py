@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -16,15 +17,16 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup, setting_name, value_words
 from analysis.answers.study_answer import StudyAnswer
-from analysis.answers.tidy import MAIN, factors
-from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, WITHOUT_RESPONSE
+from analysis.answers.tidy import MAIN, factors, selections
+from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import UNMEANT, VALUES_PEACE, WAR
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
+from analysis.estimation.vocabulary import Measure
 from analysis.figures.colours import GREY, Colour
 from analysis.storage.results_folder import ResultsFolder
-from environment.errors import BadInput, nearest
-from environment.formatting import BARE, between, format_percent, format_points, told_apart
+from environment.errors import BadInput
+from environment.formatting import BARE, between, format_percent, told_apart
 from environment.plain_values import whole_number
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.plain_names import expanded
@@ -59,6 +61,8 @@ class RangeResults(Result):
         As for `Results.what_matters`.
     source : callable, optional
         Returns the results folder, which `memo` needs.
+    baseline : str, optional
+        A baseline with which the quantity is compared.
 
     Examples
     --------
@@ -77,6 +81,7 @@ class RangeResults(Result):
         quantity: str = "survival",
         point: int | None = None,
         source: Callable[[], ResultsFolder] | None = None,
+        baseline: str = "",
     ) -> None:
         ranged, study = ranged_points(wording), wording.study
         if not ranged:
@@ -90,8 +95,9 @@ class RangeResults(Result):
             raise BadInput(
                 "point", point, f"a design point with a range, from {min(ranged)} to {max(ranged)}"
             )
-        if quantity not in (known := _quantities(wording, self.point)):
-            raise BadInput("quantity", quantity, ", ".join(known), nearest=nearest(str(quantity), known))
+        self.measure = Measure.of(wording.table, quantity, baseline)
+        if reason := self.measure.why_unknown(wording.table, self.point):
+            raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}")
         self.wording, self.quantity, self.ranges = wording, quantity, ranged[self.point]
         self._source = source
 
@@ -101,14 +107,19 @@ class RangeResults(Result):
         from experiments.settings.scenario import may_affect_ukraine_alone
 
         table, study = self.wording.table, self.wording.study
+        key, baseline, arm = self.measure.selection
+        arms = table.recorded(key, self.point, baseline, arm)
+        with suppress(NotRecorded):  # Ukraine alone only reduces the noise
+            arms |= table.recorded(key, self.point, UKRAINE_ALONE, arm)
         return range_effects(
-            table.points[self.point].arms,
-            WAR if self.quantity == "war_risk" else table.survival,
+            arms,
+            self.measure.estimand,
             [*self.ranges],
             [*filter(may_affect_ukraine_alone, self.ranges)],
             study.seed or 0,
             study.model_version(),
-            self.quantity == "contribution",
+            baseline,
+            arm,
         )
 
     def answer(self) -> Answer:
@@ -120,7 +131,7 @@ class RangeResults(Result):
             "assumption (90% range)",
             "at its\nlow end",
             "at its\nhigh end",
-            "change,\npercentage points",
+            self._change_head,
         ]
         rows = [
             [f"{self.label(each)} ({' to '.join(self.ends(each))})", *self.levels(each), self.change(each)]
@@ -143,7 +154,7 @@ class RangeResults(Result):
         Returns
         -------
         pandas.DataFrame
-            By setting: the ends of its range (``low_end``, ``high_end``), the quantity there as a share (``at_low``,
+            By setting: the ends of its range (``low_end``, ``high_end``), the quantity there (``at_low``,
             ``at_high``), the ``change`` with its simultaneous 95% Monte Carlo interval and ``mc_error``, and whether
             it is ``clear``. The frame is empty with fewer than 400 runs.
 
@@ -186,10 +197,10 @@ class RangeResults(Result):
         from analysis.figures.case_chart import plot_cases
 
         cases, notes = [*self.cases.cases.values()], [*self.notes(), *assuming_briefly(self._fixed_settings)]
-        name, heads = self._noun.removeprefix("the "), ["Change,\npercentage points"]
-        if self.quantity == "contribution":
-            return plot_cases(ax, cases, self.finding(), f"{name}, percentage points", notes, heads, "change")
-        return plot_cases(ax, cases, self.finding(), name, notes, heads)
+        name, kind = self._noun.removeprefix("the "), self.measure.kind
+        label = {"share": name, "change": f"{name}, percentage points", "amount": self.measure.axis}[kind]
+        heads = [capital(self._change_head)]
+        return plot_cases(ax, cases, self.finding(), label, notes, heads, kind, bounds=self.measure.bounds)
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield the quantity at both ends of each range, and its change. Only the change has an error."""
@@ -209,9 +220,12 @@ class RangeResults(Result):
     def _reproduction(self) -> Reproduction:
         assert self._source is not None
         reproduction = Reproduction.of_folder(self._source())
-        reproduction.remark = (
-            f"The command writes this table to {NAME}.csv (point {self.point}, quantity {self.quantity})."
-        )
+        if self.quantity in MAIN:
+            where = f"{NAME}.csv (point {self.point}, quantity {self.quantity})"
+            reproduction.remark = f"The command writes this table to {where}."
+        else:
+            call = f"ceasefire.Results(FOLDER).what_matters({self.quantity!r}, {self.point})"
+            reproduction.remark = f"{call} then gives this table."
         return reproduction
 
     @cached_property
@@ -221,12 +235,12 @@ class RangeResults(Result):
             dict(enumerate(map(self._case, self.effects))),
             lambda first, second: self.effects[first].minus(self.effects[second]),
             order="largest",
-            are_shares=self.quantity != "war_risk",
+            are_shares=self.measure.quantity.share,
         )
 
     def _case(self, effect: RangeEffect) -> Case:
         (at_low, at_high), (low_end, high_end) = self.levels(effect), self.ends(effect)
-        colour = Colour.HARM if self.quantity == "war_risk" else Colour.PLAN
+        colour = Colour.HARM if self.measure.selection.key == WAR else Colour.PLAN
         return Case(
             self.label(effect),
             effect.change,
@@ -259,8 +273,24 @@ class RangeResults(Result):
 
     @property
     def _noun(self) -> str:
-        others = {"contribution": f"the {CONTRIBUTION}", "war_risk": "the yearly risk of direct war"}
-        return others.get(self.quantity, self.wording.survival_name)
+        is_contribution = self.measure.selection == (self.wording.table.survival, UKRAINE_ALONE, OWN)
+        return f"the {CONTRIBUTION}" if is_contribution else self.measure.noun
+
+    @property
+    def _is_survival(self) -> bool:
+        return self.measure.selection == (self.wording.table.survival, "", OWN)
+
+    @property
+    def _change_head(self) -> str:
+        return "change" if self.measure.kind == "amount" else "change,\npercentage points"
+
+    @cached_property
+    def _digits(self) -> int:
+        """The decimals of the quantity at the ends of the ranges. A change has one more."""
+        if self.measure.kind != "amount":
+            return min(self.measure.quantity.digits, 1)
+        levels = [level for each in self.effects for level in (each.at_low, each.at_high)]
+        return max(self.measure.digits(levels) - 1, 0)
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
@@ -288,7 +318,7 @@ class RangeResults(Result):
         finding = self.finding()
         opening = "In the model and over the given ranges" if len(self.effects) > 1 else "In the model"
         sentences = [f"{capital(finding)}." if finding.startswith("these") else f"{opening}, {finding}."]
-        subject = "Survival" if self.quantity == "survival" else capital(self._noun)
+        subject = "Survival" if self._is_survival else capital(self._noun)
         for each in [each for each in self.effects if each.is_clear][:2]:
             low, high = self.ends(each)
             sentences.append(
@@ -305,7 +335,7 @@ class RangeResults(Result):
 
     def _course(self, subject: str, effect: RangeEffect) -> str:
         """Return a clause on a clear change between the ends of a range."""
-        if self.quantity == "survival":
+        if self._is_survival:
             return phrases.change(subject, effect.at_low, effect.at_high, effect.change)
         start, end = self.levels(effect)
         course = (
@@ -313,18 +343,16 @@ class RangeResults(Result):
             if start == end
             else f"{phrases.direction(effect.change)} from {start} to {end}"
         )
-        return (
-            f"{subject} {course} percentage points"
-            if self.quantity == "contribution"
-            else f"{subject} {course}"
-        )
+        return f"{subject} {course}{self.measure.unit.removesuffix('%')}"
 
     def notes(self) -> list[str]:
         """Return the notes on the method, and the caveats of the frameworks."""
+        values = self.measure.axis if self.measure.kind == "amount" else self._noun
         return [
-            f"Values: {self._noun}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
+            f"Values: {values}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
             "all else that is uncertain.",
             f"Brackets: simultaneous 95% Monte Carlo intervals. One that includes 0 shows {NO_CLEAR_DIFFERENCE}.",
+            *self.measure.notes,
             *self.wording.study.caveats(),
         ]
 
@@ -338,14 +366,14 @@ class RangeResults(Result):
 
     def levels(self, effect: RangeEffect) -> tuple[str, str]:
         """Return the quantity at both ends of a range as text."""
-        style = format_points if self.quantity == "contribution" else format_percent
-        return told_apart(effect.at_low, effect.at_high, int(self.quantity == "war_risk"), style)
+        style = format_percent if self.measure.kind == "share" else self.measure.number
+        return told_apart(effect.at_low, effect.at_high, self._digits, style)
 
     def change(self, effect: RangeEffect) -> str:
-        """Return the change over a range, with its interval, in percentage points."""
-        change, digits = effect.change, 1 + (self.quantity == "war_risk")
-        size = format_points(change.value, digits, signed=True)
-        interval = between(change.low, change.high, digits, BARE, format_points) if change.error else ""
+        """Return the change over a range with its interval; for a share, in percentage points."""
+        change, digits = effect.change, self._digits + 1
+        size = self.measure.number(change.value, digits, signed=True)
+        interval = between(change.low, change.high, digits, BARE, self.measure.number) if change.error else ""
         return f"{size} ({interval})" if interval else size
 
 
@@ -355,9 +383,8 @@ def ranged_points(wording: StudyAnswer) -> Mapping[int, dict[str, str]]:
 
 
 def _quantities(wording: StudyAnswer, point: int) -> list[str]:
-    at = wording.table.points[point]
-    has_contribution = UKRAINE_ALONE in at.arms and at.framework not in WITHOUT_RESPONSE
-    return [name for name in MAIN if name != "contribution" or has_contribution]
+    chosen = selections(MAIN, wording.table.survival)
+    return [name for name, selection in chosen.items() if selection.estimate(wording.table, point).is_known]
 
 
 def main_ranking(wording: StudyAnswer) -> RangeResults | None:

@@ -3,40 +3,82 @@
 from __future__ import annotations
 
 import math
+import textwrap
+from dataclasses import replace
 from functools import cached_property
-from typing import Any
 
 import numpy as np
 import pandas as pd
 
+from analysis.answers.answer import Answer
 from analysis.answers.labels import RELIABILITY
 from analysis.answers.phrases import RUNS_FOR_AN_INTERVAL, capital
 from analysis.answers.setting_words import is_share, setting_name, value_words
 from analysis.answers.study_answer import Line, StudyAnswer
-from analysis.answers.tidy import selections
+from analysis.answers.tidy import MAIN
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
-from analysis.estimation.estimate_table import CONTRIBUTION, OWN, WAR
+from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import NORMAL_95, Estimate
-from environment.formatting import format_percent, format_points, listed, significant
+from analysis.estimation.vocabulary import Measure
+from environment.formatting import PARENTHESES, between, format_percent, format_points, listed, significant
 from experiments.designs.study import default_question
-from experiments.designs.study_model import DEFAULT
+from experiments.designs.study_model import DEFAULT, Target
 from experiments.settings.keys import spec_of
 from experiments.settings.plain_names import ARRIVAL, expanded
 from experiments.settings.what_ifs import is_what_if
+
+HEAD_LETTERS = 24
+SHORT_NOUNS = {"survival": "Survival", "contribution": "The contribution", "war_risk": "The risk"}
+"""What a second sentence calls the main quantities."""
 
 
 class ThresholdAnswer(StudyAnswer):
     """The answer of a study with a ``[target]``. Its intervals are Monte Carlo intervals, as the threshold's is."""
 
     @cached_property
-    def _target(self) -> tuple[str, Any]:
+    def _target(self) -> Target:
         assert self.study.target is not None
-        return self.study.target.model_dump(exclude_none=True).popitem()
+        return self.study.target
 
     @property
     def quantity(self) -> str:
         """The quantity that has a target, as the tidy table names it."""
-        return self._target[0] if self.rival is None else "survival"
+        return self._target.measured
+
+    @cached_property
+    def measure(self) -> Measure:
+        """The wording and the unit of `quantity`."""
+        return Measure.of(self.table, self.quantity)
+
+    def answer(self) -> Answer:
+        """Return the answer. Its table gains a column for a quantity that it does not usually show."""
+        usual = super().answer()
+        if self.quantity in MAIN:
+            return usual
+        heads = [
+            usual.heads[0],
+            textwrap.fill(self.measure.axis, HEAD_LETTERS),
+            usual.heads[1],
+            self.war_head,
+        ]
+        rows = [
+            [row[0], self._entry(line), row[1], self._cell(line, WAR, "", OWN)]
+            for line, row in zip(self.lines, usual.rows, strict=True)
+        ]
+        return replace(usual, heads=heads, rows=rows, notes=[*self.measure.notes, *usual.notes])
+
+    def _entry(self, line: Line) -> str:
+        """Return the quantity in a line of the table, with its interval."""
+        key, baseline, arm = self.measure.selection
+        if line.arm and (baseline or arm):
+            return "-"
+        found = self.table.get(key, line.point, arm=line.arm) if line.arm else self._level(line.point)
+        interval = between(found.low, found.high, self._decimals, PARENTHESES, self.measure.number)
+        return f"{self.measure.number(found.value, self._decimals)} {interval}".rstrip()
+
+    @cached_property
+    def _decimals(self) -> int:
+        return self.measure.digits(self._level(point).value for point in self.tested)
 
     @property
     def setting(self) -> str:
@@ -46,7 +88,7 @@ class ThresholdAnswer(StudyAnswer):
     @property
     def rival(self) -> int | None:
         """The design point of the framework that is to be matched, if there is one."""
-        return len(self._grid) - 1 if self._target[0] == "matches" else None
+        return len(self._grid) - 1 if self._target.matches else None
 
     @cached_property
     def tested(self) -> dict[int, float]:
@@ -57,10 +99,11 @@ class ThresholdAnswer(StudyAnswer):
     @property
     def goal(self) -> float:
         """The level of the quantity that is the target."""
-        return float(self._target[1]) if self.rival is None else self._survival(self.rival)
+        [given] = self._target.goals.values()
+        return float(given) if self.rival is None else self._survival(self.rival)
 
     def _level(self, point: int) -> Estimate:
-        return selections([self.quantity], self.table.survival)[self.quantity].estimate(self.table, point)
+        return self.measure.estimate(self.table, point)
 
     @cached_property
     def gaps(self) -> list[Estimate]:
@@ -80,7 +123,7 @@ class ThresholdAnswer(StudyAnswer):
 
     @cached_property
     def _surpluses(self) -> list[Estimate]:
-        return [gap.times(-1) for gap in self.gaps] if self.quantity == "war_risk" else self.gaps
+        return [gap.times(-1) for gap in self.gaps] if self._target.is_ceiling else self.gaps
 
     @cached_property
     def threshold(self) -> Threshold:
@@ -132,33 +175,30 @@ class ThresholdAnswer(StudyAnswer):
         return f"under {self.subject(point)}" if point == self.rival else super().at(point, only)
 
     @property
-    def quantity_name(self) -> str:
-        """The quantity that has a target, as a noun."""
-        others = {
-            "contribution": f"the {CONTRIBUTION} to {self.survival_name}",
-            "war_risk": "the yearly risk of direct war",
-        }
-        return others.get(self.quantity, self.survival_name)
-
-    @property
     def goal_words(self) -> str:
         """The `goal` with its unit."""
         if self.rival is not None:
             return format_percent(self.goal)
-        number = significant(100 * self.goal, 6)
-        if self.quantity != "contribution":
-            return f"{number}%"
-        return "1 percentage point" if number == "1" else f"{number} percentage points"
+        number = significant(self.measure.scale * self.goal, 6)
+        return (
+            "1 percentage point"
+            if (number, self.measure.kind) == ("1", "change")
+            else number + self.measure.unit
+        )
 
     @property
     def _topic(self) -> str:
-        return f"{self.quantity_name} under {self.subject(0)}"
+        return (
+            self.measure.noun
+            if self.measure.selection.arm
+            else f"{self.measure.noun} under {self.subject(0)}"
+        )
 
     def _condition(self, is_met: bool = True) -> str:
         """Return what the quantity is if the target is met, or if it is missed."""
         if self.rival is not None:
             return f"{'at least as high as' if is_met else 'lower than'} {self.at(self.rival)}"
-        met, missed = ("at most", "above") if self.quantity == "war_risk" else ("at least", "below")
+        met, missed = ("at most", "above") if self._target.is_ceiling else ("at least", "below")
         return f"{met if is_met else missed} {self.goal_words}"
 
     @property
@@ -216,6 +256,9 @@ class ThresholdAnswer(StudyAnswer):
             return f"{verdict}: {self._topic} is {state} as {name} goes from {span}{held}"
         if status == TWICE:
             return f"{self._topic} crosses the target of {self.goal_words} more than once as {name} goes from {span}"
+        for point, value in self.tested.items():
+            if reason := self.measure.why_unknown(self.table, point):
+                return f"no threshold can be found, because if {name} is {value_words(self.setting, value)}, {reason}"
         runs = "there are too few runs to" if status == TOO_FEW else "these runs cannot"
         return f"{runs} tell where {self._topic} is {self._condition()}, as {name} goes from {span}"
 
@@ -235,9 +278,7 @@ class ThresholdAnswer(StudyAnswer):
         (first, *_, last), (low, high) = self.tested, self._tested_words(0, -1)
         if self.setting == RELIABILITY:
             low, high = f"{low} reliability", f"{high} reliability"
-        noun = {"survival": "Survival", "contribution": "The contribution", "war_risk": "The risk"}[
-            self.quantity
-        ]
+        noun = SHORT_NOUNS.get(self.quantity, "It")
         ends = f"{self._amount(first)} at {low} and {self._amount(last)} at {high}"
         if self.rival is None:
             return f"{noun} is {ends}."
@@ -246,9 +287,12 @@ class ThresholdAnswer(StudyAnswer):
 
     def _amount(self, point: int) -> str:
         level = self._level(point).value
-        if self.quantity == "contribution":
-            return f"{format_points(level, 1)} points"
-        return format_percent(level, 2 if self.quantity == "war_risk" else 0)
+        if self.measure.kind == "amount":
+            return self.measure.number(level, self._decimals) + self.measure.unit
+        digits = self.measure.quantity.digits if self.measure.quantity.percent else 0
+        if self.measure.kind == "change":
+            return f"{format_points(level, max(digits, 1))} points"
+        return format_percent(level, digits)
 
     def interpolated(self, quantity: str) -> Estimate:
         """Estimate a quantity with the setting fixed at the threshold's estimate."""
@@ -259,7 +303,7 @@ class ThresholdAnswer(StudyAnswer):
 
     def _at_threshold(self) -> str:
         """Return a sentence on the other side of the trade-off between survival and the risk of direct war."""
-        if self.quantity == "war_risk":
+        if self.measure.selection.key in (WAR, "war-by"):
             survival = self.interpolated(self.table.survival)
             share = format_percent(survival.value) + self.brackets(survival)
             return f"At the threshold, {self.survival_name} is {share}."

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.estimation.estimate_table import (
-    FIRST_CASE,
     EstimateTable,
 )
 from analysis.estimation.estimates import ROW_COLUMNS, Estimate
@@ -37,9 +36,7 @@ def selections(
 
     `survival` is the key of survival to the horizon. A `ranked` study also has the difference from its first case.
     """
-    known = vocabulary(survival, own_outcomes)
-    if ranked:
-        known["survival_change"] = Selection(survival, FIRST_CASE)
+    known = vocabulary(survival, own_outcomes, ranked)
     usual = [*USUAL]
     if survival == LASTS:
         usual.append("one_year_survival")

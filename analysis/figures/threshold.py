@@ -18,14 +18,14 @@ from analysis.figures.frame import in_percent, label_ends, plain
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-LABEL_LETTERS = 22
+LABEL_LETTERS, AXIS_LETTERS = 22, 36
 
 
 def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
     """Plot the crossing and return the axes. The threshold's interval is where the band covers the target."""
     band = "Band" if answer.rival is None else "Band, for the difference between the frameworks"
     notes = [*assuming_briefly(answer.settings), answer.basis_note(band), *answer.limit_notes]
-    notes += [answer.definitions, *answer.study.caveats()]
+    notes += [*answer.measure.notes, answer.definitions, *answer.study.caveats()]
     axes = axes_or_new(ax, (WIDTH, 4.6 + heading_height(heading_lines(answer.finding(), notes))))
     colour = Colour.HARM if answer.quantity == "war_risk" else Colour.PLAN
     values, goal, found = [*answer.tested.values()], answer.goal, answer.threshold.estimate
@@ -68,8 +68,7 @@ def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
     )
     if is_share(answer.setting):
         in_percent(axes.xaxis)
-    if answer.quantity == "contribution":
-        label_axis(axes, axes.yaxis, "partners' contribution,\npercentage points", "change")
-    else:
-        label_axis(axes, axes.yaxis, answer.quantity_name.removeprefix("the "))
+    measure = answer.measure
+    label = measure.noun.removeprefix("the ") if measure.kind == "share" else measure.axis
+    label_axis(axes, axes.yaxis, textwrap.fill(label, AXIS_LETTERS), measure.kind)
     return add_heading(axes, answer.finding(), notes)

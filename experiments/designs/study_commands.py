@@ -23,6 +23,7 @@ def sweep_again(study: Study) -> str:
     shipped = load_study(study.name)
     changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "quantity": study.quantity}
     changes["runs"] = None if study.incentive_runs else study.runs
+    changes["ukraine_alone"] = study.ukraine_alone  # --quantity adds these runs if they are needed
     changes["violators"] = study.violators  # additional incentives do not affect the other runs
     changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
     more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}

@@ -1,10 +1,11 @@
-"""`ceasefire list` names every built-in study, scenario and framework."""
+"""`ceasefire list` names every built-in study, scenario, framework and quantity."""
 
 import json
 import re
 
 import pytest
 
+from analysis.estimation.vocabulary import vocabulary
 from environment import frameworks
 from experiments.designs import study
 from experiments.settings import scenario
@@ -14,6 +15,9 @@ NAMES = {
     "studies": [*study.shipped_studies()],
     "scenarios": [*scenario.shipped()],
     "frameworks": [*frameworks.shipped()],
+    "quantities": sorted(
+        {name for name, each in vocabulary().items() if not each.arm} - {"holds", "attacks", "war"}
+    ),
 }
 
 

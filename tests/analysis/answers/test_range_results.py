@@ -39,7 +39,7 @@ def test_known_effects_are_recovered_and_the_baseline_removes_noise():
     assert (shared.at_low, shared.at_high) == pytest.approx((0.75, 0.45), abs=0.045)
     assert own.change.value == pytest.approx(0.1, abs=0.016)
     assert own.change.error < shared.change.error / 2
-    contribution = planted(0.1, -0.3, over_ukraine_alone=True)
+    contribution = planted(0.1, -0.3, baseline=UKRAINE_ALONE)
     assert [each.change.value for each in contribution] == pytest.approx([0.1, 0], abs=0.016)
 
 

@@ -98,7 +98,7 @@ def test_a_quantity_that_an_older_folder_lacks_names_the_column_and_the_model_ve
         ((["holds"],), "quantity: got"),
         (("holds", 99), "point: got 99"),
         (("holds", 0, "ukraine alone"), "did you mean 'Ukraine alone'"),
-        (("prevented",), "baseline: got ''.*for prevented"),
+        (("prevented", 0, "nobody"), "baseline: got 'nobody'.*for prevented"),
         (("kept", 0, MONITORING_ONLY), "denominator of 0 in every run with monitoring only"),
     ],
 )
