@@ -288,7 +288,7 @@ class RangeResults(Result):
     def _digits(self) -> int:
         """The decimals of the quantity at the ends of the ranges. A change has one more."""
         if self.measure.kind != "amount":
-            return min(self.measure.quantity.digits, 1)
+            return min(self.measure.quantity.digits, 1) if self.measure.quantity.percent else 0
         levels = [level for each in self.effects for level in (each.at_low, each.at_high)]
         return max(self.measure.digits(levels) - 1, 0)
 
@@ -301,7 +301,8 @@ class RangeResults(Result):
         place = self.wording.at(self.point)
         if "framework" not in self.wording.table.parameters:
             place = f"under {self.wording.subject(self.point)} ({place})"
-        subject, (first, *others) = f"{self._noun} {place}", self.effects
+        subject = self._noun if self.measure.selection.arm else f"{self._noun} {place}"
+        first, *others = self.effects
         if not others:
             verb = "depends" if first.is_clear else "does not clearly depend"
             return f"{subject} {verb} on {setting_name(first.key)}"
