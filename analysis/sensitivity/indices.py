@@ -145,7 +145,13 @@ class _Products:
 
 
 def sobol_indices(
-    y: Floats, keys: Sequence[str], second_order: bool = False, *, resamples: int = RESAMPLES, seed: int = 1, within_rows: bool = False
+    y: Floats,
+    keys: Sequence[str],
+    second_order: bool = False,
+    *,
+    resamples: int = RESAMPLES,
+    seed: int = 1,
+    within_rows: bool = False,
 ) -> SobolIndices:
     """Estimate Sobol' indices, with bootstrap intervals over the independent rows of the base sample.
 
