@@ -23,8 +23,11 @@ from tests.support.agreement import (
 from tests.support.command_line import printed
 from tests.support.configurations import Configuration, configuration, scenario_of
 from tests.support.faults import FAULTS
+from tests.support.tiers import long_except
 
 COUNT, FEW = 2000, 120
+COVERING = [*range(200), 746, 854, 944, 1041, 1089]
+"""Enough configurations to contain every event and ending. A new parameter may require others."""
 LONG = int(os.environ.get("CEASEFIRE_CONFIGURATIONS", "100000"))
 
 
@@ -43,14 +46,15 @@ def test_both_engines_agree_on_drawn_configurations(numbers, refused):
 
 
 @pytest.mark.slow
-def test_engines_agree_on_configurations_that_cover_every_event():
+@pytest.mark.parametrize("numbers", long_except([COVERING, range(COUNT)], COVERING), ids=["covering", "full"])
+def test_engines_agree_on_configurations_that_cover_every_event(numbers):
     seen: set[str] = set()
     # Compare the numbers, because formatting the logs takes longer than the runs.
-    report = checked(range(COUNT), numbers_of_mesa, numbers_of_compiled, seen)
+    report = checked(numbers, numbers_of_mesa, numbers_of_compiled, seen)
     different = [found.number for found in report.differences]
     assert different == [], _describe(compare(different[:5], run_mesa, run_compiled))
     assert report.crashed == []
-    assert len(report.rejected) < 0.05 * COUNT
+    assert len(report.rejected) < 0.05 * len(numbers)
     assert sorted(WANTED - seen) == []
 
 
@@ -108,7 +112,7 @@ def test_each_planted_fault_matches_exactly_one_place_in_the_source(fault):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", REDUCED)
+@pytest.mark.parametrize("name", long_except(REDUCED, *REDUCED[:2]))
 def test_a_planted_fault_of_each_kind_is_noticed_within_60_configurations(name):
     assert faults.search(BY_NAME[name], 60) is not None
 

@@ -38,6 +38,7 @@ from experiments.settings.reduced import HOURS_IN_TICK, reduced
 from experiments.settings.scenario import Scenario, resolve
 from solvers.exact import iteration, joint
 from solvers.exact.solution import as_arrays
+from tests.support.tiers import long_except
 
 YEAR = 365.0 * 24.0
 SEED, REPLICATIONS = 3, range(3)
@@ -157,7 +158,7 @@ def run(given: Scenario, replication: int) -> tuple[list[Row], dict[str, Any]]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("framework", SHIPPED)
+@pytest.mark.parametrize("framework", long_except(SHIPPED, "multi-tier", "two-sided"))
 def test_engines_agree_on_the_reduced_scenario(framework):
     events: set[int] = set()
     for replication in REPLICATIONS:
@@ -379,7 +380,7 @@ def test_tier_and_case_keys_depend_only_on_relevant_fields():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("framework", ["observe-only", "multi-tier"])
+@pytest.mark.parametrize("framework", long_except(["observe-only", "multi-tier"], "observe-only"))
 def test_engines_agree_under_a_solved_policy_that_covers_every_visited_state(framework, solved_scenario):
     given, begun = solved_scenario(framework), 0
     for replication in REPLICATIONS:

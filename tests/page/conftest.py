@@ -7,24 +7,12 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from analysis.results import Results
-from api.sweeps import compare
 from page.export import write_page
 from tests.support.browsers import hosted, open_page
 from tests.support.page_server import Served
 
 if TYPE_CHECKING:
     from playwright.sync_api import BrowserContext, Page
-
-
-@pytest.fixture(scope="session")
-def default_comparison(tmp_path_factory: pytest.TempPathFactory) -> Results:
-    """Return the results of ``ceasefire compare multi-tier`` with its default runs and seed."""
-    results = compare(
-        "multi-tier", out=tmp_path_factory.mktemp("compare") / "results", workers=1, progress=False
-    )
-    assert isinstance(results, Results)
-    return results
 
 
 @pytest.fixture

@@ -19,6 +19,7 @@ from page.ask_controls import CONTROLS, PRESETS, combinations
 from page.ask_screen import ESTIMATES, wording
 from page.request import CeasefireRequest
 from page.setting_list import settings
+from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
 MONTH = {"scenario.days": 30}
@@ -51,8 +52,11 @@ def test_every_combination_is_stored_and_current(tmp_path):
     assert not ask_estimates.why_outdated() and ask_estimates.why_outdated(tmp_path / "missing.json")
 
 
+SAMPLE = random.Random(1).sample([*combinations()], 5)
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("key", random.Random(1).sample([*combinations()], 5))
+@pytest.mark.parametrize("key", long_except(SAMPLE, SAMPLE[0]))
 def test_a_stored_combination_equals_a_fresh_comparison(key, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     fresh = compare(**combinations()[key], workers=1, progress=False).tidy().set_index("quantity")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import json
 import re
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING
 from urllib.parse import quote
@@ -20,6 +21,7 @@ from experiments.versioning.identity import SEMANTICS
 from page.request import own_framework
 from tests.support.browsers import PATIENCE, assume, downloaded, hosted, open_page, visit
 from tests.support.page_server import ROOT, Served
+from tests.support.tiers import long_except
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, BrowserContext, Page
@@ -346,8 +348,9 @@ def test_the_documented_iframe_embeds_an_export(
     inner.wait_for_selector("#play:has-text('Pause')")
 
 
-@pytest.mark.parametrize("width", SIZES)
-@pytest.mark.parametrize("colours", ["light", "dark"])
+@pytest.mark.parametrize(
+    ("width", "colours"), long_except(product(SIZES, ["light", "dark"]), (1280, "light"), (390, "dark"))
+)
 def test_no_horizontal_overflow_and_no_axe_violations(
     browser: Browser, served: Served, width: int, colours: str
 ) -> None:

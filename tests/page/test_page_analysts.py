@@ -60,6 +60,7 @@ def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
         folders.stored(root, {"folder": "../" + name})
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_stored_what_if_says_that_its_table_shows_the_unchanged_plan(tmp_path: Path) -> None:
     compare("plan", changes={"reliability": 0.9}, out=tmp_path / "own", runs=4, days=20, workers=1)
@@ -76,6 +77,7 @@ def test_the_type_of_violator_is_among_the_settings() -> None:
     )
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 @pytest.mark.parametrize("fixed", [False, True])
 def test_a_stored_row_replays_with_its_folders_kind_of_run(tmp_path: Path, fixed: bool) -> None:

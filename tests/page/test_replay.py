@@ -12,6 +12,7 @@ from experiments.uncertainty.parameter_sets import set_index
 from experiments.versioning.identity import SEMANTICS
 from tests.support.browsers import PATIENCE, open_page, visit
 from tests.support.page_server import Served
+from tests.support.tiers import long_except
 
 if TYPE_CHECKING:
     from playwright.sync_api import BrowserContext, Page
@@ -28,7 +29,7 @@ def test_one_click_explains_a_collapse_and_a_rerun_can_be_shared(opened: Page) -
     assert other.inner_text("#which") == which
 
 
-@pytest.mark.parametrize("where", ["served", "exported"])
+@pytest.mark.parametrize("where", long_except(["served", "exported"], "exported"))
 def test_each_rerun_is_described_in_sentences_that_its_replay_bears_out(
     context: BrowserContext, request: pytest.FixtureRequest, where: str
 ) -> None:

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import json
 import math
+import pkgutil
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from importlib import import_module
 from typing import Any
 
 import numpy as np
 import pytest
 
+import benchmarks
 from benchmarks import (
     common,
     engines,
@@ -61,6 +64,13 @@ def assert_positive(found: dict[str, Any], keys: set[str]) -> None:
         assert isinstance(found[key], float | int) and math.isfinite(found[key]) and found[key] > 0, key
 
 
+@pytest.mark.parametrize("name", [module.name for module in pkgutil.iter_modules(benchmarks.__path__)])
+def test_a_benchmark_can_be_imported(name):
+    for library in ("psutil", "gymnasium", "playwright"):
+        pytest.importorskip(library)
+    assert import_module(f"benchmarks.{name}").__doc__
+
+
 def test_engines(capsys):
     engines.benchmark(runs=6, mesa_runs=1, blocks=2000, rounds=1, pairs=1, days=DAYS)
     found = last_line(capsys.readouterr().out)
@@ -75,6 +85,7 @@ def test_precision(capsys):
     assert "time_ratio_war" in found  # null where no run of so few ended in war
 
 
+@pytest.mark.long
 def test_exercise(capsys):
     exercise.benchmark(seeds=3, runs=8)
     assert_positive(last_line(capsys.readouterr().out), {"deal_exists", "treaties", "undominated_treaties"})
@@ -88,6 +99,7 @@ def test_game(capsys):
     assert set(found["decisions"]) == set(game.SEATS)
 
 
+@pytest.mark.long
 def test_seats(capsys):
     from benchmarks import seats
 
@@ -108,6 +120,7 @@ def test_store(capsys):
     assert found["peak_mb"] is None or found["peak_mb"] == max(row["coordinator_mb"], row["worker_mb"]) > 0
 
 
+@pytest.mark.long
 def test_events(capsys):
     events.benchmark(None, cases=4, runs=60, after=20, events=1000)
     found = last_line(capsys.readouterr().out)
@@ -117,6 +130,7 @@ def test_events(capsys):
         assert_positive(row, {"events", "file_mb", "seconds_cpu", "mb"})
 
 
+@pytest.mark.long
 def test_console(capsys):
     from benchmarks import console
 
@@ -137,6 +151,7 @@ def test_horizon(capsys):
         assert_positive(row, {"runs_per_second_core", "years_per_second", "events_per_run"})
 
 
+@pytest.mark.long
 def test_size(capsys):
     """Use only the built-in size, which is already compiled; `test_other_sizes` covers the rest."""
     size.benchmark(states=(len(tables.states()),), sectors=(), runs=3, rounds=1, blocks=2000)
@@ -181,6 +196,7 @@ def test_peer(capsys):
     assert_positive(found, {"ratio_peer", "ratio_peer_hourly", "peer_runs_per_second", "runs_per_second"})
 
 
+@pytest.mark.long
 def test_profile(capsys):
     profile.benchmark(count=200, rounds=1, perf=False)
     found = last_line(capsys.readouterr().out)
@@ -264,6 +280,7 @@ def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys):
         against.main(["nowhere"])
 
 
+@pytest.mark.long
 def test_the_runs_of_two_checkouts_take_turns(capsys):
     pytest.importorskip("psutil")
     from benchmarks import against
@@ -339,7 +356,7 @@ def test_the_time_until_an_answer_is_compared_with_the_whole_command(tmp_path, m
     assert 0.4 < last_line(capsys.readouterr().out)["what_if_seconds"]["ratio"] < 0.8
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_set_up_of_parameter_sets_is_measured_in_runs(capsys):
     pytest.importorskip("psutil")
     from benchmarks import library

@@ -178,6 +178,7 @@ def test_identified_parameters_are_found_and_the_others_listed(fit):
     assert [source.ranks.shape[1] for source in fit.ranks] == [len(keys())] * 2
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("svg_only")
 def test_the_same_seed_gives_the_same_files():
     fit, again = whole(10, 40), whole(10, 40)

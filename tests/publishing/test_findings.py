@@ -15,7 +15,7 @@ from PIL import Image
 from analysis.documents.briefing import shipped
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.formats.named_numbers import number
-from api.sweeps import compare, comparison
+from api.sweeps import comparison
 from commands import paper, regeneration
 from commands.findings import Step, basis, remaining_steps, run_steps
 from commands.step_folders import claim_folder, key_of_runs
@@ -311,9 +311,8 @@ def test_a_failed_step_raises_an_error_with_its_command(results, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("unrendered")
-def test_the_published_headline_is_what_compare_prints(tmp_path):
-    results = compare("multi-tier", out=tmp_path / "results", workers=1, progress=False)
+def test_the_published_headline_is_what_compare_prints(default_comparison):
+    results = default_comparison
     _, alone, plan = (row[1].split()[0] for row in results.answer().rows)
     added = results.table.row("holds", 0, UKRAINE_ALONE)
     mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))

@@ -487,6 +487,7 @@ def without_doubts(home, tmp_path, monkeypatch):
     return shutil.copytree(home, tmp_path / "results", ignore=shutil.ignore_patterns("doubts"))
 
 
+@pytest.mark.long
 def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     built, without_doubts, tmp_path, monkeypatch
 ):
@@ -564,6 +565,7 @@ def test_findings_all_with_few_runs_leaves_out_the_results_that_are_no_sweeps(ho
     assert built.value.args[0] == [*load_plan().studies]
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
     built, without_doubts, tmp_path, monkeypatch
@@ -613,6 +615,7 @@ def test_the_code_of_a_finding_prints_its_numbers(name, built, results, tmp_path
     assert not_printed(FINDINGS[name], built.numbers, **library) == []
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(("name", "stored"), SMALL_STUDIES.items())
 def test_the_code_for_all_assumptions_and_for_talks_prints_their_numbers(name, stored, tmp_path, monkeypatch):
@@ -745,6 +748,7 @@ def own_sources(folder: Path, **texts: str) -> Path:
     return folder
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("reusing")
 def test_an_unknown_name_stops_the_build_with_the_nearest(results, tmp_path):
     sources = own_sources(tmp_path / "paper", limits='\n#n("reliability.efect.0.41")\n')

@@ -151,7 +151,7 @@ def test_a_small_study_is_simulated_again_with_the_committed_estimates(tmp_path)
     pd.testing.assert_frame_equal(again, pd.read_csv(PUBLISHED.file("first-month")), rtol=1e-6, atol=1e-9)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_findings_all_simulates_only_the_outdated_step(copied, tmp_path, monkeypatch):
     def simulate(results, name, workers):
         simulated.append(name)
@@ -243,7 +243,7 @@ EVERYTHING = len(PUBLISHED.plan.steps) + 12 + 4
 
 
 @needs_git
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_the_edited_study_is_outdated_by_a_comment_a_new_parameter_and_an_edited_study(tmp_path):
     clone = tree(tmp_path)
     edit(clone / "agents/talks/mediation.py", "\nfrom ", "\n# A comment.\nfrom ")

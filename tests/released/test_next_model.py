@@ -66,7 +66,7 @@ def make_next_release(into: Path) -> None:
     copy_of(POSTERIOR).write_text("\n".join(POSTERIOR.read_text("utf-8").splitlines()[:200]), "utf-8")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_saved_talks_and_exercises_keep_their_numbers_under_the_next_model(tmp_path):
     make_next_release(tmp_path)
     talks = TalksGame(26)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import chdir, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -101,6 +101,15 @@ def sweep_grid(folder: Path) -> None:
     run_sweep(parse_study(GRID, "test"), folder, workers=1, seed=3, simulate="compiled", progress=False)
     effects = estimate_effects(load(folder), list(GRID["parameters"]), GRID["outcomes"])
     store_file(folder, "effect.csv", effect_csv(effects).encode())
+
+
+def compare_plan(folder: Path) -> None:
+    """Run the default comparison in a working folder. Without `out`, it skips the other incentives and the figures."""
+    from api.sweeps import compare
+
+    folder.mkdir()
+    with chdir(folder):
+        compare("multi-tier", workers=1, progress=False)
 
 
 def digests(folder: Path) -> dict[str, str]:

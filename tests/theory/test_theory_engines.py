@@ -16,6 +16,7 @@ import pytest
 from environment.log import Event, lines
 from experiments import compiled as engine
 from experiments.compose import compose
+from tests.support.tiers import long_except
 from tests.theory.theory_cohesion import COHESION
 from tests.theory.theory_loopholes import LOOPHOLES, seen_unalike, two_deniable, two_levels
 from tests.theory.theory_measures import first_choice, many
@@ -28,6 +29,9 @@ from tests.theory.theory_worlds import BAND, ERROR, POWER, SEED, Found, Oracle, 
 EXACT = (*THRESHOLDS, *LOOPHOLES)
 COUNTED = (*COHESION, *RACES, *RATES, *REPORTS)
 ORACLES = (*EXACT, *COUNTED)
+CHEAP = [
+    o for o in COUNTED if o.name in ("T13-quorum-0.33", "T9-slices-3", "background", "logit", "T16-reply")
+]
 BOTH_WAYS = (1, -1)
 MESA_DAYS = 60
 """Longest run of the Mesa engine here."""
@@ -68,7 +72,7 @@ def test_every_check_has_a_unique_name_and_a_description():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("oracle", ORACLES, ids=names)
+@pytest.mark.parametrize("oracle", long_except(ORACLES, *EXACT, *CHEAP), ids=names)
 def test_the_engine_matches_the_closed_form_with_enough_power(oracle):
     check(oracle, oracle.quick, oracle.sees)
 

@@ -27,7 +27,6 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED, Arm, estim
 from analysis.formats.released_keys import CONTRIBUTION_KEY
 from analysis.storage.likely import PosteriorDraws
 from api.briefings import loopholes
-from api.in_memory import results_in_memory
 from api.precomputed_briefings import cited_groups, simulate
 from environment import frameworks
 from environment.parameters import VIOLATORS
@@ -163,12 +162,8 @@ def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_precomputed_briefing_has_the_headline_of_compare():
-    made, study = (
-        shipped.load("multi-tier"),
-        compare_study(["multi-tier"]).model_copy(update={"violators": ()}),
-    )
-    table = results_in_memory(study).table
+def test_a_precomputed_briefing_has_the_headline_of_compare(default_comparison):
+    made, table = shipped.load("multi-tier"), default_comparison.table
     expected = {
         "holds": table.row(HOLDS, 0),
         "holds-alone": table.row(HOLDS, 0, arm=MONITORING_ONLY),

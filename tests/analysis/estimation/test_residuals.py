@@ -32,6 +32,7 @@ from experiments.compiled import simulate_many
 from experiments.designs.design import round_bounds
 from experiments.designs.study import load_study, override
 from experiments.settings.scenario import Scenario, resolve, without_response
+from tests.support.tiers import long_except
 
 UNITS = {"violence_residual": 365.0, "days_residual": 365.0, "held_residual": 1.0, "attacks_residual": 1.0}
 """Residuals, and about what one event can add to each."""
@@ -66,13 +67,15 @@ def test_residuals_average_to_zero_where_endings_are_frequent():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("framework", frameworks.shipped())
+@pytest.mark.parametrize("framework", long_except(frameworks.shipped(), "multi-tier", "observe-only"))
 def test_residuals_average_to_zero_under_every_framework(framework):
     assert_means_of_zero(runs_of(framework, 1000, TEMPTED))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("framework", ["observe-only", "multi-tier", "forward-tripwire", "two-sided"])
+@pytest.mark.parametrize(
+    "framework", long_except(["observe-only", "multi-tier", "forward-tripwire", "two-sided"], "two-sided")
+)
 def test_residuals_average_to_zero_with_protected_hours_and_with_frequent_abrogations(framework):
     """Without tiers, with them, with a force on the line, and with both sides bound."""
     assert_means_of_zero(runs_of(framework, 1000, TEMPTED | {"halting.protected_hours": 72.0}))

@@ -29,6 +29,7 @@ from environment.log import Event, Row
 from environment.rules.draws import DAY
 from experiments.compiled import run as simulate
 from experiments.settings.scenario import resolve
+from tests.support.tiers import long_except
 
 HORIZON = 365.0
 RATES = {"collapse": 1 / 300, "abrogation": 1 / 900, "direct_war": 1 / 600}
@@ -139,7 +140,7 @@ def held_ratios(size: int, shared: float, trials: int, seed: int) -> float:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("shared", [0.0, 0.9])
+@pytest.mark.parametrize("shared", long_except([0.0, 0.9], 0.9))
 def test_hazard_ratio_intervals_have_nominal_coverage_with_and_without_pairing(shared):
     assert 0.89 <= held_ratios(80, shared, 80, 8) <= 0.995  # two binomial standard errors are 5 points
 
@@ -296,7 +297,7 @@ def settings(half_life: float, share: float) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("half_life", [10.0, 25.0])
+@pytest.mark.parametrize("half_life", long_except([10.0, 25.0], 10.0))
 def test_the_half_life_of_the_model_is_recovered_from_its_logs(half_life):
     with_it = resolve("observe-only", settings=settings(half_life, 0.9))
     without = resolve("observe-only", settings=settings(half_life, 0.0))

@@ -31,7 +31,7 @@ def instructions(function, *arguments) -> set[str]:
 
 
 @x86
-@pytest.mark.slow
+@pytest.mark.long
 def test_backward_induction_is_vectorised():
     plan, stage = np.zeros(1, ladder.PLAN)[0], np.zeros(1, ladder.STAGE)[0]
     found = instructions(ladder.step_back, plan, stage, 0, 0, 0, 0, 0)

@@ -23,7 +23,7 @@ assert "numba" not in sys.modules
 
 
 @pytest.mark.parametrize(
-    "frameworks", ["['observe-only']", pytest.param("test_golden.shipped()", marks=pytest.mark.slow)]
+    "frameworks", ["['observe-only']", pytest.param("test_golden.shipped()", marks=pytest.mark.long)]
 )
 def test_plain_python_gives_the_event_logs_of_the_compiled_model(frameworks):
     run_plainly("-c", TRANSCRIPTS.format(frameworks=frameworks))

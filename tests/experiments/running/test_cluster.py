@@ -154,9 +154,10 @@ def under_fire(
     return stored(folder), kills
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("runs", "mean", "least", "most"),
-    [(200, 3.0, 1, 6), pytest.param(4000, 4.0, 6, 60, marks=pytest.mark.long)],
+    [(200, 3.0, 1, 6), (4000, 4.0, 6, 60)],
 )
 def test_workers_killed_as_a_poisson_process_change_no_byte(tmp_path, env, runs, mean, least, most):
     study = override(STUDY, "test", runs=runs)
@@ -243,6 +244,7 @@ def may_unshare() -> bool:
         return False
 
 
+@pytest.mark.long
 @pytest.mark.skipif(not may_unshare(), reason="needs a mount namespace of its own")
 def test_a_worker_needs_no_file_of_the_sweep(tmp_path, env, whole):
     hidden = tmp_path / "hidden"
@@ -273,6 +275,7 @@ def test_a_crashing_run_gives_the_same_row_locally_and_on_a_cluster(tmp_path, tw
         assert path.read_bytes() == (far / "runs" / path.name).read_bytes()
 
 
+@pytest.mark.long
 @pytest.mark.skipif(sys.platform != "linux", reason="looks at who watches")
 def test_a_run_that_kills_its_dask_worker_fails_alone(tmp_path, env):
     """Dask gives up at the first death, since each further one costs the start of a worker."""

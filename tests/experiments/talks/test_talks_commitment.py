@@ -116,6 +116,7 @@ def test_gains_on_each_line_match_the_closed_form(hazard):
     assert found == pytest.approx(weights(setting, hazard, 0.08), abs=0.06)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("hazard", [0.2, 1.5])
 def test_a_stake_that_ends_with_the_peace_matches_the_closed_form(hazard):
     """Each side keeps rho / (rho + h) of the stake, where rho is its own discount rate."""

@@ -27,6 +27,7 @@ from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.terms import ceasefire
 from experiments.talks.worth import promised_mean
 from tests.support.talks_tables import GIVES_WAY, talks_keys
+from tests.support.tiers import long_except
 
 STRATEGIES = ("boulware", "linear", "conceder", "tit-for-tat", "bayesian", "best-response")
 SHORT: dict[str, Any] = {
@@ -165,7 +166,7 @@ def both(setting: Setting, seed: int, replication: int) -> Course:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", long_except(range(12), 0, 1, 5))
 def test_both_engines_give_identical_runs(seed):
     """Compare runs with and without a log, and check their outcomes against the log."""
     setting = setting_of(random_settings(seed), "observe-only" if seed == 5 else "multi-tier")

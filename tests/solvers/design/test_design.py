@@ -188,6 +188,7 @@ def test_the_search_is_reproducible_and_depends_on_the_seed():
     assert both(plain, 60, 5)[1].digests != both(plain, 60, 6)[1].digests
 
 
+@pytest.mark.long
 def test_the_genetic_search_beats_random_search_on_a_known_front():
     """It must reach 90% of the true front's hypervolume."""
     names = ("exploitability", "violence")
@@ -450,6 +451,7 @@ def test_the_proposed_framework_names_the_whole_command_that_finds_it():
     )
 
 
+@pytest.mark.long
 def test_the_command_prints_json():
     said = invoke(
         *SMALL, "--draws", "0", "--format", "json", "--tiers", "1-2", "--objectives", "war,exploitability"
@@ -505,6 +507,7 @@ class Interrupted:
         return plain(framework)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered", "unlabelled")
 def test_an_interruption_keeps_what_was_found():
     shipped = len(frameworks.shipped())
@@ -572,6 +575,7 @@ def test_the_exact_evaluation_rounds_sampled_durations_to_days():
     assert ExactEvaluation()(frameworks.load("article-5"), drawn).exploitability > 0.0
 
 
+@pytest.mark.long
 def test_the_exact_evaluation_meets_its_stated_precision():
     one = frameworks.load("ad-hoc")
     small = reduced(one, COARSE)
@@ -591,12 +595,14 @@ def test_the_risk_of_war_is_annual_at_any_discount_rate():
     assert low == pytest.approx(high, rel=0.2), "the discount changes the policy, not the unit"
 
 
+@pytest.mark.long
 def test_the_exact_evaluation_accepts_every_sampled_parameter_set():
     for draws in parameter_draws(4, 1, {}).values():
         for draw in draws:
             assert ExactEvaluation()(frameworks.load("article-5"), draw).exploitability > 0.0
 
 
+@pytest.mark.long
 def test_the_optimal_violator_is_not_moved_by_deadlines_or_required_strengths():
     lax = {"tier_1.deadline_hours": 216, "tier_1.expected_hours": 0, "tier_1.required_strength": 0.05}
     evaluate = ExactEvaluation()

@@ -32,6 +32,7 @@ from solvers.exact.slow import slow_states
 from solvers.exact.solution import Solution, as_arrays, solve
 from solvers.exact.state_tables import moves_csv, states_csv
 from tests.support.command_line import printed
+from tests.support.tiers import long_except
 
 SMALL: dict[str, Any] = {
     "opportunities.value_points": 1,
@@ -80,7 +81,7 @@ def policies(tmp_path_factory, observed, plan):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("framework", shipped())
+@pytest.mark.parametrize("framework", long_except(shipped(), "observe-only", "multi-tier"))
 def test_transition_probabilities_sum_to_one(framework):
     scenario = reduced(framework, SMALL)
     joint = build(scenario.world, compose(scenario, keep_log=False).parties.responders, alone=True)
@@ -243,7 +244,7 @@ def test_evaluating_the_optimal_policy_gives_the_optimal_value(plan):
     assert again.low <= solution.result.high and again.high >= solution.result.low
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_any_other_policy_is_worth_no_more(plan):
     _, solution = plan
     joint = solution.joint
@@ -300,7 +301,7 @@ def test_zero_reliability_equals_monitoring_only_and_full_reliability_deters():
     assert kept.bound[1] < bare.bound[0]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_planted_loophole_is_reported_and_closing_it_lowers_the_gain():
     """If the quiet period is shorter than the gap between violations, the response clock restarts each time."""
     base = SMALL | {
@@ -332,7 +333,7 @@ def test_both_engines_run_the_policy_alike(plan, policies):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("runs", "compared"), [(300, 100), pytest.param(700, 350, marks=pytest.mark.long)])
-@pytest.mark.parametrize("framework", ["observe-only", "multi-tier"])
+@pytest.mark.parametrize("framework", long_except(["observe-only", "multi-tier"], "multi-tier"))
 def test_the_simulated_policy_earns_its_value_and_beats_every_built_in_rule(
     framework, runs, compared, observed, plan, policies
 ):
@@ -446,7 +447,7 @@ def test_followers_exchange_fire_only_once_the_lead_has_arrived():
     assert (led.by, led.first) == (world.usa, 1.0)  # it is the last to arrive within a tick
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_core_approximation_is_within_one_percent_of_the_full_problem():
     _, whole = solved("multi-tier", SMALL)
     _, core = solved("multi-tier", SMALL, alone=True)
@@ -464,7 +465,7 @@ def test_many_tiers_delivered_at_once_are_all_counted():
     assert most >= 4 and len(joint.slow.wear) == most + 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_violence_war_and_cost_are_evaluated_separately():
     """Forces engage shelling here, because otherwise the optimal violator avoids any risk of war."""
     _, solution = solved("multi-tier", SMALL | {"measures.reassurance_force_land.engages": 2}, alone=True)

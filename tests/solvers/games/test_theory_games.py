@@ -38,7 +38,7 @@ def test_a_solver_finds_the_closed_form(case, point):
     assert gap(case, point) <= case.tolerance, case.sentence
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("case", "name"), MOVED)
 def test_a_two_percent_error_in_an_input_is_detected(case, name):
     point = next(at for at in case.points if at[name] != 0.0)  # a relative error needs a non-zero input
