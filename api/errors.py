@@ -51,12 +51,13 @@ def _unknown_keyword(
     if not (is_unknown and named and name in keywords) or name in named:
         return None
     from environment.parameters import COMBINED
-    from experiments.settings.keys import schema, setting_of
+    from experiments.settings.keys import schema
     from experiments.settings.plain_names import UNDERLYING
+    from experiments.settings.table import key_of
 
     keys = [*COMBINED, *UNDERLYING, *schema()]
     is_table = isinstance(keywords[name], Mapping) and any(key.startswith(f"{name}.") for key in keys)
-    if is_table or setting_of(name) in keys:
+    if is_table or key_of(name) in keys:
         return None
     close = difflib.get_close_matches(
         name, [*named, *COMBINED, *UNDERLYING, "incentive"], n=1, cutoff=LEAST_SIMILARITY

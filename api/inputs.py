@@ -8,30 +8,24 @@ from typing import Any
 
 from environment.errors import BadInput
 from environment.frameworks import Framework
-from environment.plain_values import plain, plain_settings
-from experiments.settings.plain_names import stored_framework, stored_settings, stored_value
+from environment.plain_values import plain
+from experiments.settings.combining import call_settings, refuse_two_names
+from experiments.settings.plain_names import DAYS, stored_framework, stored_settings, stored_value
 
 type FrameworkLike = str | os.PathLike[str] | Framework
 """The name of a built-in framework, the path of a TOML file, or a `Framework`."""
 
-KEYWORDS = {
-    "days": "scenario.days",
-    "russia": "rules.russia",
-    "ukraine": "rules.ukraine",
-    "coalition": "rules.coalition",
-    "usa": "rules.usa",
-}
-"""Keywords that stand for a dotted key, as in `CeasefireModel`."""
 
-
-def merged_settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a mapping of settings updated with keyword settings, by dotted key."""
-    from experiments.settings.keys import refuse_two_names, with_keywords
-
-    refuse_two_names(with_keywords(settings, plain(keywords)))
-    return stored_settings(
-        plain_settings(settings) | {KEYWORDS.get(key, key): plain(value) for key, value in keywords.items()}
-    )
+def merged_settings(
+    settings: Mapping[str, Any] | None,
+    keywords: Mapping[str, Any],
+    scenario: object = None,
+    horizon: str = DAYS,
+) -> dict[str, Any]:
+    """Return the settings and the keywords of a call as one source, under their stored names."""
+    given = call_settings(settings, plain(keywords))
+    refuse_two_names(given, horizon=horizon)
+    return stored_settings(given, None, scenario, horizon)
 
 
 def name_or_path(name: str, value: object) -> str:

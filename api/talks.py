@@ -20,7 +20,8 @@ from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from experiments.running.progress import bar
 from experiments.running.warmup import warm
-from experiments.settings.keys import TALKS_DAYS, refuse_two_names
+from experiments.settings.combining import refuse_two_names
+from experiments.settings.keys import TALKS_DAYS
 from experiments.talks import shipped
 from experiments.talks.engine import ENGINES, course, prepare
 from experiments.talks.outcomes import OUTCOMES
@@ -98,7 +99,7 @@ def talks(
     engine = _checked_engine(engine)
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
     framework = WITHOUT_GUARANTEE if without_guarantees else PLAN
-    given = merged_settings(settings, keywords)
+    given = merged_settings(settings, keywords, scenario, TALKS_DAYS)
     refuse_two_names(given, days, TALKS_DAYS)
     setting = resolve_talks(framework, name_or_path("scenario", scenario), given, days)
     warm()

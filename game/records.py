@@ -14,9 +14,10 @@ from environment.formatting import listed
 from environment.outcomes import Outcome
 from environment.plain_values import plain_settings
 from environment.rules.draws import HOUR
+from environment.spellings import same_value
 from environment.user_files import check_suffix, user_path, write_file
 from experiments.settings import scenario as scenarios
-from experiments.settings.keys import overridden
+from experiments.settings.table import key_of
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from game import wording
 from game.news import when
@@ -172,9 +173,9 @@ def damaged(key: str, value: object) -> BadInput:
 
 def read_setup(record: Record) -> Record:
     """Return the arguments of a record's setup. If release 0.4.0 saved a setting under two names, the later counts."""
-    settings: dict[str, Any] = {}
-    for key, value in plain_settings(record["settings"]).items():
-        settings = overridden(settings, {key: value})
+    saved = plain_settings(record["settings"])
+    last = {key_of(name): value for name, value in saved.items()}
+    settings = {name: value for name, value in saved.items() if same_value(value, last[key_of(name)])}
     return {key: record[key] for key in SETUP} | {"settings": settings}
 
 

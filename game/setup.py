@@ -12,7 +12,7 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_settings
 from experiments.settings import scenario as scenarios
-from experiments.settings.keys import with_keywords
+from experiments.settings.combining import call_settings
 from experiments.settings.keywords import split_keywords
 from experiments.settings.plain_names import stored_framework
 from experiments.uncertainty.parameter_sets import replication_scenario
@@ -71,7 +71,7 @@ def make_setup(
     for name, value in switches.items():
         if not isinstance(value, bool):
             raise BadInput(name, value, "True or False")
-    given, classes = split_keywords(with_keywords(settings, plain_settings(keywords)))
+    given, classes = split_keywords(call_settings(settings, plain_settings(keywords)))
     name, patch, _ = scenarios.read_patch(scenario)
     _refuse_own_agents(
         {f"rules.{role}": f"{kind.__name__}.py:" for role, kind in classes.items()} | patch | given

@@ -21,14 +21,14 @@ from environment.errors import BadInput, nearest
 from environment.framework_names import PLAN
 from environment.frameworks import Framework, short_title
 from environment.log import record
-from environment.parameters import Value, schema
+from environment.parameters import Value
 from experiments.compiled import run, simulate_many
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study, override
-from experiments.settings.keys import refuse_two_names
+from experiments.settings.combining import refuse_two_names
 from experiments.settings.plain_names import stored_framework
 from experiments.settings.scenario import Scenario, resolve, shipped
-from experiments.settings.what_ifs import spec_of
+from experiments.settings.table import key_of, spec_of
 from experiments.sweep import design_of
 from experiments.uncertainty.parameter_sets import (
     conditional_draws,
@@ -101,7 +101,7 @@ class CeasefireRequest:
             raise BadInput("settings", settings, "an object that maps setting names to values")
         refuse_two_names(settings)
         for key, value in settings.items():
-            spec = schema().get(key) or spec_of(key)
+            spec = spec_of(key_of(key))
             choices = spec.choices if spec else ()
             if choices and value not in choices:  # a rule could also be the name of a file
                 raise BadInput(key, value, ", ".join(choices))

@@ -23,8 +23,8 @@ from analysis.estimation.vocabulary import Measure
 from environment.formatting import PARENTHESES, between, format_percent, format_points, listed, significant
 from experiments.designs.study import default_question
 from experiments.designs.study_model import DEFAULT, Target
-from experiments.settings.keys import spec_of
 from experiments.settings.plain_names import ARRIVAL, expanded
+from experiments.settings.table import spec_of
 from experiments.settings.what_ifs import is_what_if
 
 HEAD_LETTERS = 24

@@ -36,7 +36,7 @@ from environment.parameters import COMBINED, schema
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments.engines import ENGINES, load_engine
-from experiments.settings.keys import refuse_two_names
+from experiments.settings.combining import refuse_two_names
 from experiments.settings.plain_names import CALIBRATED, UNDERLYING, stored_settings
 from experiments.settings.scenario import Scenario, resolve
 from experiments.settings.violators import LOSS

@@ -16,6 +16,7 @@ from environment.parameters import level_names
 from environment.rules.draws import DAY
 from environment.tables import sectors
 from experiments.compiled import live_run, run, simulate_many
+from experiments.settings.combining import merged
 from experiments.settings.plain_names import expanded
 from experiments.settings.scenario import Scenario, read_patch, resolve, without_response
 
@@ -69,7 +70,7 @@ class SimulatedCeasefire(NamedTuple):
 
 def scenarios(batch: Batch) -> tuple[Scenario, Scenario]:
     """Return a batch's cease-fire and pre-truce scenarios; the user's settings override the posterior draw."""
-    chosen = expanded(read_patch(batch.scenario)[1]) | expanded(batch.settings)
+    chosen = expanded(merged(read_patch(batch.scenario)[1], batch.settings))
     settings = {**batch.settings, **{key: value for key, value in batch.draw.items() if key not in chosen}}
     under = resolve(batch.framework, batch.scenario, settings, YEAR)
     needed = min(YEAR, BURN_IN_DAYS + batch.before * len(batch.replications))

@@ -26,6 +26,7 @@ from environment.framework_names import PLAN
 from environment.framework_text import deploys_forces
 from experiments.compiled import run, simulate_many
 from experiments.engines import custom_parties
+from experiments.settings.combining import merged
 from experiments.settings.scenario import Scenario, partner_tiers, resolve
 
 RELIABLE = 0.9
@@ -200,7 +201,7 @@ def with_settings(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
         scenario,
         framework=changed.framework,
         values=changed.values,
-        settings={**scenario.settings, **settings},
+        settings=merged(scenario.settings, settings),
     )
 
 

@@ -12,16 +12,16 @@ import re
 from collections.abc import Mapping
 from functools import lru_cache
 from statistics import NormalDist
-from typing import Any, NamedTuple
+from typing import Any
 
-from environment import frameworks
 from environment.errors import BadInput
 from environment.formatting import exact
-from environment.parameters import ATTACK_LOSS, PARTNERS
 from environment.plain_values import plain_arguments
 from experiments.settings import what_ifs
-from experiments.settings.keys import DAYS, overridden, spec_of
+from experiments.settings.combining import merged
+from experiments.settings.keys import DAYS
 from experiments.settings.plain_names import main_key
+from experiments.settings.table import bounds_of
 
 DRAWS, STRATA = 100, 20
 """Number of values of a range, and of the strata that every 20 draws cover."""
@@ -35,8 +35,6 @@ LOOSE_RANGE = re.compile(
     rf"(?:between|from)?[\s(\[]*{LOOSE_END}\s*(?:to|and|, |\.\.+|[-:;\u2010-\u2015\u2212\u2026])\s*{LOOSE_END}[\s)\]]*"
 )
 """Matches other ways of writing a range: ``0.15-0.6``, ``15 to 60%``, ``[0.15, 0.6]``."""
-WIDEST = 1e9
-"""Takes the place of a bound that a setting lacks."""
 
 
 @plain_arguments
@@ -73,26 +71,6 @@ def between(low: float, high: float) -> str:
     return f"{exact(low)}..{exact(high)}"
 
 
-class Bounds(NamedTuple):
-    """The least and the greatest value of a numeric setting, and whether it is a whole number."""
-
-    least: float
-    most: float
-    whole: bool
-
-
-def bounds_of(key: str) -> Bounds | None:
-    """Return the bounds of a numeric setting, or None for a switch and for any other key."""
-    if key.startswith("framework.") and (leaf := frameworks.schema().get(key.removeprefix("framework."))):
-        least, most, kind = leaf.low, leaf.high, leaf.kind
-    elif spec := spec_of(key):
-        least, most, kind = spec.min, spec.max, type(spec.value)
-    else:
-        return None
-    is_numeric = kind is float or (kind is int and most - least > 1)
-    return Bounds(max(least, -WIDEST), min(most, WIDEST), kind is int) if is_numeric else None
-
-
 def is_range(key: str, value: object) -> bool:
     """Return whether a value is meant as a range. Only numeric settings count, since a path may contain two dots."""
     return isinstance(value, str) and ".." in value and bounds_of(key) is not None
@@ -106,19 +84,8 @@ def ends_of(value: object) -> tuple[float, float] | None:
 
 def ranges_in(settings: Mapping[str, Any], from_file: Mapping[str, Any] | None = None) -> dict[str, str]:
     """Return the ranges among some settings, and those of a scenario file that the settings do not replace."""
-    replaced: list[str] = []
-    if "reliability" in settings:
-        replaced += [*PARTNERS, "reliability.tier_"]
-    if "violator" in settings:
-        replaced.append(ATTACK_LOSS)
-    kept = {
-        key: x
-        for key, x in (from_file or {}).items()
-        if is_range(key, x) and not key.startswith((*replaced,))
-    }
-    return {
-        key: x for key, x in (overridden(kept, settings) if kept else settings).items() if is_range(key, x)
-    }
+    combined = merged(from_file, settings) if from_file and ranges_in(from_file) else settings
+    return {key: value for key, value in combined.items() if is_range(key, value)}
 
 
 def refuse_ranges(settings: Mapping[str, Any], where: str) -> None:

@@ -100,7 +100,7 @@ def selected_version(settings: Mapping[str, Any], where: str | None = None) -> i
     """
     if KEY not in settings:
         return None
-    for number in _included():
+    for number in included():
         if str(settings[KEY]).removesuffix(".0") == str(number):
             return None if number == identity.SEMANTICS else number
     raise BadInput(KEY, settings[KEY], _allowed(), where=where)
@@ -119,9 +119,10 @@ def explain() -> str:
     )
 
 
-def _included() -> list[int]:
+def included() -> list[int]:
+    """Return the model versions that this release can run, oldest first."""
     return sorted({*identity.SELECTABLE, identity.SEMANTICS})
 
 
 def _allowed() -> str:
-    return f"{listed([*map(str, _included())], 'or')}; other versions of the model need another release"
+    return f"{listed([*map(str, included())], 'or')}; other versions of the model need another release"

@@ -18,8 +18,8 @@ from environment.log import Event
 from environment.parameters import COMBINED, schema
 from environment.rules.draws import STREAMS
 from environment.talks import parameters as talks
-from experiments.settings.keys import spec_of
 from experiments.settings.plain_names import UNDERLYING
+from experiments.settings.table import spec_of
 from tests.support.markdown import DOCUMENTS, rows, text, ticked
 
 

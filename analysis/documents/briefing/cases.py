@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import tomllib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -14,8 +14,9 @@ from environment.frameworks import Framework
 from experiments.designs.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
 from experiments.designs.study_files import with_files
 from experiments.designs.study_model import DEFAULT_RUNS, HEADLINE_RUNS
-from experiments.settings.plain_names import main_key
+from experiments.settings.combining import merged
 from experiments.settings.scenario import partner_tiers
+from experiments.settings.table import parameters_of
 
 CASE = "case"
 """The name of the swept parameter whose values are the briefing's cases."""
@@ -124,12 +125,9 @@ def study_of(
     A study cannot both fix and vary a key, so a setting that any case overrides is copied into the other cases.
     """
     name = framework if framework in frameworks.shipped() else name_of(Path(framework))
-    changed = {key for case in cases.values() for key in case}
-    moved = {key: value for key, value in settings.items() if _overlaps(key, changed)}
-    named = {
-        name: {key: value for key, value in moved.items() if not _overlaps(key, case)} | case
-        for name, case in cases.items()
-    }
+    changed = {key for case in cases.values() for name in case for key in parameters_of(name)}
+    moved = {key: value for key, value in settings.items() if parameters_of(key) & changed}
+    named = {name: merged(moved, case) for name, case in cases.items()}
     raw = {
         "name": "-".join(filter(None, ("brief", name[:50].rstrip("-"), part))),
         "title": title,
@@ -146,9 +144,3 @@ def study_of(
         "named": {CASE: named},
     }
     return with_files(parse_study(raw, "command line"), Path())
-
-
-def _overlaps(key: str, others: Iterable[str]) -> bool:
-    """Return whether a dotted key equals, contains or is contained in any of the other keys."""
-    key = main_key(key)
-    return any(f"{key}.".startswith(f"{other}.") or f"{other}.".startswith(f"{key}.") for other in others)

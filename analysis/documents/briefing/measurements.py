@@ -56,6 +56,7 @@ from environment.frameworks import Framework
 from environment.parameters import VIOLATORS
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import DEFAULT_SEED, Study
+from experiments.settings.combining import merged
 from experiments.settings.scenario import UKRAINE_ACTS, Scenario, partner_tiers, resolve
 from experiments.settings.violators import LOSS
 from experiments.storage.store import load
@@ -268,7 +269,7 @@ def scenario_of(study: Study, more: Mapping[str, Any] | None = None) -> Scenario
     """Return the scenario of a briefing's unchanged framework, with the settings in `more` applied."""
     framework, settings = study.settings_at({CASE: AGREED})
     source, patch = (study.files.get(name, name) for name in (framework, study.scenario))
-    return resolve(framework=source, scenario=patch, settings={**settings, **(more or {})}, days=study.days)
+    return resolve(framework=source, scenario=patch, settings=merged(settings, more or {}), days=study.days)
 
 
 def _select(study: Study, framework: Framework, table: EstimateTable) -> Selected:

@@ -1,0 +1,147 @@
+"""Describe every setting of a cease-fire: its key, other names, allowed values and the parameters that it sets.
+
+The rows are derived from the schemas of the parameters, the framework clauses and the what-ifs.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from environment import frameworks, tables
+from environment.framework_text import describe_key
+from environment.parameters import ATTACK_LOSS, COMBINED, PARTNERS, VIOLATORS, Spec, devices_last, schema
+from experiments.settings import what_ifs
+from experiments.settings.plain_names import DAYS, INCENTIVE, UNDERLYING, VIOLATOR, plain_specs, stored_key
+from experiments.settings.violators import violator_at
+from experiments.versioning import earlier_versions
+
+CLAUSE = "framework."
+"""Key prefix of the settings that change a clause of the framework."""
+SETS: dict[str, tuple[str, ...]] = {VIOLATOR: (ATTACK_LOSS,), "reliability": PARTNERS, **UNDERLYING}
+"""The parameters that take their value from each shorthand setting."""
+RESETS = {
+    VIOLATOR: ("ladder.expanded_attack.gain",),
+    "reliability": tuple(f"reliability.{tier}" for tier in frameworks.TIER_KEYS),
+}
+"""The parameters that a shorthand setting resets, whatever its value."""
+WIDEST = 1e9
+"""Takes the place of a bound that a setting lacks."""
+
+
+class Bounds(NamedTuple):
+    """The least and the greatest value of a numeric setting, and whether it is a whole number."""
+
+    least: float
+    most: float
+    whole: bool
+
+
+@dataclass(frozen=True)
+class Setting:
+    """One row of the table of settings.
+
+    Parameters
+    ----------
+    spec
+        The unit, meaning, source and allowed values. Its ``value`` is the default only if `has_default`.
+    kind
+        The type of the values; ``tuple`` for a list of names.
+    """
+
+    key: str
+    spec: Spec
+    kind: type
+    has_default: bool = True
+
+    @property
+    def aliases(self) -> tuple[str, ...]:
+        """The setting's other names. A state is listed by its name, although other spellings work too."""
+        states = {state.iso3: state.name for state in tables.states()}
+        parts = self.key.split(".")
+        names = (INCENTIVE, parts[-1], ".".join(states.get(part, part) for part in parts))
+        return tuple(name for name in names if name != self.key and key_of(name) == self.key)
+
+    @property
+    def parameters(self) -> frozenset[str]:
+        """The parameters that the setting sets or resets."""
+        return parameters_of(self.key)
+
+    @property
+    def bounds(self) -> Bounds | None:
+        """The bounds of a number; None for a switch, a choice or a list."""
+        least, most = max(self.spec.min, -WIDEST), min(self.spec.max, WIDEST)
+        is_numeric = self.kind is float or (self.kind is int and most - least > 1)
+        return Bounds(least, most, self.kind is int) if is_numeric and not self.choices else None
+
+    @property
+    def choices(self) -> tuple[str | bool, ...]:
+        """The allowed values, or the allowed items of a list, if they can be enumerated."""
+        return (True, False) if self.kind is bool else self.spec.choices
+
+
+def key_of(name: str, horizon: str = DAYS) -> str:
+    """Return the one key to which all names of a setting lead. `horizon` is the setting that ``days`` stands for.
+
+    >>> key_of("state.UK.strength"), key_of("russia"), key_of("days")
+    ('state.GBR.strength', 'rules.russia', 'scenario.days')
+    """
+    return what_ifs.with_code(stored_key(name, horizon))
+
+
+def parameters_of(name: str) -> frozenset[str]:
+    """Return the parameters that a name sets or resets. A name that is not in the table sets only itself."""
+    key = key_of(name)
+    return frozenset((*SETS.get(key, (key,)), *RESETS.get(key, ())))
+
+
+def setting(name: str) -> Setting | None:
+    """Return the row of a setting under any of its names; None if there is no such setting.
+
+    >>> setting("framework.tier_2.quorum").bounds
+    Bounds(least=0.0, most=1.0, whole=False)
+    """
+    key = key_of(name)
+    clause = key.removeprefix(CLAUSE)
+    if key.startswith(CLAUSE) and (leaf := frameworks.schema().get(clause)):
+        described = Spec(key, leaf.kind(), leaf.unit, "assumed", "the framework", describe_key(clause))
+        allowed = replace(described, choices=leaf.choices, min=leaf.low, max=leaf.high)
+        return Setting(key, allowed, leaf.kind, has_default=False)
+    if key == VIOLATOR:
+        loss, meaning = schema()[ATTACK_LOSS], COMBINED[key].partition(":")[0]
+        usual = violator_at(float(loss.value))
+        return Setting(key, Spec(key, usual, "type", "assumed", loss.source, meaning, tuple(VIOLATORS)), str)
+    if key == earlier_versions.KEY:
+        versions = earlier_versions.included()
+        meaning, choices = "version of the model", tuple(map(str, versions))
+        return Setting(
+            key, Spec(key, versions[-1], "choice", "stated", "this release", meaning, choices), int
+        )
+    spec = spec_of(key)
+    return Setting(key, spec, type(spec.value), not what_ifs.is_what_if(key)) if spec else None
+
+
+def all_settings() -> list[Setting]:
+    """Return the whole table, with what-ifs for every partner and for one scheduled change, called ``later``."""
+    partners = sorted((state.name, state.iso3) for state in tables.states() if state.group != "ukraine")
+    optional = dict.fromkeys(
+        pattern.replace("STATE", code).replace("NAME", "later")
+        for pattern in what_ifs.PATTERNS
+        for _, code in partners
+    )
+    clauses = (CLAUSE + key for key in frameworks.schema())
+    keys = (*SETS, *devices_last(schema()), *optional, *clauses, earlier_versions.KEY)
+    return [row for row in map(setting, keys) if row]
+
+
+def spec_of(key: str) -> Spec | None:
+    """Return the specification of a parameter, a numeric shorthand or a what-if; None for any other key."""
+    if key == "reliability":
+        return replace(schema()[PARTNERS[0]], key=key, meaning=COMBINED[key])
+    return schema().get(key) or plain_specs().get(key) or what_ifs.spec_of(key)
+
+
+def bounds_of(name: str) -> Bounds | None:
+    """Return the bounds of a numeric setting, or None for a switch and for any other name."""
+    row = setting(name)
+    return row.bounds if row else None
