@@ -12,6 +12,7 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_settings
 from experiments.settings import scenario as scenarios
+from experiments.settings.clauses import announce_adjustments
 from experiments.settings.combining import call_settings
 from experiments.settings.keywords import split_keywords
 from experiments.settings.plain_names import stored_framework
@@ -78,6 +79,7 @@ def make_setup(
     )
     days, framework = given.pop("days", None), stored_framework(framework)
     resolved = scenarios.resolve(framework, scenario, given, days)
+    announce_adjustments(resolved.adjustments)
     if not (isinstance(framework, str) and framework in frameworks.shipped()):
         framework = frameworks.to_mapping(resolved.framework)
     if not (isinstance(scenario, str) and scenario in scenarios.shipped()):

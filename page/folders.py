@@ -9,6 +9,7 @@ from typing import Any
 
 from analysis.answers.answer import assuming
 from analysis.answers.setting_words import describe_study
+from analysis.answers.without_effect import as_simulated
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.estimate_table import FIXED
 from analysis.estimation.quantities import (
@@ -100,7 +101,7 @@ def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         "question": results.study.question,
         "made": str(results.made_by),
         "caveats": results.study.caveats(),
-        "settings": " ".join(assuming(describe_study(results.study))),
+        "settings": " ".join(assuming(describe_study(as_simulated(results.study)))),
         "what_if": results.what_if_note,
         "path": str(folder.relative_to(Path.cwd()) if folder.is_relative_to(Path.cwd()) else folder),
         "varied": ", ".join(results.parameters),

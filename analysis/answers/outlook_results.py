@@ -19,7 +19,7 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup
 from analysis.answers.study_answer import early_period_notes
-from analysis.answers.without_effect import scenario_notes
+from analysis.answers.without_effect import scenario_notes, simulated_settings
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.estimators import FEWEST_SETS, conditional_level
 from analysis.estimation.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
@@ -221,7 +221,9 @@ class OutlookResults(Result):
 
     @property
     def _setup(self) -> str:
-        return describe_setup({**self.scenario.ranges, **self.settings}, self.scenario.name)
+        return describe_setup(
+            simulated_settings(self.scenario, {**self.scenario.ranges, **self.settings}), self.scenario.name
+        )
 
     @property
     def _period(self) -> str:

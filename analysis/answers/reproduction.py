@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import PureWindowsPath
 from typing import Any
@@ -11,20 +10,18 @@ from typing import Any
 from analysis.answers.setting_words import describe_settings, without_folder
 from analysis.storage.results_folder import ResultsFolder
 from environment import frameworks
-from environment.errors import BadInput
 from environment.formatting import listed
 from environment.framework_names import PLAN
 from environment.framework_text import clauses
 from environment.frameworks import TIER_KEYS, Framework
 from environment.platforms import shell_join
 from environment.user_files import numbered
-from experiments.designs.study import Study, override, parse_study
+from experiments.designs.study import Study, as_run, parse_study
 from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
 from experiments.designs.toml_text import study_toml, toml_lines
 from experiments.settings.keys import rule_file
 from experiments.settings.scenario import read_patch, shipped
 from experiments.versioning.identity import (
-    SELECTABLE,
     describe_other_version,
     is_reproducible,
     version_provenance,
@@ -87,11 +84,8 @@ class Reproduction:
         options: Sequence[str] = (),
     ) -> Reproduction:
         """Return the reproduction of a study that some versions ran; see `of_folder`."""
-        version = provenance.get("semantics")
-        if study.kind == "ceasefire" and version in SELECTABLE and not is_reproducible(provenance):
-            with suppress(BadInput):  # a stored study may have settings that this release no longer knows
-                study = override(study, STUDY_FILE, settings={"model_version": version})
-                provenance = {**provenance, **version_provenance(version)}
+        if not is_reproducible(provenance) and (earlier := as_run(study, provenance)):
+            study, provenance = earlier, {**provenance, **version_provenance(earlier.model_version())}
         again = cls(provenance)
         study = again._shared_study(study)
         more = [*as_options("--change", again.settings(change or {})), *options]

@@ -23,6 +23,7 @@ from analysis.one_run.summary import ending_sentence, story_lines
 from environment.errors import BadInput, CeasefireError
 from environment.formatting import BARE, between, counted, format_percent, format_points
 from experiments.designs.design import run_again
+from experiments.designs.study import Study
 from experiments.engines import custom_parties
 from experiments.running.warmup import warm
 from experiments.sweep import scenario_at
@@ -65,9 +66,15 @@ class TypicalFailure(Result):
     file_stem = "typical-failure"
     has_bounds = True
 
-    def __init__(self, wording: StudyAnswer, point: int, reproduction: Callable[[], Reproduction]) -> None:
+    def __init__(
+        self,
+        wording: StudyAnswer,
+        point: int,
+        reproduction: Callable[[], Reproduction],
+        study: Study | None = None,
+    ) -> None:
         self._wording, self._point, self._repeat_study = wording, point, reproduction
-        study, runs = wording.study, wording.table.points[point].arms[OWN].frame
+        study, runs = study or wording.study, wording.table.points[point].arms[OWN].frame
         self._count, failures = len(runs), runs[runs["ending"] != "survived"]
         if failures.empty:
             raise CeasefireError(
@@ -81,12 +88,12 @@ class TypicalFailure(Result):
         self.seed, self.replication = study.seed or 0, int(stored["replication"])
         command = run_again(study, *study.settings_at(study.grid()[point]), self.seed)
         self.command = f"{command} --replication {self.replication}"
-        self._history = self._replay(stored["ending"], stored["days_survived"])
+        self._history = self._replay(study, stored["ending"], stored["days_survived"])
         self.outcomes = self._history.outcomes
 
-    def _replay(self, ending: str, days: float) -> CeasefireHistory:
+    def _replay(self, study: Study, ending: str, days: float) -> CeasefireHistory:
         """Simulate the run again, and raise `CeasefireError` unless it ends as it did."""
-        study, refusal = self._wording.study, "the typical failure cannot be replayed"
+        refusal = "the typical failure cannot be replayed"
         try:
             scenario = scenario_at(study, self._point)
         except BadInput as fault:

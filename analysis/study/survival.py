@@ -22,10 +22,8 @@ from analysis.survival.hazards import hazard_table
 from analysis.survival.restraint import Restraint, restraint_from_logs
 from environment.errors import BadInput, CeasefireError
 from environment.plain_values import whole_number
+from experiments.designs.study import as_run
 from experiments.sweep import scenario_at
-from experiments.versioning.identity import (
-    is_reproducible,
-)
 
 if TYPE_CHECKING:
     pass
@@ -128,7 +126,7 @@ class SurvivalAnalyses(StudyRuns):
         >>> bool(results.restraint(point=1, runs=10).share.value > 0)
         True
         """
-        if not is_reproducible(self._provenance):
+        if (study := as_run(self.study, self._provenance)) is None:
             raise CeasefireError(
                 f"{self.folder}: cannot repeat these runs to estimate restraint. {self.made_by}"
             )
@@ -137,7 +135,7 @@ class SurvivalAnalyses(StudyRuns):
             raise BadInput("point", point, f"0 to {self.study.size() - 1}")
         from experiments.direct_runs.restraint_runs import restraint_logs  # loads the engine
 
-        scenario, seed = scenario_at(self.study, point), self.study.seed or 0
+        scenario, seed = scenario_at(study, point), self.study.seed or 0
         return restraint_from_logs(
             *restraint_logs(scenario, seed, runs, fixed_parameters=self.basis == FIXED)
         )

@@ -1,4 +1,4 @@
-"""Describe every setting of a cease-fire: its key, other names, allowed values and the parameters that it sets.
+"""Describe every setting of a cease-fire: its key, other names, allowed values, parameters, label and unit.
 
 The rows are derived from the schemas of the parameters, the framework clauses and the what-ifs.
 """
@@ -12,6 +12,7 @@ from environment import frameworks, tables
 from environment.framework_text import describe_key
 from environment.parameters import ATTACK_LOSS, COMBINED, PARTNERS, VIOLATORS, Spec, devices_last, schema
 from experiments.settings import what_ifs
+from experiments.settings.labels import label_of
 from experiments.settings.plain_names import DAYS, INCENTIVE, UNDERLYING, VIOLATOR, plain_specs, stored_key
 from experiments.settings.violators import violator_at
 from experiments.versioning import earlier_versions
@@ -61,6 +62,16 @@ class Setting:
         parts = self.key.split(".")
         names = (INCENTIVE, parts[-1], ".".join(states.get(part, part) for part in parts))
         return tuple(name for name in names if name != self.key and key_of(name) == self.key)
+
+    @property
+    def label(self) -> str:
+        """The short name for readers."""
+        return label_of(self.key).text
+
+    @property
+    def display_unit(self) -> str:
+        """The unit in which readers see the values, such as "%" or "hours"; empty if there is none."""
+        return label_of(self.key).unit
 
     @property
     def parameters(self) -> frozenset[str]:

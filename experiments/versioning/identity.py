@@ -88,5 +88,5 @@ def describe_model_version(provenance: Mapping[str, Any]) -> str:
         return f"{text}, the current one."
     if is_reproducible(provenance):
         return f"{text}, which the study selects. The current model version is {SEMANTICS}."
-    option = f" (select it with --set model_version={version})" if version in SELECTABLE else ""
+    option = f" (in a new folder, with --set model_version={version})" if version in SELECTABLE else ""
     return f"{text}. Only that version reproduces these runs{option}; this is model version {SEMANTICS}."

@@ -34,7 +34,7 @@ from environment.errors import CeasefireError, FolderInUse
 from environment.talks import parameters as talks
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve
-from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from packaging_support.names import VERSION, former_places
 from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
@@ -614,7 +614,7 @@ def test_version_7_results_keep_their_posterior_means_and_partners_contribution(
 def test_stored_results_keep_the_meaning_that_reliability_had_in_their_version(stored: Path) -> None:
     version = int(stored.name.removeprefix("semantics-"))
     assert ("Ukraine included" in printed("effects", str(stored))) == (version < 6)
-    if version != SEMANTICS:
+    if version not in (SEMANTICS, *SELECTABLE):
         with pytest.raises(CeasefireError, match="Only that version reproduces"):
             Results(stored).restraint()
 

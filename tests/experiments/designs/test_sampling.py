@@ -143,7 +143,7 @@ def test_a_sobol_sample_of_any_size_is_drawn_and_one_line_says_which_sizes_are_b
 
 
 def test_an_inconsistent_sampled_point_is_named_in_the_error():
-    keys = {"framework.tier_2.deadline_hours": [1, 100]}
+    keys = {"framework.tier_2.deadline_hours": [1, 100], "framework.tier_2.expected_hours": [1, 100]}
     study = study_of({"method": "latin-hypercube", "size": 20, "keys": keys})
     with pytest.raises(BadInput, match=r"^sampled point \d+ of s: .*tier_2"):
         design_of(study)
