@@ -120,9 +120,8 @@ def test_fixing_a_calibrated_parameter_at_its_default_is_a_change_unless_paramet
 
 @pytest.mark.slow
 def test_no_built_in_study_has_a_setting_without_effect():
-    assert {note for name in shipped_studies() for note in study_notes(load_study(name))} == {
-        MONITORING_LIMIT
-    }
+    names = {*shipped_studies()} - {"screening", "all-assumptions"}  # these vary every parameter, used or not
+    assert {note for name in names for note in study_notes(load_study(name))} == {MONITORING_LIMIT}
 
 
 def test_a_single_run_says_so_on_standard_error(capsys):
