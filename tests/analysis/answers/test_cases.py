@@ -5,8 +5,6 @@ from __future__ import annotations
 import math
 from types import SimpleNamespace
 
-import numpy as np
-import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
@@ -16,11 +14,9 @@ from analysis.answers.call import records_call
 from analysis.answers.cases import Case, Cases
 from analysis.estimation.estimates import Estimate
 from analysis.figures.case_chart import plot_cases
-from analysis.results import Results
 from environment.frameworks import Framework
-from experiments.designs.study import parse_study
+from tests.support.invented_results import invented
 
-RUNS = 4000
 FRAMEWORKS = ("multi-tier", "collective-defence", "ad-hoc")
 
 
@@ -73,28 +69,6 @@ def test_a_recorded_call_keeps_any_number_of_frameworks():
 
     again = costs("ad-hoc", Framework.load("plan").replace(name="mine"), runs=80)._call.reproduction()
     assert "costs('ad-hoc', 'mine.toml', runs=80)" in again.command and [*again.files] == ["mine.toml"]
-
-
-def invented(design, *cases, failed=()):
-    """Return results in which each case gives the runs that it saves, the runs that it loses and its hazard of war."""
-    study = parse_study({**design, "seed": 1, "fixed_parameters": True}, "test")
-    number, frames = np.arange(RUNS), []
-    for point, (row, (saved, lost, hazard)) in enumerate(zip(study.grid(), cases, strict=True)):
-        lasts = (lost <= number) & (number < RUNS // 2 + saved)
-        columns = {
-            "framework": "multi-tier",
-            **row,
-            "point": point,
-            "arm": "full",
-            "baseline": 0,
-            "replication": number,
-            "status": "failed" if point in failed else "done",
-            "ending": np.where(lasts, "survived", "collapse"),
-            "days_survived": np.where(lasts, 365.0, 100.0),
-            "war_risk": hazard * (1 + 0.5 * (-1) ** number),
-        }
-        frames.append(pd.DataFrame(columns))
-    return Results.from_runs(study, pd.concat([frames[0].assign(arm="observe-only", status="done"), *frames]))
 
 
 @pytest.mark.parametrize("count", [2, 3])

@@ -2,35 +2,17 @@
 
 import json
 
-import numpy as np
 import pandas as pd
 import pytest
 from docx import Document
 
 import ceasefire
-from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
-from analysis.estimation.quantities import HOLDS, Arm
-from analysis.estimation.range_effects import range_effects
+from analysis.estimation.estimate_table import UKRAINE_ALONE
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison
-from experiments.settings.ranges import END_SCORE, draw_scores
-from experiments.uncertainty.parameter_sets import range_draw, set_index
 from tests.support.command_line import printed
-
-KEYS = ["reliability", "verification.delay_hours"]
-
-
-def planted(own, shared, seed=1, runs=2000, **options):
-    """Estimate known changes in survival. That of the second range also applies to Ukraine alone."""
-    random, draws = np.random.default_rng(seed), [*map(range_draw, range(runs))]
-    first, second = (np.array(draw_scores(key, seed))[draws] / (2 * END_SCORE) for key in KEYS)
-    alone = 0.5 + shared * second + random.normal(0, 0.2, runs)
-    survival = {OWN: alone + 0.1 + own * first + random.normal(0, 0.05, runs), UKRAINE_ALONE: alone}
-    frame = pd.DataFrame({"replication": range(runs), "ending": "survived", "days_survived": 365.0})
-    frame["parameter_set"] = [set_index(seed, k) for k in range(runs)]
-    arms = {name: Arm(frame.assign(year_residual=1 - values)) for name, values in survival.items()}
-    return range_effects(arms, HOLDS, KEYS, KEYS[1:], seed, **options)
+from tests.support.invented_results import RANGED_KEYS, planted
 
 
 def test_known_effects_are_recovered_and_the_baseline_removes_noise():
@@ -52,7 +34,7 @@ def test_ranges_without_an_effect_are_rarely_called_clear():
 
 @pytest.fixture(scope="module")
 def small():
-    settings = dict(zip(KEYS, ("0.15..0.6", "6..48"), strict=True))
+    settings = dict(zip(RANGED_KEYS, ("0.15..0.6", "6..48"), strict=True))
     return results_in_memory(configured(comparison((), settings), runs=4, days=5))
 
 

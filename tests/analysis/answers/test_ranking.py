@@ -1,36 +1,14 @@
 """Rankings order their cases, mark noise and name the cheapest worthwhile change."""
 
-import numpy as np
-import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
 from analysis.documents.briefing.cases import CHANGES
 from analysis.estimation.estimates import Estimate
-from analysis.results import Results
 from environment import tables
-from experiments.designs.study import load_study, parse_study
+from experiments.designs.study import load_study
 from tests.support.command_line import ROOT, printed
-
-RUNS = 400
-
-
-def ranked(order: str, cases: dict[str, tuple[int, int, float]]) -> Results:
-    """Return invented results. A case gives the runs that it saves, the runs that it loses and its yearly cost."""
-    cases = {"as agreed": (0, 0, 30.0), **cases}
-    named = {"option": {label: {"reliability": k / 100} for k, label in enumerate(cases)}}
-    study = parse_study({"named": named, "figure": {"ranking": order}, "seed": 1}, "test")
-    number, frames = np.arange(RUNS), []
-    for point, (label, (saved, lost, cost)) in enumerate(cases.items()):
-        lasts = (lost <= number) & (number < RUNS // 2 + saved)
-        days = np.where(lasts, 365.0, 100.0)
-        columns = {
-            "point": point, "option": label, "arm": "full", "framework": "multi-tier", "baseline": 0,
-            "replication": number, "status": "done", "ending": np.where(lasts, "survived", "collapse"),
-            "days_survived": days, "war_risk": 0.01, "responder_cost": cost * days / 365 + (-1) ** number,
-        }  # fmt: skip
-        frames.append(pd.DataFrame(columns))
-    return Results.from_runs(study, pd.concat([frames[0].assign(arm="observe-only"), *frames]))
+from tests.support.invented_results import ranked
 
 
 def test_the_cheapest_change_must_be_clear_and_gain_five_points():

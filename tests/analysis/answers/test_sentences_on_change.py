@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
-import numpy as np
 import pandas as pd
 import pytest
 
@@ -12,27 +11,9 @@ from analysis.answers.changes import ChangeResults
 from analysis.documents.effect_summary import _effect_sentence
 from analysis.one_run.shortfall import share_below
 from analysis.results import Results
-from experiments.designs.study import parse_study
 from page import texts
 from solvers.design.wording import gains
-
-
-def sweep(*chances, runs=10_000):
-    """Return a 30-day sweep of reliability whose runs all last, each with the given chance of doing so."""
-
-    def arm(name, point, chance):
-        residual = 1 - chance + np.resize([1e-9, -1e-9], runs)
-        return pd.DataFrame({
-            "framework": "multi-tier", "arm": name, "point": point, "baseline": 0, "replication": np.arange(runs),
-            "status": "done", "ending": "survived", "days_survived": 30.0, "held_residual": residual,
-            "year_residual": residual, "violence_residual": 0.0, "days_residual": 0.0, "attacks_residual": 0.0,
-            "violence": 1.0, "war_risk": 0.0,
-        })  # fmt: skip
-
-    values = np.linspace(0, 1, len(chances)).tolist()
-    arms = [arm("full", k, chance).assign(reliability=values[k]) for k, chance in enumerate(chances)]
-    study = parse_study({"parameters": {"reliability": values}, "seed": 1, "days": 30}, "test")
-    return Results.from_runs(study, pd.concat([arm("observe-only", np.nan, 0.9), *arms], ignore_index=True))
+from tests.support.invented_results import exact_sweep
 
 
 @pytest.mark.parametrize(
@@ -49,13 +30,13 @@ def sweep(*chances, runs=10_000):
     ],
 )
 def test_a_sweep_shows_the_decimals_in_which_survival_differs(chances, words):
-    assert f"30-day survival {words}" in sweep(*chances).answer().sentences[0]
+    assert f"30-day survival {words}" in exact_sweep(*chances).answer().sentences[0]
 
 
 def test_an_effect_that_rounds_to_zero_is_neither_a_rise_nor_a_fall():
     table = pd.DataFrame({"effect": [0.002], "low": [0.001], "high": [0.003]})
-    assert "changes by only -0.2%" in _effect_sentence(sweep(0.9, 0.95), table, "violence")
-    assert "falls by 20%" in _effect_sentence(sweep(0.9, 0.95), 100 * table, "violence")
+    assert "changes by only -0.2%" in _effect_sentence(exact_sweep(0.9, 0.95), table, "violence")
+    assert "falls by 20%" in _effect_sentence(exact_sweep(0.9, 0.95), 100 * table, "violence")
 
 
 @pytest.mark.parametrize(
@@ -67,7 +48,7 @@ def test_an_effect_that_rounds_to_zero_is_neither_a_rise_nor_a_fall():
     ],
 )
 def test_an_effect_is_the_best_only_with_a_lead_of_one_point(violence, words):
-    results = sweep(0.9, 0.9)
+    results = exact_sweep(0.9, 0.9)
     runs = results.runs.assign(
         violence=results.runs["reliability"].map({0.0: 0.5, 1.0: violence}).fillna(1.0)
     )

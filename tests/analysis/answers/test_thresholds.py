@@ -15,11 +15,11 @@ from analysis.estimation.reported import Estimate
 from analysis.results import Results
 from api.in_memory import results_in_memory
 from environment.errors import BadInput
-from experiments.designs.study_model import Target
 from experiments.designs.targets import values_to_try
 from experiments.settings.scenario import resolve
 from experiments.sweep import scenario_at
 from tests.support.command_line import printed
+from tests.support.invented_results import with_target
 
 
 def solved(*surpluses):
@@ -123,11 +123,6 @@ def test_the_rival_shares_every_setting_but_the_varied_one():
 def swept():
     study = ceasefire.Study(parameters={"bad_faith": [1, 0, 0.5]}, runs=80, days=30)
     return results_in_memory(study)
-
-
-def with_target(results, **target):
-    study = results.study.model_copy(update={"target": Target(**target)})
-    return Results.from_runs(study, results.core_runs, results.without_partners)
 
 
 def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):

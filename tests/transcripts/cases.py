@@ -1,0 +1,310 @@
+"""The cases in the transcripts. Each generator yields the headings and the answers of one file.
+
+A heading says what the answer must convey, so that a reviewer can judge new wording. The runs are few or invented:
+none of these numbers is a finding. Avoid invented numbers that lie halfway between two rounded values.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+from unittest.mock import patch
+
+import pandas as pd
+from matplotlib.figure import Figure
+
+import ceasefire
+from analysis.answers import phrases
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.setting_words import describe_settings
+from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.without_effect import scenario_notes, study_notes
+from analysis.documents.effect_summary import _effect_sentence, summary_lines
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.quantities import describe_ceasefires
+from analysis.results import Results
+from api.in_memory import results_in_memory
+from api.running import configured
+from api.sweeps import comparison
+from experiments.designs.study import load_study
+from experiments.settings.scenario import resolve, resolve_with_ranges
+from experiments.sweep import compare_study
+from tests.analysis.answers.test_reproduction import variant
+from tests.analysis.answers.test_without_effect import UNUSED
+from tests.analysis.estimation.test_estimate_table import RISING, synthetic
+from tests.support.invented_results import (
+    RANGED_KEYS,
+    exact_sweep,
+    invented,
+    planted,
+    ranked,
+    simulated,
+    with_target,
+)
+from tests.transcripts.recording import Entries
+
+QUIET = {"workers": 1, "progress": False}
+FRAMEWORKS = ("multi-tier", "collective-defence", "ad-hoc")
+TIES = {"a clear difference below one point": (24, 0), "level": (23, 20), "an unclear difference": (324, 300)}
+"""The kinds of tie, each with the numbers of runs in 4,000 that a case saves and loses."""
+
+
+def compared(
+    *frameworks: str, runs: int, days: int, fixed_parameters: bool = False, **settings: Any
+) -> Results:
+    study = comparison(frameworks, settings)
+    return results_in_memory(configured(study, runs=runs, days=days, fixed_parameters=fixed_parameters))
+
+
+def comparisons() -> Entries:
+    yield "The default comparison", compared(runs=80, days=365)
+    three = compared(
+        "ukraine-acts", "plan", "snapback", reliability=1, runs=100, days=730, fixed_parameters=True
+    )
+    yield "Two years: the leader, its risk, and a runner-up whose risk is zero by assumption", three
+    yield "Survival curves, which assume good faith", three.plot_survival(Figure().subplots())
+    calibrated = compared("plan", "observe-only", runs=80, days=365)
+    for heading, low in (("includes zero is qualified", -0.01), ("excludes zero is not qualified", 0.01)):
+        with patch.object(StudyAnswer, "interval", return_value=(low, 0.9)):
+            yield f"A lead whose 90% interval {heading}", calibrated.wording.sentences()[1]
+    yield "Equal frameworks have no leader", compared("plan", "snapback", reliability=0, runs=8, days=30)
+    doubtful = compared(bad_faith=0.3, runs=8, days=30)
+    yield (
+        "With bad faith, no chart assumes good faith",
+        [doubtful, doubtful.plot_survival(Figure().subplots())],
+    )
+
+
+def sweeps() -> Entries:
+    for name in ("reliability", "first-month"):
+        yield (
+            f"The built-in study {name}",
+            results_in_memory(
+                load_study(name).model_copy(update={"runs": 40, "violators": (), "fixed_parameters": True})
+            ),
+        )
+    yield "One factor, with rough intervals from some of the parameter sets", synthetic(RISING, runs=400)
+    yield "One factor, with all parameter sets", synthetic(RISING).answer()
+    yield "A clause of the framework", simulated(parameters={"framework.tier_2.deadline_hours": [48, 72]})
+    options = {"eFP at $5bn": {"reliability": 0.9}, "our draft": {"bad_faith": 0.6}}
+    yield "A user's own labels", simulated(named={"option": options})
+    two = {"arrival_hours": [18, 19], "bad_faith": [0, 0.4, 0.8]}
+    yield "Two factors, of which only the second matters", simulated(parameters=two, runs=60)
+    grid = simulated(
+        frameworks=["plan", "none"], parameters={"incentive": ["medium", "high"]}, runs=8, days=30
+    )
+    yield "Frameworks and incentives", grid
+    yield "A design point in a sentence", grid.wording.at(1)
+    three = {"reliability": [0.1, 0.9], "arrival_hours": [12, 72], "bad_faith": [0, 0.6]}
+    yield "Three factors", simulated(parameters=three)
+
+
+def what_ifs() -> Entries:
+    questions = {
+        "Two changes and a setting": (
+            {"state.Germany.takes_part": 0, "reliability": 0.1},
+            {"incentive": "high", "runs": 80, "days": 40},
+        ),
+        "A clear loss": ({"bad_faith": 0.6}, {"runs": 40, "days": 60, "fixed_parameters": True}),
+        "A setting that holds only before the change": ({"incentive": "calibrated"}, {"incentive": "high"}),
+        "A change after the last day changes nothing": ({"state.USA.withdrawal_day": 300}, {}),
+        "Without intervals, nothing is said to include the range": ({"reliability": "0.5..0.9"}, {"runs": 4}),
+    }
+    for number, (heading, (changes, options)) in enumerate(questions.items()):
+        options = {"runs": 8, "days": 30, "out": f"what-if-{number}", **QUIET, **options}
+        yield heading, ceasefire.compare(changes=changes, **options)
+    yield "A what-if that is opened as a comparison", Results("what-if-0").what_if_note
+    both = ceasefire.compare(
+        "plan",
+        "ad-hoc",
+        changes={"verification.success": 0.9},
+        runs=40,
+        days=60,
+        fixed_parameters=True,
+        **QUIET,
+    )
+    yield "Two frameworks, and the limit on monitoring", both
+
+
+def settings() -> Entries:
+    for values in (
+        {"reliability": 0.6},
+        {"verification.delay_hours": "1"},
+        {"violator": "strongly"},
+        {"model_version": 9},
+        {"framework.tier_2.called": "USA,GBR"},
+        {"whose {plan}": "Anna's $5 plan"},
+        {"state.Germany.takes_part": "no", "state.USA.withdrawal_day": 180, "state.PL.takes_part": 0},
+        {"schedule.vote.day": 30, "schedule.vote.reliability.coalition": 0.2, "schedule.vote.public": 0},
+    ):
+        yield f"As a clause: {values}", describe_settings(values)
+    for shares in ([0.0], [1.0], [0.45], [0.0, 1.0]):
+        yield (
+            f"Chances of bad faith: {shares}",
+            describe_ceasefires(*({"truce.unmeant": each} for each in shares)),
+        )
+    reproduction = Reproduction.of_new_runs()
+    reproduction.framework(variant())
+    yield (
+        "A variant with a new deadline, and without tier 3 and the United States",
+        [*reproduction.frameworks],
+    )
+    reproduction = Reproduction.of_new_runs()
+    reproduction.set_command("run", {}, {"rules.russia": "folder/mine.py:Mine"})
+    yield "Reproducing a run needs the author's agent", reproduction.instructions()
+    yield from _without_effect()
+
+
+def _without_effect() -> Entries:
+    late = {"framework.entry.condition": "signature", "framework.entry.days": 40, "entry.signature_day": 20}
+    for framework, values, *_ in (
+        *UNUSED,
+        ("plan", {"state.USA.withdrawal_day": "300..400"}),
+        ("plan", {"state.DEU.takes_part": 0, "state.DEU.strength": 50}),
+        ("plan", late),
+    ):
+        notes = scenario_notes(resolve_with_ranges(framework, settings=values, days=60))
+        yield f"No effect in 60 days under {getattr(framework, 'name', framework)}: {values}", notes
+    study = ceasefire.Study(parameters={"state.USA.withdrawal_day": [90, 400, 540]})
+    yield "Two of three swept values have no effect", study_notes(study)
+    study = compare_study(["multi-tier", "observe-only"], {"reliability": 0.9})
+    yield "No effect under one of two frameworks", study_notes(study)
+    changes = {"reliability": "0.6", "state.DEU.takes_part": 1, "verification.delay_hours": 6}
+    study = compare_study(["multi-tier"], {"reliability": 0.6})
+    yield "Two of three changes are to the present value", study_notes(study, changes)
+    scenarios = [
+        resolve("ukraine-acts", settings={"reliability": x, "arrival_hours": 36}) for x in (0.2, 0.8)
+    ]
+    yield "Neither a varied nor a fixed setting has an effect", scenario_notes(*scenarios)
+
+
+def rankings() -> Entries:
+    gains = {"small": (16, 0, 1.0), "dear": (80, 0, 50.0), "noisy": (150, 126, 2.0), "cheap": (40, 0, 35.0)}
+    yield "The largest gain, and the cheapest that is worthwhile", ranked("gains", gains)
+    loss = {"Netherlands": (38, 62, 30.0)}
+    yield "One clear loss", ranked("losses", loss)
+    others = {f"state {k}": (20, 20, 30.0) for k in range(20)}
+    yield (
+        "The same loss is unclear among many cases, not all of which are shown",
+        ranked("losses", others | loss).answer(),
+    )
+    design = {"parameters": {"reliability": [0.2, 0.5, 0.8]}, "figure": {"ranking": "losses"}}
+    yield (
+        "Tied losses are compared by their risk",
+        invented(design, (0, 0, 0.004), (0, 400, 0.004), (0, 403, 0.012)),
+    )
+
+
+def thresholds() -> Entries:
+    swept = simulated(parameters={"bad_faith": [1, 0, 0.5]}, runs=80, days=30)
+    yield "A target that is met below a threshold", with_target(swept, survival=0.75)
+    yield "A ceiling that is always met", with_target(swept, war_risk=0.9)
+    yield "A floor that is never met", with_target(swept, contribution=0.9)
+    relabelled = swept.study.model_copy(update={"parameters": {"bad_faith": (1, 0.5, 0)}})
+    yield (
+        "A target that is met only in the middle",
+        with_target(Results.from_runs(relabelled, swept.runs), survival=0.75),
+    )
+    yield (
+        "A target that is met above a threshold",
+        with_target(synthetic(RISING, runs=400), contribution=0.15),
+    )
+    rival = {"parameters": {"bad_faith": [0.5, 1]}, "target": {"matches": "plan"}}
+    yield "A rival that is never matched", simulated(framework="snapback", days=30, **rival)
+
+
+def ranges() -> Entries:
+    results = compared(runs=4, days=5, **dict(zip(RANGED_KEYS, ("0.15..0.6", "6..48"), strict=True)))
+    yield "A comparison names its ranges", results.answer()
+    yield "Too few runs to rank the ranges", results.what_matters().answer()
+    sizes = {"One range matters most": (0.3, 0.1), "Two are tied": (0.2, -0.2), "Neither matters": (0, 0)}
+    for heading, (own, shared) in sizes.items():
+        ranking = results.what_matters()
+        ranking.effects = planted(own, shared)
+        yield f"{heading} (invented effects)", ranking
+
+
+def effects() -> Entries:
+    swept = simulated(parameters={"reliability": [0, 0.5, 1]}, settings={"incentive": "high"}, days=120)
+    yield "The effects of a sweep", summary_lines(swept)
+    yield "An outcome of which more is better", summary_lines(swept, "days_survived")
+    yield "The caption of the figure", swept.caption()
+    yield "One framework", summary_lines(compared(runs=40, days=120))
+    results = exact_sweep(0.9, 0.9)
+    tiny = pd.DataFrame({"effect": [0.002], "low": [0.001], "high": [0.003]})
+    yield (
+        "An effect that rounds to zero is neither a rise nor a fall",
+        _effect_sentence(results, tiny, "violence"),
+    )
+    yield "A substantial effect", _effect_sentence(results, 100 * tiny, "violence")
+    for heading, violence in {
+        "The best effect": 0.4,
+        "A lead below one point": 0.494,
+        "Level effects": 0.5,
+    }.items():
+        runs = results.runs.assign(
+            violence=results.runs["reliability"].map({0.0: 0.5, 1.0: violence}).fillna(1.0)
+        )
+        table = pd.DataFrame({name: [0.5, 1 - violence] for name in ("effect", "low", "high")})
+        yield heading, _effect_sentence(Results.from_runs(results.study, runs), table, "violence")
+
+
+def outlooks() -> Entries:
+    yield "No major attack so far", ceasefire.outlook(day=45, major_attacks=0, days=40, runs=240, **QUIET)
+    yield "A period too short for a renunciation", ceasefire.outlook(day=2, days=3, runs=120, **QUIET)
+
+
+def ties() -> Entries:
+    for heading, difference in {
+        "A clear difference below one point": Estimate(0.006, 0.002, 0.008, runs=4000),
+        "Level": Estimate(0.001, -0.002, 0.004, runs=4000),
+        "An unclear difference": Estimate(0.02, -0.01, 0.05, runs=400),
+        "No interval, despite many runs": Estimate(0.001, runs=400),
+        "A large difference in too few runs": Estimate(0.24, runs=12),
+    }.items():
+        change = phrases.change("survival", 0.5, 0.5 + difference.value, difference)
+        yield heading, [phrases.tie(difference, "A", "B"), f"A and B{phrases.qualifier(difference)}", change]
+    reference, worst = (0, 0, 0.004), (0, 400, 0.004)
+    for kind, runs in {"a substantial lead": (48, 0), **TIES}.items():
+        cases = [reference, (*runs, 0.012), worst]
+        for count in (2, 3):
+            results = invented({"frameworks": FRAMEWORKS[:count]}, *cases[:count])
+            yield f"{count} frameworks with different risks: {kind}", _claims(results)
+        yield (
+            f"A sweep: {kind}",
+            _claims(invented({"parameters": {"reliability": [0.2, 0.8]}}, reference, (*runs, 0.004))),
+        )
+    results = invented({"frameworks": FRAMEWORKS}, reference, (48, 0, 0.004), (600, 601, 0.004))
+    yield "The first framework leads the second, but not the third", _claims(results)
+    for chances in (
+        (0.96, 0.98),
+        (0.996, 0.998),
+        (0.9712, 0.9708),
+        (0.997, 0.999, 0.996),
+        (0.999991, 0.999999),
+    ):
+        yield (
+            f"No change is claimed between numbers that read the same: {chances}",
+            exact_sweep(*chances).wording.sentences()[0],
+        )
+
+
+def _claims(results: Results) -> list[str]:
+    """Return the sentences of an answer and the title of its chart, without the cost of the table and the chart."""
+    return [*results.wording.sentences(), f"title: {results.wording.finding()}"]
+
+
+TRANSCRIPTS = {
+    entries.__name__.replace("_", "-"): entries
+    for entries in (
+        comparisons,
+        sweeps,
+        what_ifs,
+        settings,
+        rankings,
+        thresholds,
+        ranges,
+        effects,
+        outlooks,
+        ties,
+    )
+}
