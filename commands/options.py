@@ -209,7 +209,7 @@ SWEEP = (
     workers_option,
     option(
         "--engine",
-        help="Simulation engine. Both give identical results. [default: compiled]",
+        help="Simulation engine. Both give identical results. [default: compiled; mesa for a party in Python]",
         type=Choice(["compiled", "mesa"]),
     ),
     option(

@@ -67,7 +67,7 @@ class OutcomeSeries(DataCollector):  # type: ignore[misc]  # Mesa ships no types
         self._world, self._parameter_set = world, parameter_set
         self._snapshots: list[NDArray[Any]] = []
         self._columns: dict[str, list[Any]] = {}
-        self._beliefs: dict[str, list[float]] = {}
+        self._of_agents: dict[str, list[float]] = {}
         super().__init__()
 
     def collect(self, model: Any) -> None:
@@ -78,12 +78,14 @@ class OutcomeSeries(DataCollector):  # type: ignore[misc]  # Mesa ships no types
             beliefs: Any = getattr(model.parties.leaderships[RUSSIA], "beliefs", None)
             if hasattr(beliefs, "promised"):  # a user's class may have unrelated beliefs
                 for k in range(self._world.tiers.size):
-                    self._beliefs.setdefault(f"belief_{k + 1}", []).append(beliefs.mean(k, model.time))
+                    self._of_agents.setdefault(f"belief_{k + 1}", []).append(beliefs.mean(k, model.time))
+            for name, value in model.own_agents.outcomes(is_final=False).items():
+                self._of_agents.setdefault(name, []).append(value)
             self._snapshots.append(result)  # last, because a dashboard may be reading in another thread
 
     def lists(self) -> list[list[Any]]:
         """Return the lists that grow with the run. Their items never change, so copies can share them."""
-        return [self._snapshots, self._collection_steps, *self._beliefs.values(), *self._columns.values()]
+        return [self._snapshots, self._collection_steps, *self._of_agents.values(), *self._columns.values()]
 
     @property
     def model_vars(self) -> dict[str, list[Any]]:
@@ -92,7 +94,7 @@ class OutcomeSeries(DataCollector):  # type: ignore[misc]  # Mesa ships no types
         if hours := self._collection_steps[new]:
             totals = np.concatenate(self._snapshots[new]).view(result_dtype())
             columns: dict[str, Any] = outcomes_so_far(self._world, totals, np.array(hours, float))
-            columns |= {"hours": hours} | {name: values[new] for name, values in self._beliefs.items()}
+            columns |= {"hours": hours} | {name: values[new] for name, values in self._of_agents.items()}
             if self._parameter_set is not None:
                 columns["parameter_set"] = [self._parameter_set] * len(hours)
             for name, column in columns.items():

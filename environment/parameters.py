@@ -12,6 +12,7 @@ from typing import Any
 
 from environment.errors import BadInput, nearest
 from environment.measures import MEASURE_FIELDS, load_measures, measure_bounds
+from environment.spellings import class_name
 
 DATA = Path(__file__).parent / "data"
 type Value = int | float | str | bool
@@ -207,7 +208,7 @@ def check(key: str, given: Any, where: str | None = None, specs: Mapping[str, Sp
 
 
 def _choice(spec: Spec, given: Any, where: str | None) -> str:
-    custom = spec.key.startswith("rules.") and isinstance(given, str) and ".py:" in given
+    custom = spec.key.startswith("rules.") and class_name(given) is not None
     custom = custom or (spec.key == SOLVABLE and isinstance(given, str) and given.endswith(".npz"))
     if not isinstance(given, str) or (given not in spec.choices and not custom):
         raise BadInput(spec.key, given, spec.allowed, where=where, nearest=nearest(str(given), spec.choices))

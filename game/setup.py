@@ -11,6 +11,7 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_settings
+from environment.spellings import class_name
 from experiments.settings import scenario as scenarios
 from experiments.settings.clauses import announce_adjustments
 from experiments.settings.combining import call_settings
@@ -108,6 +109,6 @@ def versioned_setup(version: int, settings: Mapping[str, Any], **arguments: Any)
 def _refuse_own_agents(settings: Mapping[str, Any]) -> None:
     """Refuse agents from files and classes: a game replays events, and its record must be complete."""
     for key, rule in settings.items():
-        if key.startswith("rules.") and (".py:" in str(rule) or str(rule).endswith(SUFFIX)):
+        if key.startswith("rules.") and (class_name(rule) or str(rule).endswith(SUFFIX)):
             allowed = "a built-in decision rule; to use your own agent in a game, give it a seat"
             raise BadInput(key, str(rule).removesuffix(".py:"), allowed)

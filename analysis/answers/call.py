@@ -168,6 +168,7 @@ def _shared(value: Any, again: Reproduction) -> Any:
             again.agents.append(name)
             return name
         case type():
+            again.classes.append(value.__name__)
             again.agents.append(f"the Python class {value.__name__}")
             return _Code(value.__name__)
         case date():

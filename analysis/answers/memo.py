@@ -94,6 +94,8 @@ def write_memo(
     place = page.document.add_paragraph()
     for differences in reproduction.frameworks:
         page.add_text(differences, label="Framework")
+    if reproduction.classes:
+        page.add_text(reproduction.describe_classes(), label="Agents")
     page.add_text(LIMITS.format(own=limits), label="Limits")
     page.add_text(_citation(reproduction.provenance), label="Cite as")
     page.add_text(reproduction.instructions(), label="To reproduce")

@@ -15,10 +15,12 @@ from environment.framework_names import PLAN
 from environment.framework_text import clauses
 from environment.frameworks import TIER_KEYS, Framework
 from environment.platforms import shell_join
+from environment.spellings import CLASS_REFERENCE, class_name
 from environment.user_files import numbered
 from experiments.designs.study import Study, as_run, parse_study
 from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
 from experiments.designs.toml_text import study_toml, toml_lines
+from experiments.running.plan import CLASSES
 from experiments.settings.keys import rule_file
 from experiments.settings.scenario import read_patch, shipped
 from experiments.versioning.identity import (
@@ -49,6 +51,8 @@ class Reproduction:
         For each framework of the user's own, a sentence on how it differs from the plan.
     agents
         The names of what a memo cannot hold: user-defined agents and event data.
+    classes
+        The names of the user's agent classes.
     remark
         A sentence that precedes the instructions.
     is_python
@@ -62,6 +66,7 @@ class Reproduction:
     agents: list[str] = field(default_factory=list)
     remark: str = ""
     is_python: bool = False
+    classes: list[str] = field(default_factory=list)
 
     @classmethod
     def of_new_runs(cls, model_version: int | None = None) -> Reproduction:
@@ -92,8 +97,6 @@ class Reproduction:
         again.command = compare_again(study, *more)
         if again.command == FROM_FILE:
             again.files = {STUDY_FILE: study_toml(study), **again.files}
-        if any(name.lower().endswith(".py") for name in again.agents):
-            again.command += " --engine mesa"
         return again
 
     def set_command(self, name: str, options: Mapping[str, Any], settings: Mapping[str, Any]) -> None:
@@ -152,6 +155,21 @@ class Reproduction:
         instructions = f"{listed(steps)}: {self.command}" if steps else self.command
         return f"{self.remark} {instructions}".strip()
 
+    def describe_classes(self) -> str:
+        """Return the sentences that name the user's agent classes, and say that they are uncalibrated."""
+        digests = {class_name(rule): digest for rule, digest in self.provenance.get(CLASSES, {}).items()}
+        names = [
+            f"{name} (digest {digests[name]})" if name in digests else name
+            for name in dict.fromkeys(self.classes)
+        ]
+        if len(names) == 1:
+            needed = f"These results need the author's Python class {names[0]}, which is uncalibrated."
+        else:
+            needed = (
+                f"These results need the author's Python classes {listed(names)}, which are uncalibrated."
+            )
+        return f"{needed} The model was fitted to evidence with its built-in agents only."
+
     def _shared_study(self, study: Study) -> Study:
         """Return a study that refers to the files of this reproduction, instead of those of its author."""
         names = {
@@ -171,6 +189,10 @@ class Reproduction:
             return {key: self._shared_value(each, names) for key, each in value.items()}
         if isinstance(value, list | tuple):
             return [self._shared_value(each, names) for each in value]
+        if name := class_name(value):
+            self.classes.append(name)
+            if CLASS_REFERENCE.fullmatch(value):  # the reader gets the class as a file
+                value = f"{name}.py:{name}"
         if file := rule_file(value):
             if without_folder(file) not in self.agents:
                 self.agents.append(without_folder(file))

@@ -11,10 +11,13 @@ from analysis.effects.study_tables import append_columns
 from analysis.formats.point_columns import with_parameters
 from analysis.formats.table_files import csv_text
 from environment.errors import RunFailed
-from experiments.designs.study import Study
+from environment.spellings import CLASS_REFERENCE
+from experiments.designs.design import replay, replay_in_python
+from experiments.designs.study import Study, stored_study
 from experiments.storage.folder import store_file
 from experiments.storage.layout import BASELINES
 from experiments.storage.store import load
+from experiments.sweep import design_of
 
 
 def store_table(
@@ -45,4 +48,14 @@ def first_failure(folder: Path) -> str:
     if not (runs["status"] == "failed").any():
         runs = load(folder, ("status", "error", "command"), within=BASELINES)
     row = runs[runs["status"] == "failed"].iloc[0]
-    return f"First failed run: {row['error']}\n  {row['command']}"
+    return f"First failed run: {row['error']}\n  {_replay(folder, row['command'])}"
+
+
+def _replay(folder: Path, command: str) -> str:
+    """Return the command that replays a run, or the call in Python if the run needs a class object."""
+    if CLASS_REFERENCE.search(command):
+        study, (start, _, replication) = stored_study(folder), command.rpartition(" --replication ")
+        for group in design_of(study).groups:
+            if replay(study, group, study.seed or 0) == start:
+                return replay_in_python(study, group, int(replication))
+    return command

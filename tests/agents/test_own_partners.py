@@ -6,6 +6,7 @@ import pytest
 
 import ceasefire
 from agents.coalition import OwnForces, State, UnitedStates
+from agents.russia import Russia
 from ceasefire import BadInput, CeasefireError, CeasefireModel
 from environment.log import FIRST_STATE, Event
 from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners
@@ -122,6 +123,7 @@ def test_a_probability_that_no_decision_calls_gives_a_warning(recwarn):
     [
         (lambda model, state: model.agents.remove(state), "call its agent's remove"),
         (lambda model, state: State.create_agents(model, 2, state.index), "coalition=YourClass"),
+        (lambda model, state: Russia(model), "russia=YourClass"),
         (lambda model, state: setattr(state, "will", 1), "override the agent's decisions"),
     ],
 )
@@ -134,6 +136,7 @@ def test_a_habit_from_mesa_that_changes_nothing_names_the_route_that_does(habit,
     assert (britain.strength, britain.will) == (40, 0.85)
 
 
-def test_a_state_that_is_not_listed_is_refused():
+@pytest.mark.parametrize("index", [(), (37,)])
+def test_a_state_that_is_not_listed_is_refused(index):
     with pytest.raises(BadInput, match="list of states is fixed"):
-        State(CeasefireModel(), 37)
+        State(CeasefireModel(), *index)

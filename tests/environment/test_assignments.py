@@ -7,9 +7,11 @@ import pickle
 import re
 
 import pytest
+from mesa.experimental.scenarios import Scenario
 
 from agents.coalition import COMMITTED, State
 from agents.party import ThirdParty
+from agents.russia import Russia
 from ceasefire import BadInput, CeasefireModel
 from environment.log import Event
 from environment.rules.draws import DAY, HOUR
@@ -197,7 +199,7 @@ def test_setting_the_reliability_of_one_tier_warns():
     assert germany.reliability[1] > 0
 
 
-def test_a_subclass_keeps_its_own_attributes_but_its_step_is_warned():
+def test_a_subclass_is_warned_but_keeps_the_attributes_of_its_constructor():
     class Moody(State):
         def __init__(self, model, index):
             super().__init__(model, index)
@@ -206,7 +208,80 @@ def test_a_subclass_keeps_its_own_attributes_but_its_step_is_warned():
         def step(self):
             self.mood, self.fatigue = "angry", 5
 
-    model = new(coalition=Moody)
-    with pytest.warns(UserWarning, match="'fatigue'"):
+    with pytest.warns(UserWarning, match="'mood'"):
+        model = new(coalition=Moody)
+    with pytest.warns(UserWarning, match="'mood'"), pytest.warns(UserWarning, match="'fatigue'"):
         model.step()
     assert (agent(model, "DEU").mood, agent(model, "DEU").fatigue) == ("angry", 0)
+
+
+def assigning(base, name, place):
+    """Return a subclass that assigns 77 to an attribute in one place."""
+
+    class Assigning(base):
+        def __init__(self, *arguments, **keywords):
+            self.assign_if("before")
+            super().__init__(*arguments, **keywords)
+            self.assign_if("after")
+
+        def step(self):
+            self.assign_if("helper")
+            if place == "step":
+                setattr(self, name, 77)
+
+        def assign_if(self, now):
+            if now == place:
+                setattr(self, name, 77)
+
+    if place == "body":
+        setattr(Assigning, name, 77)
+    return Assigning
+
+
+@pytest.mark.parametrize("place", ["body", "before", "after", "helper", "step"])
+@pytest.mark.parametrize(
+    ("role", "name", "route"),
+    [
+        ("russia", "war_value", "self.record['war_value']"),
+        ("russia", "incentive", "CeasefireModel(incentive="),
+        ("russia", "abrogation_war_value", "'abrogation.war_value'"),
+        ("usa", "fatigue", "self.record['fatigue']"),
+        ("usa", "strength", "'state.USA.strength'"),
+        ("kind", "us_stance", "stance of the UnitedStates agent"),
+        ("kind", "days", "CeasefireModel(days="),
+        ("kind", "arrival_hours", "CeasefireModel(arrival_hours="),
+        ("kind", "tier_2_deadline_hours", "'framework.tier_2.deadline_hours'"),
+        ("kind", "state_DEU_takes_part", "'state.DEU.takes_part'"),
+    ],
+)
+def test_an_ignored_assignment_warns_under_any_name_and_from_any_method(role, name, route, place):
+    base = {"russia": Russia, "usa": State, "kind": CeasefireModel}[role]
+    with pytest.warns(UserWarning, match=re.escape(route)) as caught:
+        new(**{role: assigning(base, name, place)}).step()
+    assert {warning.filename for warning in caught} == {__file__}
+
+
+def test_the_record_that_a_warning_names_changes_the_run():
+    class Exhausted(State):
+        def tires(self, amount, hours):
+            self.record["fatigue"], self.record["tired_at"] = 100, hours
+
+    class Hawk(Russia):
+        def __init__(self, *arguments):
+            super().__init__(*arguments)
+            self.record["war_value"] = 1e6
+
+    usual = new().run()
+    assert new(coalition=Exhausted).run()["commitments_kept"] < usual["commitments_kept"]
+    assert new(russia=Hawk).run()["days_survived"] < usual["days_survived"]
+
+
+def test_a_changed_mesa_scenario_warns_once():
+    scenario = Scenario(reliability=0.3, days=2)
+    model = CeasefireModel(scenario=scenario)
+    pickle.loads(pickle.dumps(model)).step()
+    scenario.reliability = 0.9
+    with pytest.warns(UserWarning, match="Create a new model"):
+        model.step()
+    model.step()
+    assert model.reliability == 0.3

@@ -229,10 +229,14 @@ def test_the_heartbeat_fills_a_data_collector_of_the_user_once_a_step() -> None:
 
 
 @pytest.mark.filterwarnings("error::UserWarning")
-def test_batch_run_warns_only_if_its_default_limit_cuts_a_run_short(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_batch_run_warns_only_if_its_limit_cuts_a_run_short(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("multiprocessing.set_start_method", lambda *_, **__: None)
     with pytest.warns(UserWarning, match="after 42 of 43 days.*max_steps=1032.*hours_per_step=24"):
         batch_run(CeasefireModel, {"days": 43}, rng=[5], display_progress=False)
+    with pytest.warns(UserWarning, match="after 3 of 43 days.*limit of 3 steps.*max_steps=43"):
+        batch_run(
+            CeasefireModel, {"days": 43, "hours_per_step": 24}, rng=[5], max_steps=3, display_progress=False
+        )
     (row,) = batch_run(CeasefireModel, {"days": 43}, rng=[5], max_steps=1032, display_progress=False)
     assert row["ending"] == "survived"
 

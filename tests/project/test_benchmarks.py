@@ -22,6 +22,7 @@ from benchmarks import (
     exercise,
     game,
     horizon,
+    own_agents,
     pairing,
     peer,
     precision,
@@ -97,6 +98,13 @@ def test_game(capsys):
     found = last_line(capsys.readouterr().out)
     assert_positive(found, {"ratio_run", "ratio_sweep", "decisions_per_second", "year_ms"})
     assert set(found["decisions"]) == set(game.SEATS)
+
+
+def test_own_agents(capsys):
+    own_agents.benchmark(runs=2, rounds=1, days=DAYS)
+    assert_positive(
+        last_line(capsys.readouterr().out), {"ratio_built_in", "ratio_russia", "ratio_partner_fixed"}
+    )
 
 
 @pytest.mark.long

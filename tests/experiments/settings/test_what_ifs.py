@@ -383,16 +383,14 @@ def test_removing_all_agents_warns_only_if_the_run_goes_on():
 
 
 class Labelled(CeasefireModel):
-    """A subclass with attributes that are named like settings."""
-
-    violator = "unknown"
+    """A subclass that stores its arguments and its agents under the names of settings."""
 
     def __init__(self, reliability: float = 0.5, rng: Any = 1) -> None:
         super().__init__(reliability=reliability, days=1, rng=rng)
-        self.reliability = reliability
+        self.reliability, self.days, self.russia = reliability, 1, self.parties.leaderships[0]
 
     def step(self) -> None:
-        self.days = self.time / 24
+        self.elapsed = self.time / 24
 
 
 def test_ordinary_use_of_a_model_gives_no_warning():
@@ -400,12 +398,12 @@ def test_ordinary_use_of_a_model_gives_no_warning():
         model = Labelled()
         model.reset_rng(2)  # another parameter set, whose parties replace the old ones
         model.step()
-        model.reliability, model.violator, model.notes, model.running = 0.6, "known", "mine", True
+        model.reliability, model.notes, model.running = 0.6, "mine", True
         mesa.Agent(model).remove()
         copy.deepcopy(model).run()
         model.run()
         agent(model, "DEU").remove()
-        assert mesa.batch_run(Labelled, {"reliability": [0.2]}, rng=[1], max_steps=2, display_progress=False)
+        assert mesa.batch_run(Labelled, {"reliability": [0.2]}, rng=[1], max_steps=24, display_progress=False)
 
 
 def groups(parameters: dict[str, Any], settings: dict[str, Any]) -> dict[str, list[Any]]:
