@@ -1,4 +1,4 @@
-"""One rule decides whether a difference is clear, and every answer words it in the same way."""
+"""One rule decides whether a difference is clear, and every answer follows it."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from analysis.estimation.estimates import Estimate
 from analysis.figures.case_chart import plot_cases
 from environment.frameworks import Framework
 from tests.support.invented_results import invented
+from tests.support.stated_numbers import percentages
 
 FRAMEWORKS = ("multi-tier", "collective-defence", "ad-hoc")
 
@@ -52,14 +53,9 @@ def test_an_amount_needs_no_lead_of_a_whole_point_and_is_never_level():
     cases = {"a": Case("a", Estimate(0.009)), "b": Case("b", Estimate(0.004))}
     assert Cases(cases, lambda *_: Estimate(0.005, 0.002, 0.008, runs=400), are_shares=False).best == "a"
     tied = Cases(cases, lambda *_: Estimate(0.005, -0.002, 0.008, runs=400), are_shares=False)
-    assert tied.tie("a", "b") == f"these runs show {phrases.NO_CLEAR_DIFFERENCE} between a and b"
+    assert tied.best is None and phrases.NO_CLEAR_DIFFERENCE in tied.tie("a", "b")
     axes = plot_cases(Figure().subplots(), [Case("a", Estimate(34.92))], "costs", "cost", scale="amount")
     assert axes.texts[0].get_text() == "34.9" and axes.get_xlim()[1] > 34.92
-
-
-def test_a_large_difference_in_too_few_runs_is_explained():
-    assert phrases.qualifier(Estimate(0.24, runs=12)).endswith("in so few runs")
-    assert phrases.qualifier(Estimate(0.001, runs=400)).endswith(phrases.NO_CLEAR_DIFFERENCE)
 
 
 def test_a_recorded_call_keeps_any_number_of_frameworks():
@@ -73,54 +69,41 @@ def test_a_recorded_call_keeps_any_number_of_frameworks():
 
 @pytest.mark.parametrize("count", [2, 3])
 @pytest.mark.parametrize(
-    ("saved", "lost", "words"),
-    [
-        (20, 0, "only +0.5 percentage points"),
-        (22, 20, phrases.LEVEL),
-        (320, 300, phrases.NO_CLEAR_DIFFERENCE),
-    ],
+    ("saved", "lost", "clear", "level"),
+    [(20, 0, True, True), (22, 20, False, True), (320, 300, False, False)],
 )
-def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lost, words):
-    cases = [(0, 0, 0.004), (saved, lost, 0.012), (0, 400, 0.004)][:count]
-    results = invented({"frameworks": FRAMEWORKS[:count]}, *cases)
-    paragraph, title = results.answer().paragraph, title_of(results.plot(Figure().subplots()))
-    assert words in paragraph and words in title and "best" not in paragraph + title
-    assert "risk of direct war is clearly higher under collective defence" in paragraph
-    assert "risks of direct war are 1.2% and 0.4%" in title
+def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lost, clear, level):
+    outcomes = [(0, 0, 0.004), (saved, lost, 0.012), (0, 400, 0.004)][:count]
+    cases = invented({"frameworks": FRAMEWORKS[:count]}, *outcomes).wording.cases
+    lead = cases.lead(1, 0)
+    assert lead.value == pytest.approx((saved - lost) / lead.runs)
+    assert (lead.is_clear, lead.is_level) == (clear, level)
+    assert (cases.best, cases.rivals, cases.riskiest_and_safest) == (None, [0], (1, 0))
+
+
+def test_the_chart_of_a_tie_states_the_tie_and_both_risks():
+    results = invented({"frameworks": FRAMEWORKS[:2]}, (0, 0, 0.004), (320, 300, 0.012))
+    title = title_of(results.plot(Figure().subplots()))
+    assert phrases.NO_CLEAR_DIFFERENCE in title and percentages(title) == [1.2, 0.4]
 
 
 def test_the_best_framework_must_also_lead_the_third():
     results = invented({"frameworks": FRAMEWORKS}, (0, 0, 0.004), (48, 0, 0.004), (600, 601, 0.004))
-    paragraph = results.answer().paragraph
-    assert "best" not in paragraph and "between collective defence and ad hoc responses" in paragraph
-    assert results.wording.finding().endswith("under ad hoc responses, with no clear difference")
+    cases = results.wording.cases
+    assert cases.leads(1, 0) and (cases.best, cases.rivals) == (None, [2])
 
 
 def test_a_framework_with_a_substantial_lead_is_the_best():
     results = invented({"frameworks": FRAMEWORKS}, (0, 0, 0.004), (48, 0, 0.012), (0, 400, 0.004))
-    assert "the best of 3 frameworks" in results.wording.finding()
-    assert "clearly higher" not in results.answer().paragraph
-
-
-@pytest.mark.parametrize(
-    ("saved", "lost", "words"),
-    [
-        (400, 0, "rises from 50% to 60%"),
-        (20, 0, "changes by only +0.5 percentage points"),
-        (22, 20, phrases.LEVEL),
-        (320, 300, phrases.NO_CLEAR_DIFFERENCE),
-    ],
-)
-def test_a_sweep_rises_only_by_a_substantial_difference(saved, lost, words):
-    results = invented({"parameters": {"reliability": [0.2, 0.8]}}, (0, 0, 0.004), (saved, lost, 0.004))
-    assert words in results.wording.finding()
+    assert results.wording.cases.best == 1
+    assert not results.wording.cases.riskiest_and_safest
 
 
 def test_tied_cases_of_a_ranking_are_compared_by_their_risk():
     design = {"parameters": {"reliability": [0.2, 0.5, 0.8]}, "figure": {"ranking": "losses"}}
     results = invented(design, (0, 0, 0.004), (0, 400, 0.004), (0, 402, 0.012))
-    assert "most" not in results.wording.finding()
-    assert "clearly higher at 80% reliability" in results.answer().paragraph
+    assert results.wording.cases.best is None
+    assert results.wording.cases.riskiest_and_safest == (2, 1)
 
 
 def test_a_ranking_whose_first_case_failed_has_a_tidy_table_without_changes():

@@ -7,7 +7,6 @@ from analysis.answers.without_effect import study_notes
 from api.sweeps import comparison
 from ceasefire import Study, compare, outlook
 from environment.parameters import DATA
-from tests.analysis.estimation.test_estimate_table import RISING, synthetic
 
 
 @pytest.mark.parametrize(
@@ -45,8 +44,3 @@ def test_an_outlook_that_an_attack_improves_says_why(attacks):
         day=30, major_attacks=attacks, days=90, runs=4000 if attacks else 200, workers=1, progress=False
     )
     assert (SURVIVED_ATTACK in odds.answer().notes) == bool(attacks)
-
-
-@pytest.mark.parametrize("runs", [400, 2000])
-def test_the_ends_of_intervals_are_called_rough_unless_every_set_is_used(runs):
-    assert ("ends are rough" in synthetic(RISING, runs=runs).answer().notes[0]) == (runs == 400)

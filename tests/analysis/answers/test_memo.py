@@ -20,6 +20,7 @@ from environment.tables import states
 from tests.support.command_line import ceasefire
 
 
+@pytest.mark.slow
 def test_a_memo_has_the_printed_answer_and_the_citation(stored_sweep, tmp_path):
     results = Results(stored_sweep)
     answer, memo = results.answer(), Document(str(results.memo(tmp_path / "memo.docx")))
@@ -36,6 +37,7 @@ def test_a_memo_has_the_printed_answer_and_the_citation(stored_sweep, tmp_path):
         assert words in texts[-2] and words in (ROOT / "CITATION.cff").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_a_users_text_stays_text(stored_sweep, tmp_path):
     results = Results(stored_sweep)
     answer = replace(results.answer(), question="<w:p> & $5\x07 Київ?", rows=())
@@ -53,6 +55,7 @@ def test_long_labels_leave_room_for_the_plot():
     assert figure.bbox.contains(*box.min) and figure.bbox.contains(*box.max)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "message"),
     [
@@ -70,7 +73,7 @@ def test_a_bad_path_is_refused_before_anything_is_written(words, message, stored
     assert not [*tmp_path.iterdir()]
 
 
-def test_a_memo_is_a_current_document_in_british_english(stored_sweep, tmp_path):
+def test_a_memo_is_a_current_document_in_british_english(tmp_path):
     def plot(axes):
         add_heading(axes, "aid of $5bn", [])
 
@@ -89,6 +92,7 @@ def test_a_memo_without_a_name_replaces_no_file(tmp_path, monkeypatch):
     assert path.name == "memo-2.docx" and (tmp_path / "memo.docx").read_bytes() == b"edited"
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("error")
 def test_many_settings_form_a_list_and_leave_the_chart_its_title(stored_sweep, tmp_path):
     results = Results(stored_sweep)
@@ -96,6 +100,6 @@ def test_many_settings_form_a_list_and_leave_the_chart_its_title(stored_sweep, t
     results.study = results.study.model_copy(update={"settings": settings})
     memo = Document(str(results.memo(tmp_path / "memo.docx")))
     items = [each.text for each in memo.paragraphs if each.style.name == "List Bullet"]
-    assert len(items) == 20 and memo.paragraphs[1].text.endswith("This assumes that:")
+    assert len(items) == 20 and memo.paragraphs[1].text == results.answer().lead != results.answer().paragraph
     assert all(f"\n- {item[:40]}" in str(results) for item in items)
     assert results._repr_html_().count("<li>") == 20

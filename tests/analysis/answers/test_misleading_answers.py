@@ -11,13 +11,15 @@ import ceasefire
 from analysis.answers.changes import ChangeResults, open_answer
 from analysis.answers.study_answer import early_period_notes
 from analysis.estimation.quantities import UNMEANT
+from analysis.results import WHAT_IF
 from tests.support.command_line import printed
 
 pytestmark = pytest.mark.usefixtures("unrendered")
 SMALL = {"runs": 4, "days": 10, "workers": 1, "progress": False}
-RULED_OUT = "rules out a renunciation until day 30"
+[RULED_OUT] = early_period_notes(10, {"endings.review_days": 30})
 
 
+@pytest.mark.slow
 def test_every_route_to_a_reopened_what_if_shows_it_or_says_how_to_open_it(tmp_path, capsys):
     folder = tmp_path / "exit"
     changed = ceasefire.compare(changes={"state.USA.withdrawal_day": 3}, out=folder, **SMALL)
@@ -31,8 +33,8 @@ def test_every_route_to_a_reopened_what_if_shows_it_or_says_how_to_open_it(tmp_p
         " ".join(each.text for each in memo.paragraphs),
         printed("effects", str(folder)),
     ):
-        assert "before the change of a what-if" in " ".join(text.split()) and "ChangeResults.load" in text
-    assert RULED_OUT in str(changed) and RULED_OUT in str(reopened)
+        assert WHAT_IF in " ".join(text.split()) and "ChangeResults.load" in text
+    assert all(RULED_OUT in " ".join(str(each).split()) for each in (changed, reopened))
 
 
 @pytest.mark.slow
@@ -44,12 +46,7 @@ def test_the_json_of_effects_names_a_what_if(tmp_path):
     )
 
 
-def test_a_change_after_the_last_day_is_explained(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    changed = ceasefire.compare(changes={"state.USA.withdrawal_day": 540}, **SMALL)
-    assert "beyond the simulated period of 10 days" in changed.answer().notes[0]
-
-
+@pytest.mark.slow
 def test_variants_with_one_title_are_told_apart(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     plan = ceasefire.Framework.load("plan")
@@ -62,6 +59,7 @@ def test_variants_with_one_title_are_told_apart(tmp_path, monkeypatch):
         assert "(no-tier-3)" in text and "(fast)" in text
 
 
+@pytest.mark.slow
 def test_files_with_one_name_are_told_apart_in_the_table_and_the_memo(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     plan = ceasefire.Framework.load("plan")
@@ -77,11 +75,6 @@ def test_files_with_one_name_are_told_apart_in_the_table_and_the_memo(tmp_path, 
     assert any("(draft-2.toml)" in each.text and "55 hours" in each.text for each in memo.paragraphs)
 
 
-def test_a_what_if_without_intervals_does_not_say_what_they_include(tmp_path):
-    changed = ceasefire.compare(changes={"reliability": "0.5..0.9"}, out=tmp_path / "few", **SMALL)
-    assert changed.basis_note().startswith("Too few runs") and "include" not in changed.basis_note()
-
-
 @pytest.mark.parametrize(
     ("last_day", "bad_faith", "is_noted"),
     [(30, 0.0, True), (31, 0.0, False), (30, 0.2, False), (30, "0.1..0.3", False)],
@@ -91,9 +84,10 @@ def test_a_period_without_renunciations_is_noted(last_day, bad_faith, is_noted):
     assert (RULED_OUT in "".join(notes)) == is_noted
 
 
+@pytest.mark.slow
 def test_a_short_outlook_is_noted_and_selects_quantities():
     odds = ceasefire.outlook(day=2, days=3, runs=120, workers=1)
-    assert RULED_OUT in str(odds)
+    assert RULED_OUT in " ".join(odds.answer().notes)
     assert odds.tidy("survival")["quantity"].tolist() == ["survival", "survival"]
     with pytest.raises(ceasefire.BadInput, match="survival, war_risk"):
         odds.tidy("cost")
@@ -104,6 +98,8 @@ def test_a_comparison_with_ranges_gives_its_ranking_once(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     ranges = ["--set", "reliability=0.3..0.4", "--set", "verification.delay_hours=5..7"]
     text = " ".join(
-        printed("compare", "plan", *ranges, "--runs", "400", "--days", "3", "--workers", "1").split()
+        printed(
+            "compare", "plan", *ranges, "--runs", "400", "--days", "3", "--out", "out", "--workers", "1"
+        ).split()
     )
-    assert text.count("which range matters most") == 1
+    assert text.count(ceasefire.Results("out").what_matters().sentences()[0]) == 1

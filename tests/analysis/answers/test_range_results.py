@@ -7,12 +7,14 @@ import pytest
 from docx import Document
 
 import ceasefire
+from analysis.answers.setting_words import setting_name
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison
 from tests.support.command_line import printed
 from tests.support.invented_results import RANGED_KEYS, planted
+from tests.support.stated_numbers import percentages
 
 
 def test_known_effects_are_recovered_and_the_baseline_removes_noise():
@@ -39,26 +41,22 @@ def small():
 
 
 @pytest.mark.parametrize(
-    ("own", "shared", "finding"),
-    [
-        (0.3, 0.1, "depends most on partners' reliability"),
-        (0.2, -0.2, "no clear difference between the two effects"),
-        (0, 0, "cannot tell which range matters most"),
-    ],
+    ("own", "shared", "clear", "leader"),
+    [(0.3, 0.1, True, "reliability"), (0.2, -0.2, True, None), (0, 0, False, None)],
 )
-def test_the_finding_claims_only_what_the_runs_show(small, own, shared, finding):
-    ranking, found = small.what_matters(), []
+def test_a_range_leads_only_if_the_runs_show_it(small, own, shared, clear, leader):
+    found = []
     for seed in (1, 2, 3):
+        ranking = small.what_matters()
         ranking.effects = planted(own, shared, seed)
-        found.append(finding in ranking.answer().sentences[0])
-    assert sum(found) >= 2
+        first = ranking.effects[0]
+        found.append((first.is_clear, None if ranking.cases.rivals else first.key))
+    assert found.count((clear, leader)) >= 2
 
 
 def test_results_name_the_ranges_and_refuse_what_they_cannot_answer(small):
-    assert (
-        "between 15% and 60%" in small.answer().settings
-        and "between 6 and 48 hours" in small.answer().settings
-    )
+    assert percentages(small.answer().settings) == [15, 60]
+    assert all(setting_name(key) in small.answer().settings for key in RANGED_KEYS)
     assert small.what_matters().summary().empty
     with pytest.raises(ceasefire.BadInput, match="did you mean 'war_risk'"):
         small.what_matters("war risk")
@@ -72,7 +70,9 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     folder, settings = tmp_path / "out", {"truce.unmeant": "0.05..0.9", "reliability": "0.3..0.5"}
     words = ["compare", "plan", "--days", "25", "--workers", "1", "--out", str(folder)]
     words += [word for key, text in settings.items() for word in ("--set", f"{key}={text}")]
-    assert "At least 400 runs" in printed(*words, "--runs", "6")
+    text = " ".join(printed(*words, "--runs", "6").split())
+    unranked = ceasefire.Results(folder).what_matters()
+    assert not unranked.effects and unranked.sentences()[0] in text
     said = json.loads(printed(*words, "--runs", "400", "--resume", "--format", "json"))["ranges"][0]
     assert said["setting"] == "truce.unmeant" and said["clear"] and said["change"] < -0.3
     assert pd.read_csv(folder / "ranges.csv")["change"][0] == pytest.approx(said["change"])
@@ -82,7 +82,8 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
         assert ceasefire.run(settings=settings, days=25, replication=k).outcomes["violence"] == stored[k]
     printed("report", str(folder))
     printed("verify", str(folder))
-    finding = "depends most on the chance that Russia signs in bad faith"
+    finding = results.what_matters().finding()
+    assert results.what_matters().cases.best == 0 and setting_name("truce.unmeant") in finding
     assert finding in (folder / "report/figures/ranges.svg").read_text("utf-8")
     monkeypatch.undo()  # a memo needs a real PNG
     assert finding in Document(results.what_matters().memo(tmp_path / "memo.docx")).paragraphs[1].text

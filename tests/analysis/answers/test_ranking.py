@@ -14,23 +14,23 @@ from tests.support.invented_results import ranked
 def test_the_cheapest_change_must_be_clear_and_gain_five_points():
     cases = {"small": (16, 0, 1.0), "dear": (80, 0, 50.0), "noisy": (150, 126, 2.0), "cheap": (40, 0, 35.0)}
     results = ranked("gains", cases)
-    table, (first, _, cheapest) = results.summary(), results.wording.sentences()
+    table = results.summary()
     assert [*table.index] == ["as agreed", "dear", "cheap", "noisy", "small"]
     assert [*table["change"]] == pytest.approx([0, 0.2, 0.1, 0.06, 0.04])
     assert [*table["clear"]] == [False, True, True, False, True]
     assert [row[0] for row in results.answer().rows if row[2].endswith("*")] == ["noisy"]
-    assert "rises most if dear: from 50% to 70%" in first
-    assert "cheapest comes if cheap; responses then cost as much as 35" in cheapest
+    assert (results.wording.cases.ranked[0], results.wording.worthwhile) == (2, [4, 2])
+    assert table.loc["cheap", "cost"] == pytest.approx(35)
     drawn = {line.get_label(): line.get_xdata()[0] for line in results.plot(Figure().subplots()).lines}
     assert [drawn[case] for case in cases] == [*table["change"][[*cases]]]
 
 
 def test_a_loss_that_is_clear_alone_is_noise_among_many_cases():
     loss = {"Netherlands": (38, 62, 30.0)}  # 2.4 standard errors
-    assert ranked("losses", loss).wording.finding().endswith("falls without the Netherlands: from 50% to 44%")
+    assert ranked("losses", loss).summary().loc["Netherlands", "clear"]
     many = ranked("losses", {f"state {k}": (20, 20, 30.0) for k in range(20)} | loss)
-    assert "no case clearly lowers" in many.wording.finding() and many.summary().index[1] == "Netherlands"
-    assert "7 further cases, none with" in many.answer().notes[0]
+    assert not many.summary()["clear"].any() and many.summary().index[1] == "Netherlands"
+    assert len(many.summary()) - len(many.answer().rows) == 7
 
 
 def test_the_study_and_the_reference_page_list_every_partner():

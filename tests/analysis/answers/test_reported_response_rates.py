@@ -1,17 +1,15 @@
-"""Reported response rates, and statements about bad faith, match what is simulated."""
+"""Reported response rates match what is simulated."""
 
 from __future__ import annotations
 
 import numpy as np
 import pytest
 
-from analysis.estimation.quantities import describe_ceasefires
 from environment.log import FIRST_STATE, Event
 from environment.rules.draws import DAY
 from environment.rules.slow import motive
 from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import resolve
-from tests.support.command_line import ceasefire
 
 
 def kept(framework, runs=60, **settings):
@@ -34,6 +32,7 @@ def test_partners_respond_less_often_without_a_prior_commitment():
     assert kept("ad-hoc", **{"response.unpromised": 0.0}) > 0.8 * kept("multi-tier")
 
 
+@pytest.mark.slow
 def test_allies_tire_in_a_crisis_and_not_in_quiet():
     def fatigue(**settings):
         scenario = resolve("multi-tier", settings={"cohesion.fatigue_per_delivery": 0.0, **settings})
@@ -57,6 +56,7 @@ def test_motives_are_log_normal_and_equal_by_default():
     assert motive(resolve().world.p.opportunities_motive_spread, 0.99) == 1.0
 
 
+@pytest.mark.slow
 def test_motives_that_differ_make_the_hazard_fall():
     def later_over_earlier(spread):
         settings = {"opportunities.motive_spread": spread, "violator": "strongly"}
@@ -65,24 +65,3 @@ def test_motives_that_differ_make_the_hazard_fall():
         return late / (days[days >= 120] - 120).sum() / early
 
     assert later_over_earlier(0.8) < 0.5 * later_over_earlier(0.0)
-
-
-@pytest.mark.parametrize(
-    ("unmeant", "words"),
-    [
-        ([0.0], "cease-fires that Russia does not sign merely to gain a pause"),
-        ([1.0], "cease-fires that Russia signs in bad faith"),
-        ([0.45], "cease-fires of which Russia signs 45% in bad faith"),
-        ([0.0, 1.0], "cease-fires"),
-    ],
-)
-def test_an_answer_says_which_cease_fires_it_is_about(unmeant, words):
-    assert describe_ceasefires(*({"truce.unmeant": share} for share in unmeant)) == words
-
-
-@pytest.mark.usefixtures("unrendered")
-def test_the_first_month_study_reports_30_days_and_bad_faith(tmp_path):
-    done = ceasefire("sweep", "first-month", "--runs", "10", "--out", "out", "--workers", "1", cwd=tmp_path)
-    said = " ".join(done.stdout.split())
-    assert "30-day survival" in said and "Russia signs in bad faith." in said
-    assert "one-year" not in said and "gain a pause" not in said

@@ -14,6 +14,7 @@ from docx import Document
 
 import ceasefire
 from analysis.answers.reproduction import Reproduction
+from analysis.answers.setting_words import describe_settings
 from environment import frameworks
 from experiments.settings.keys import rule_file
 from tests.support.command_line import printed
@@ -63,16 +64,8 @@ def older_folder(folder):
     return ceasefire.Results(folder / "semantics-9")
 
 
-@pytest.mark.parametrize(
-    "make",
-    [
-        what_if,
-        *(
-            pytest.param(each, marks=pytest.mark.slow)
-            for each in (comparison, sweep, outlook, own_framework, older_folder)
-        ),
-    ],
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("make", [what_if, comparison, sweep, outlook, own_framework, older_folder])
 def test_a_memo_alone_reproduces_its_table_in_an_empty_folder(make, tmp_path, monkeypatch):
     author, reader = tmp_path / PRIVATE, tmp_path / "reader"
     author.mkdir(), reader.mkdir()
@@ -115,8 +108,8 @@ def test_the_changed_clauses_of_a_framework_are_stated():
     again = Reproduction.of_new_runs()
     again.framework(variant())
     [sentences] = again.frameworks
-    assert "the deadline of tier 2 is 60 hours" in sentences and "United States" in sentences
-    assert sentences.endswith("It lacks the plan's tier 3.")
+    for change in ({"framework.tier_2.deadline_hours": 60}, {"framework.us.participates": False}):
+        assert describe_settings(change) in sentences
 
 
 @pytest.mark.parametrize("rule", ["/home/me/secret/mine.py:Mine", r"C:\Users\me\secret\mine.py:Mine"])
@@ -124,7 +117,6 @@ def test_the_file_of_an_agent_is_named_without_its_folder(rule):
     again = Reproduction.of_new_runs()
     again.set_command("run", {}, {"rules.russia": rule})
     assert rule_file(rule)
-    assert (
-        again.instructions()
-        == "ask the author for mine.py and run: ceasefire run --set rules.russia=mine.py:Mine"
-    )
+    request, _, command = again.instructions().partition("ceasefire ")
+    assert "mine.py" in request and "secret" not in request
+    assert command.split() == ["run", "--set", "rules.russia=mine.py:Mine"]

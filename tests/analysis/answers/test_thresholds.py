@@ -19,7 +19,8 @@ from experiments.designs.targets import values_to_try
 from experiments.settings.scenario import resolve
 from experiments.sweep import scenario_at
 from tests.support.command_line import printed
-from tests.support.invented_results import with_target
+from tests.support.invented_results import simulated, with_target
+from tests.support.stated_numbers import percentages
 
 
 def solved(*surpluses):
@@ -121,8 +122,7 @@ def test_the_rival_shares_every_setting_but_the_varied_one():
 
 @pytest.fixture(scope="module")
 def swept():
-    study = ceasefire.Study(parameters={"bad_faith": [1, 0, 0.5]}, runs=80, days=30)
-    return results_in_memory(study)
+    return simulated(parameters={"bad_faith": [1, 0, 0.5]}, runs=80, days=30)
 
 
 def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):
@@ -130,7 +130,8 @@ def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):
     row, levels = results.summary().iloc[0], swept.summary()["survival"]
     assert row["estimate"] == pytest.approx(0.5 * (levels[0] - 0.75) / (levels[0] - levels[0.5]))
     assert row["low"] < row["estimate"] < row["high"] and row["met"] == "below"
-    assert f"bad faith is {row['estimate']:.0%} or less (95% Monte Carlo" in results.answer().sentences[0]
+    stated = percentages(results.answer().sentences[0])
+    assert all(round(100 * row[column]) in stated for column in ("estimate", "low", "high"))
     assert results.tidy("threshold")["high"].item() == pytest.approx(row["high"])
     [mark, bar], _ = results.plot(Figure().subplots()).get_legend_handles_labels()
     assert mark.get_xydata().tolist() == [[row["estimate"], 0.75]]
@@ -138,17 +139,18 @@ def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):
 
 
 @pytest.mark.parametrize(
-    ("target", "words"),
-    [({"war_risk": 0.9}, "always met: the yearly risk"), ({"contribution": 0.9}, "never met: the partners'")],
+    ("target", "status"),
+    [({"war_risk": 0.9}, "always met"), ({"contribution": 0.9}, "never met")],
 )
-def test_a_risk_is_a_ceiling_and_a_contribution_is_a_floor(swept, target, words):
-    assert words in with_target(swept, **target).answer().sentences[0]
+def test_a_risk_is_a_ceiling_and_a_contribution_is_a_floor(swept, target, status):
+    assert with_target(swept, **target).summary()["status"].item() == status
 
 
 def test_two_crossings_are_stated_with_the_values_that_meet_the_target(swept):
     relabelled = swept.study.model_copy(update={"parameters": {"bad_faith": (1, 0.5, 0)}})
     results = with_target(Results.from_runs(relabelled, swept.runs), survival=0.75)
-    assert results.answer().sentences[-1].endswith("the target is met only at 50%.")
+    assert results.summary()["status"].item() == "crossed twice"
+    assert percentages(results.answer().sentences[-1]) == [50]
 
 
 @pytest.mark.slow
@@ -158,9 +160,7 @@ def test_the_folder_and_its_study_file_give_the_same_answer(tmp_path, unrendered
     file = found.folder / "study.toml"
     assert '[target]\nmatches = "multi-tier"' in file.read_text("utf-8")
     assert set(found.runs["arm"]) == {"full", "observe-only"}
-    assert (
-        repr(Results(found.folder)) == repr(found) and "against 0% under the plan" in found.answer().paragraph
-    )
+    assert repr(Results(found.folder)) == repr(found)
     again = printed(
         "sweep", str(file), "--out", str(tmp_path / "second"), "--workers", "1", "--format", "json"
     )

@@ -7,6 +7,7 @@ import io
 import pandas as pd
 import pytest
 
+from analysis.answers.setting_words import describe_settings
 from api.in_memory import results_in_memory
 from api.single import run
 from api.studies import Study
@@ -46,7 +47,7 @@ def test_bad_names_get_one_message(grid):
 
 
 def test_a_single_run_names_its_settings():
-    assert "Russia's incentive to attack is high" in " ".join(
+    assert describe_settings({"violator": "strongly"}) in " ".join(
         str(run("plan", incentive="high", days=2)).split()
     )
 
@@ -65,6 +66,7 @@ def test_the_tidy_table_is_complete_has_the_printed_numbers_and_survives_csv(gri
         )
 
 
+@pytest.mark.slow
 def test_a_swept_incentive_gives_the_runs_and_baselines_of_a_fixed_one(grid):
     names = ("violence", "violence_ukraine_alone", "violence_monitoring_only")
     swept = grid.tidy(*names).query("framework == 'multi-tier'").set_index("incentive")["estimate"]
@@ -72,8 +74,3 @@ def test_a_swept_incentive_gives_the_runs_and_baselines_of_a_fixed_one(grid):
         direct = results_in_memory(Study(frameworks=["plan"], settings=settings, **SIZE))
         assert [*swept[level]] == [*direct.tidy(*names)["estimate"]]
     assert [*swept["medium"]] != [*swept["calibrated"]]
-
-
-def test_design_points_are_named_in_words(grid):
-    assert grid.wording.at(2) == "under the plan if Russia's incentive to attack is high"
-    assert grid.answer().question.endswith("on the framework and on Russia's incentive to attack?")

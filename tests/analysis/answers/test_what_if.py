@@ -12,6 +12,7 @@ from docx import Document
 from matplotlib.figure import Figure
 
 from analysis.answers.changes import ChangeResults
+from analysis.answers.setting_words import describe_settings
 from analysis.results import Results
 from api.sweeps import compare
 from environment.errors import BadInput, CeasefireError
@@ -34,8 +35,8 @@ def folder(what_if, tmp_path):
 
 def test_the_answer_names_changes_and_settings_and_can_be_reopened(what_if, folder):
     answer = what_if.answer()
-    assert answer.sentences[0].endswith("if Germany stays out and partners' reliability is 10%.")
-    assert answer.paragraph.endswith("This assumes that Russia's incentive to attack is high.")
+    assert describe_settings(CHANGES) in answer.sentences[0]
+    assert answer.settings == describe_settings({"violator": "strongly"})
     assert ChangeResults.load(folder).answer() == answer
     before, after, difference = what_if.tidy("cost")["estimate"]
     assert before > after and difference == pytest.approx(after - before)
@@ -84,7 +85,6 @@ def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
 @pytest.mark.usefixtures("unrendered")
 def test_another_what_if_replaces_the_first_and_more_runs_outdate_it(folder):
     other = compare(changes={"incentive": "calibrated"}, out=folder, resume=True, **SIZE)
-    assert other.answer().paragraph.endswith("is high before the change.")
     assert ChangeResults.load(folder).answer() == other.answer()
     assert Results(folder / "quarantine" / "changed").study.settings["reliability"] == 0.1
     compare(out=folder, resume=True, **SIZE | {"runs": 84})

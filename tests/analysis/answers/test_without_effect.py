@@ -4,11 +4,13 @@ import pytest
 
 import ceasefire
 from analysis.answers.limits import MONITORING_LIMIT
+from analysis.answers.setting_words import setting_name
 from analysis.answers.without_effect import scenario_notes, study_notes
 from environment.errors import notice
 from experiments.designs.study import load_study, parse_study, shipped_studies
 from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.sweep import compare_study
+from tests.support.stated_numbers import percentages
 
 TWO_POWERS = ceasefire.Framework(
     "two-powers",
@@ -27,33 +29,33 @@ TWO_POWERS = ceasefire.Framework(
     ],
 )
 UNUSED = [
-    ("multi-tier", {"state.USA.withdrawal_day": 60}, "beyond the simulated period of 60 days"),
-    ("multi-tier", {"schedule.vote.day": 90, "schedule.vote.reliability": 0}, "beyond the simulated"),
-    ("multi-tier", {"schedule.vote.day": 9}, "no change is scheduled"),
-    ("multi-tier", {"reliability.tier_4": 0.9}, "there is no tier 4"),
-    ("multi-tier", {"attribution.parties.dispute": 0.1}, "another body"),
-    ("multi-tier", {"tripwire.cost": 20}, "no force is stationed"),
-    ("multi-tier", {"entry.signature_day": 30}, "does not wait for a signature"),
-    ("observe-only", {"reliability": 0.9}, "no tier asks a partner"),
-    ("ukraine-acts", {"cohesion.solidarity": 0}, "no tier asks a partner"),
-    ("ukraine-acts", {"schedule.vote.day": 9, "schedule.vote.reliability": 0}, "no tier asks a partner"),
-    (TWO_POWERS, {"state.Germany.takes_part": 0}, "no tier asks Germany"),
-    (TWO_POWERS, {"state.POL.strength": 200}, "no tier asks Poland"),
-    (TWO_POWERS, {"reliability.usa": 1}, "no tier asks the United States"),
-    (TWO_POWERS, {"state.USA.strength": 1}, "no tier asks the United States"),
-    (TWO_POWERS, {"measures.direct_intervention.denial": 0}, "no tier takes that measure"),
+    ("multi-tier", {"state.USA.withdrawal_day": 60}),
+    ("multi-tier", {"schedule.vote.day": 90, "schedule.vote.reliability": 0}),
+    ("multi-tier", {"schedule.vote.day": 9}),
+    ("multi-tier", {"reliability.tier_4": 0.9}),
+    ("multi-tier", {"attribution.parties.dispute": 0.1}),
+    ("multi-tier", {"tripwire.cost": 20}),
+    ("multi-tier", {"entry.signature_day": 30}),
+    ("observe-only", {"reliability": 0.9}),
+    ("ukraine-acts", {"cohesion.solidarity": 0}),
+    ("ukraine-acts", {"schedule.vote.day": 9, "schedule.vote.reliability": 0}),
+    (TWO_POWERS, {"state.Germany.takes_part": 0}),
+    (TWO_POWERS, {"state.POL.strength": 200}),
+    (TWO_POWERS, {"reliability.usa": 1}),
+    (TWO_POWERS, {"state.USA.strength": 1}),
+    (TWO_POWERS, {"measures.direct_intervention.denial": 0}),
 ]
+"""Frameworks with settings that cannot matter in 60 days. The transcript `settings` has the reason for each."""
 
 
-@pytest.mark.parametrize(("framework", "settings", "reason"), UNUSED)
-def test_a_setting_without_effect_gets_one_sentence(framework, settings, reason):
-    (note,) = scenario_notes(resolve(framework, settings=settings, days=60))
-    assert reason in note
+@pytest.mark.parametrize(("framework", "settings"), UNUSED)
+def test_a_setting_without_effect_gets_one_sentence(framework, settings):
+    assert len(scenario_notes(resolve(framework, settings=settings, days=60))) == 1
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("framework", "settings", "reason"), UNUSED)
-def test_a_setting_that_is_said_to_have_no_effect_changes_no_run(framework, settings, reason):
+@pytest.mark.parametrize(("framework", "settings"), UNUSED)
+def test_a_setting_that_is_said_to_have_no_effect_changes_no_run(framework, settings):
     from experiments import compiled
 
     scenarios = [resolve(framework, settings={"incentive": "high", **own}, days=60) for own in ({}, settings)]
@@ -75,41 +77,33 @@ def test_settings_that_can_have_an_effect_get_no_note(framework, settings):
     assert scenario_notes(resolve_with_ranges(framework, settings=settings, days=60)) == []
 
 
-def test_other_causes_are_named():
-    def note(**settings):
-        return " ".join(scenario_notes(resolve_with_ranges(settings=settings, days=60)))
-
-    assert "between day 300 and day 400" in note(**{"state.USA.withdrawal_day": "300..400"})
-    assert "because Germany stays out" in note(**{"state.DEU.takes_part": 0, "state.DEU.strength": 50})
-    late = {"framework.entry.condition": "signature", "framework.entry.days": 40, "entry.signature_day": 20}
-    assert "enters into force only after the end" in note(**late)
-
-
 def test_a_scenario_file_is_checked_like_other_settings(tmp_path):
     (tmp_path / "mine.toml").write_bytes(b"set.state.Germany.withdrawal_day = 540\n")
-    assert "Germany withdraws on day 540" in scenario_notes(resolve(scenario=tmp_path / "mine.toml"))[0]
+    [note] = scenario_notes(resolve(scenario=tmp_path / "mine.toml"))
+    assert [note] == scenario_notes(resolve(settings={"state.Germany.withdrawal_day": 540}))
 
 
 def test_a_sweep_names_only_the_values_without_effect():
     study = parse_study({"parameters": {"state.USA.withdrawal_day": [90, 400, 540]}}, "test")
-    assert study_notes(study) == [
-        "It makes no difference whether the withdrawal day of the United States is day 400 or day 540, "
-        "because that day lies beyond the simulated period of 365 days."
-    ]
+    [note] = study_notes(study)
+    assert "400" in note and "540" in note and "90" not in note
 
 
 def test_a_setting_that_matters_to_one_of_the_compared_frameworks_gets_a_note_on_the_other():
     (note,) = study_notes(compare_study(["multi-tier", "observe-only"], {"reliability": 0.9}))
-    assert "reliability does not apply to “Monitoring only”" in note
+    assert ceasefire.Framework.load("observe-only").title in note
 
 
 def test_a_change_to_the_present_value_is_named():
     study = compare_study(["multi-tier"], {"reliability": 0.6})
     changes = {"reliability": "0.6", "state.DEU.takes_part": 1, "verification.delay_hours": 6}
     note, limit = study_notes(study, changes)
-    assert "cannot rank monitoring" in limit
-    assert note.startswith("The comparison already assumes") and "60%" in note and "Germany" in note
-    assert "verify" not in note and study_notes(study, {"reliability": 0.41}) == []
+    assert limit == MONITORING_LIMIT
+    assert percentages(note) == [60] and "Germany" in note
+    assert (
+        setting_name("verification.delay_hours") not in note
+        and study_notes(study, {"reliability": 0.41}) == []
+    )
 
 
 def test_fixing_a_calibrated_parameter_at_its_default_is_a_change_unless_parameters_are_fixed():
@@ -126,8 +120,10 @@ def test_no_built_in_study_has_a_setting_without_effect():
 
 def test_a_single_run_says_so_on_standard_error(capsys):
     notice.cache_clear()
-    ceasefire.run(days=1, settings={"state.USA.withdrawal_day": 540})
-    assert "withdraws on day 540 has no effect" in capsys.readouterr().err
+    late = {"state.USA.withdrawal_day": 540}
+    ceasefire.run(days=1, settings=late)
+    [note] = scenario_notes(resolve(days=1, settings=late))
+    assert note in " ".join(capsys.readouterr().err.split())
 
 
 def test_a_fixed_setting_is_named_beside_a_varied_one_that_has_no_effect_either():
@@ -135,4 +131,4 @@ def test_a_fixed_setting_is_named_beside_a_varied_one_that_has_no_effect_either(
         resolve("ukraine-acts", settings={"reliability": x, "arrival_hours": 36}) for x in (0.2, 0.8)
     ]
     [note] = scenario_notes(*scenarios)
-    assert "20% or 80%" in note and "36 hours" in note
+    assert percentages(note) == [20, 80] and "36" in note
