@@ -9,6 +9,7 @@ import runpy
 import pytest
 from docx import Document
 
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.formats.table_files import csv_text
 from api.sweeps import compare
 from environment.errors import BadInput
@@ -104,7 +105,7 @@ def test_only_a_clear_change_is_called_a_rise():
     clear = changed | {"survival_change": [0.02, 0.01, 0.03], "war_change": [0.001, 0.0005, 0.002]}
     unclear = changed | {"survival_change": [0.02, -0.01, 0.05], "war_change": [0.001, None, None]}
     assert wording(clear, default, 2000)["change"].count("rises from") == 2
-    assert wording(unclear, default, 2000)["change"].count("no clear difference") == 2
+    assert wording(unclear, default, 2000)["change"].count(NO_CLEAR_DIFFERENCE) == 2
     assert not wording(default, default, 2000)["change"]
 
 

@@ -8,6 +8,7 @@ from itertools import combinations
 import numpy as np
 import pytest
 
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.estimation.estimates import Estimate
 from environment.errors import BadInput
 from page import explainer, labels
@@ -84,7 +85,7 @@ def test_moments_of_one_run_do_not_count_as_independent():
         ),
         ([(9, 9, 2)] * 40, ["best option at none of 100", "Deterrence is complete"]),
         ([(9, 2, 9)] * 40, ["best option at 100 of 100", "Deterrence is absent", "raise that by 100"]),
-        ([(9, 9, 2)] * 21 + [(9, 2, 9)] * 19, ["no clear difference"]),
+        ([(9, 9, 2)] * 21 + [(9, 2, 9)] * 19, [NO_CLEAR_DIFFERENCE]),
         ([(9, 9, 2)] * 5 + [(1, 1, 1)] * 35, ["is rarely Russia’s best option", "5 of 40 opportunities"]),
         ([(1, 9, 9)] * 40, ["is never Russia’s best option", "too few"]),
     ],
@@ -123,12 +124,12 @@ def test_the_claims_of_the_speed_chart_follow_the_estimates():
     )
     assert speed_chart({**estimates, (170, 1.0): estimates[170, 0.14]})["outweighed"]
     chart = speed_chart({(hours, chance): estimates[18, chance] for hours, chance in estimates})
-    assert chart["title"].endswith("shows no clear difference") and not chart["outweighed"]
+    assert chart["title"].endswith(f"shows {NO_CLEAR_DIFFERENCE}") and not chart["outweighed"]
 
 
 @pytest.mark.parametrize(
     ("lead", "words"),
-    [(0.2, "keeps its lead over Ukraine alone"), (0.001, "no clear difference"), (-0.2, "falls behind")],
+    [(0.2, "keeps its lead over Ukraine alone"), (0.001, NO_CLEAR_DIFFERENCE), (-0.2, "falls behind")],
 )
 def test_the_title_of_the_curves_follows_the_lead(answers, lead, words):
     position = deepcopy(answers["grid"]["positions"][USUAL])
@@ -164,7 +165,7 @@ def test_labels_in_a_column_keep_their_order():
 
 def test_a_designs_verdict_names_only_clear_differences():
     title = verdict(Estimate(0.02, low=-0.01, high=0.05), Estimate(0.02, low=0.01, high=0.03))
-    assert title.endswith("survival shows no clear difference, and the risk of direct war rises")
+    assert title.endswith(f"survival shows {NO_CLEAR_DIFFERENCE}, and the risk of direct war rises")
     small = Estimate(0.005, low=0.002, high=0.008)
     assert "survival changes by only +0.5 percentage points, and the risk of direct war rises" in verdict(
         small, small

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from analysis.answers.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
 from api.in_memory import results_in_memory
@@ -41,9 +42,9 @@ USUAL = answer(0.9, (0.0, 0.0, 0.0))
         (0.8, (-0.1, -0.12, -0.08), "80 in 100 last a year instead of 90"),
         (0.95, (0.05, 0.03, 0.07), "95 in 100 last a year instead of 90"),
         (0.902, (0.002, 0.001, 0.003), "compared with 90.0 by default, a difference of only +0.2"),
-        (0.902, (0.002, -0.001, 0.005), "compared with 90.0 by default, which is level"),
-        (0.91, (0.01, -0.01, 0.03), "no clear difference from the default of 90"),
-        (0.91, (0.01, None, None), "no clear difference from the default of 90"),
+        (0.902, (0.002, -0.001, 0.005), f"compared with 90.0 by default, which is {LEVEL}"),
+        (0.91, (0.01, -0.01, 0.03), f"{NO_CLEAR_DIFFERENCE} from the default of 90"),
+        (0.91, (0.01, None, None), f"{NO_CLEAR_DIFFERENCE} from the default of 90"),
         (0.9, (0.0, 0.0, 0.0), "the same as by default"),
     ],
 )

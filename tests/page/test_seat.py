@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from analysis.answers.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from environment.errors import BadInput
 from game.core import Game
 from game.records import VERSION
@@ -77,9 +78,9 @@ def test_equal_probabilities_are_shown_as_equal() -> None:
     [
         (-0.05, 0.01, 400, "Fewer last than with “Decline”: -5.0 ±2.0 points."),
         (0.005, 0.001, 4000, "is only +0.5 percentage points."),
-        (0.03, 0.01, 100, "no clear difference"),  # three runs
-        (0.0, 0.0, 8, "no clear difference"),
-        (0.0, 0.0, 400, "are level"),
+        (0.03, 0.01, 100, NO_CLEAR_DIFFERENCE),  # three runs
+        (0.0, 0.0, 8, NO_CLEAR_DIFFERENCE),
+        (0.0, 0.0, 400, LEVEL),
     ],
 )
 def test_an_option_is_compared_by_the_shared_rule(value: float, error: float, runs: int, words: str) -> None:

@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 import pytest
 
+from analysis.answers.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from analysis.documents.briefing import measurements, shipped
 from analysis.documents.briefing.annexes import annex_studies, annex_table
 from analysis.documents.briefing.answers import WORDS, Briefing
@@ -300,7 +301,7 @@ SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
             SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, 0.1)}},
             "war",
             "change",
-            "one-year survival shows no clear difference",
+            f"one-year survival shows {NO_CLEAR_DIFFERENCE}",
         ),
         ({}, "breach", "facts", "A day of shelling or worse counts as a breach; harassing fire alone"),
         (
@@ -416,7 +417,7 @@ def test_changes_without_an_interval_give_their_estimates_and_say_so():
     [
         ((0.009, 0.002, 0.016), "changes by only +0.9 percentage points [0.2, 1.6]."),
         ((-0.009, -0.016, -0.002), "changes by only -0.9 percentage points [-1.6, -0.2]."),
-        ((0.005, 0.002, 0.008), "stays level to within one percentage point."),  # two of 400 runs
+        ((0.005, 0.002, 0.008), f"stays {LEVEL}."),  # two of 400 runs
     ],
 )
 def test_survival_neither_rises_nor_falls_by_less_than_a_point(change, words):
@@ -519,7 +520,7 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash():
             (-0.01, -0.02, -0.005),
             "is 1.00 percentage points [0.50, 2.00], in the case “without tier 2”",
         ),
-        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "survival shows no clear difference"),
+        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), f"survival shows {NO_CLEAR_DIFFERENCE}"),
         ((-0.1, -0.2, 0.1), NO_INTERVAL, "no change has a clear effect on one-year survival"),
     ],
 )

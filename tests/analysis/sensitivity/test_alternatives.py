@@ -9,6 +9,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.effects.panel import Panel
 from analysis.effects.robustness import (
     NOTHING,
@@ -99,7 +100,7 @@ def test_the_sentences_name_the_assumptions_under_which_a_finding_fails(table):
     better, idle = describe_findings(compare_alternatives(table, "violence"))
     assert "stands under 0 of 2 other assumptions" in better and "reversed under other (-0.20)" in better
     assert "inconclusive under doubtful" in better
-    assert "with no clear difference" in idle and "; a clear one under other (+0.10)" in idle
+    assert NO_CLEAR_DIFFERENCE in idle and "; a clear one under other (+0.10)" in idle
 
 
 def test_a_stored_table_without_intervals_says_that_the_runs_are_too_few(table, tmp_path):

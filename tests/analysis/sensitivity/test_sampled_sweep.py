@@ -15,6 +15,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.sensitivity.conclusion import Concluded, _regions, write_sampled_outputs
 from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import clustered_fall, spread
@@ -117,7 +118,7 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
         assert {*SampledResults(tmp_path / "m", concluded).sensitivity["at"]} == {""}
     for change, words in (
         ({}, "depends most on reliability"),
-        ({"rank_high": 2}, "depends on reliability, with no clear difference"),
+        ({"rank_high": 2}, f"depends on reliability, with {NO_CLEAR_DIFFERENCE}"),
         ({"strength_low": 0}, "too few to show"),
         ({"rows": 3}, "too few to show"),
         ({"rank": None}, "does not vary"),
