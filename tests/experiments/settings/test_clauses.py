@@ -46,7 +46,13 @@ def check_sweep(key, framework="plan"):
 
 
 @pytest.mark.parametrize(
-    "key", ["framework.tier_2.decision", "framework.tier_1.opens_hours", "framework.binds", "schedule.later.reliability"]
+    "key",
+    [
+        "framework.tier_2.decision",
+        "framework.tier_1.opens_hours",
+        "framework.binds",
+        "schedule.later.reliability",
+    ],
 )
 def test_a_setting_that_depends_on_others_can_be_swept(key):
     check_sweep(key)
@@ -87,7 +93,10 @@ def test_only_the_clauses_that_must_move_follow(given, followed):
 
 
 def test_a_quorum_applies_only_where_a_tier_decides_by_quorum():
-    study = Study(parameters={"framework.tier_2.decision": ["each", "quorum"]}, settings={"framework.tier_2.quorum": 0.7})
+    study = Study(
+        parameters={"framework.tier_2.decision": ["each", "quorum"]},
+        settings={"framework.tier_2.quorum": 0.7},
+    )
     each, by_quorum = (scenario.framework.tier_2 for scenario in design_of(study).scenarios)
     assert each.quorum is None and by_quorum.quorum.value == 0.7
     assert len(study_notes(study)) == 1 and as_simulated(study).settings == study.settings
@@ -135,7 +144,9 @@ def test_a_factor_that_is_called_unused_changes_no_run(key, values, settings):
 
 
 def test_a_factor_that_is_partly_overridden_is_used():
-    assert not unused_factors(Study(parameters={"reliability": [0.1, 0.9]}, settings={"reliability.usa": 0.5}))
+    assert not unused_factors(
+        Study(parameters={"reliability": [0.1, 0.9]}, settings={"reliability.usa": 0.5})
+    )
 
 
 def test_an_overridden_setting_is_not_listed_as_assumed():
