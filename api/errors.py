@@ -50,18 +50,14 @@ def _unknown_keyword(
     is_unknown = fault.allowed.startswith(UNKNOWN_KEY) or fault.field.startswith("settings.")
     if not (is_unknown and named and name in keywords) or name in named:
         return None
-    from environment.parameters import COMBINED
     from experiments.settings.keys import schema
-    from experiments.settings.plain_names import UNDERLYING
-    from experiments.settings.table import key_of
+    from experiments.settings.table import SETS, setting
 
-    keys = [*COMBINED, *UNDERLYING, *schema()]
+    keys = [*SETS, *schema()]
     is_table = isinstance(keywords[name], Mapping) and any(key.startswith(f"{name}.") for key in keys)
-    if is_table or key_of(name) in keys:
+    if is_table or setting(name):
         return None
-    close = difflib.get_close_matches(
-        name, [*named, *COMBINED, *UNDERLYING, "incentive"], n=1, cutoff=LEAST_SIMILARITY
-    )
+    close = difflib.get_close_matches(name, [*named, *SETS, "incentive"], n=1, cutoff=LEAST_SIMILARITY)
     close += [key for key in named if key.startswith(name) or name.startswith(key)]
     close += [key for key in keys if key.replace(".", "_") == name or key.endswith(f".{name}")]
     title = function.__qualname__.removesuffix(".__init__")

@@ -32,13 +32,14 @@ from analysis.estimation.estimates import FEW, Estimate, Floats, Paired
 from analysis.estimation.estimates import NOTHING as NONE
 from analysis.estimation.quantities import YEAR
 from environment.errors import BadInput, nearest
-from environment.parameters import COMBINED, schema
+from environment.parameters import schema
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.settings.combining import refuse_two_names
-from experiments.settings.plain_names import CALIBRATED, UNDERLYING, stored_settings
+from experiments.settings.plain_names import CALIBRATED, stored_settings
 from experiments.settings.scenario import Scenario, resolve
+from experiments.settings.table import SETS
 from experiments.settings.violators import LOSS
 from experiments.uncertainty.parameter_sets import calibrated_digest, over_sets
 
@@ -177,7 +178,7 @@ class Sign:
     def unknown(self) -> list[str]:
         """Return the keys of the prediction's settings that this model version does not have."""
         keys = (key for _, side in (self.before, self.after) for key in side)
-        known = (*schema(), *COMBINED, *UNDERLYING)
+        known = (*schema(), *SETS)
         return [key for key in keys if not key.startswith("framework.") and key not in known]
 
     def violators(self) -> tuple[str, ...]:

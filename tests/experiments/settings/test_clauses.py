@@ -21,7 +21,7 @@ def values_of(row):
     if row.choices or row.kind is str:
         return [*row.choices]
     leaf = frameworks.schema().get(row.key.removeprefix("framework."))
-    least, most, _ = row.bounds or (0, 1, True)
+    least, most, _ = row.bounds or (row.spec.min, row.spec.max, True)
     return [row.kind(least + 0.01 if leaf and leaf.above else least), row.kind(most)]
 
 
