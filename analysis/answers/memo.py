@@ -237,7 +237,12 @@ def _least_height(axes: Axes, labels: Sequence[str]) -> float:
     on_points = [text.get_text() for text in axes.texts if getattr(text, "xycoords", "") == "data"]
     tallest = max((text.count("\n") + 1 for text in on_points), default=0)
     spacing = 0.13 * (tallest + 1) if on_points else 0.19
-    return height_for(labels, spacing) + heading_height(lines - 1)
+    panels = {
+        panel.get_position().y0: len(panel.get_yticks()) for panel in axes.child_axes
+    }  # one for each row
+    return (
+        height_for(labels, spacing) + heading_height(lines - 1) + sum(0.5 + 0.2 * n for n in panels.values())
+    )
 
 
 def _typeset(text: str) -> str:

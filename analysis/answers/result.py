@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
 from analysis.answers.answer import RESIZABLE, USUAL_LIMITS, Answer, title_of
+from environment.errors import CeasefireError
 from environment.plain_values import plain
 
 if TYPE_CHECKING:
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     from analysis.answers.call import RecordedCall
     from analysis.answers.reproduction import Reproduction
     from analysis.estimation.estimates import Estimate
+    from analysis.formats.tables import Table
 
 
 class EstimateRow(NamedTuple):
@@ -153,6 +155,48 @@ class Result(ABC):
         from analysis.answers.memo import write_memo
 
         return write_memo(path, self._memo_answer(), self.plot, self._reproduction(), self.limits)
+
+    def to_latex(self) -> str:
+        r"""Return the table of the answer for a LaTeX document that loads the package ``booktabs``.
+
+        Returns
+        -------
+        str
+            A ``tabular`` for your own float. For a comparison, a what-if or a sweep it has a row for every design point
+            and a labelled column for each factor.
+
+        Examples
+        --------
+        >>> import ceasefire
+        >>> print(ceasefire.compare(runs=8, days=30, workers=1).to_latex().splitlines()[0])
+        \begin{tabular}{lr}
+        """
+        return self.paper_table().narrow_tabular()
+
+    def to_markdown(self) -> str:
+        """Return the table of `to_latex` as Markdown.
+
+        Returns
+        -------
+        str
+            A pipe table, as Quarto, Pandoc and GitHub read it.
+
+        Examples
+        --------
+        >>> import ceasefire
+        >>> len(ceasefire.compare(runs=8, days=30, workers=1).to_markdown().splitlines())
+        5
+        """
+        return self.paper_table().markdown()
+
+    def paper_table(self) -> Table:
+        """Return the table that `to_latex` and `to_markdown` render."""
+        from analysis.formats.tables import text_table
+
+        answer = self._memo_answer()
+        if not answer.rows:
+            raise CeasefireError(f"this result has no table. {answer.paragraph}")
+        return text_table(answer.heads, "lr"[: len(answer.heads)], answer.rows)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the answer and its estimates as plain values for JSON.

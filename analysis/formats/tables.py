@@ -44,7 +44,7 @@ SPECIAL = {
 """Replacements for characters that pdfLaTeX reads as commands, prints as something else, or does not know."""
 MARKS = re.compile(r"""[\\`*_{}\[\]<>#|~^$@&'"]|(?<=-)-|(?<=\.)\.""")
 """Matches the characters that Markdown or Pandoc would interpret as markup."""
-HEAD_WIDTH = 18  # characters
+HEAD_WIDTH, NARROWEST, WIDEST_LABEL = 18, 14, 24  # characters
 
 type Columns = Mapping[str, Callable[[Row], str]]
 """Maps each column heading to a function that formats the column's cell from a row."""
@@ -151,6 +151,19 @@ class Table:
         text: str = frame.style.hide(axis="index").to_latex(hrules=True, column_format=columns, **layout)
         return text
 
+    def narrow_tabular(self) -> str:
+        """Return a ``tabular`` for a journal's column, in which headings and long labels take several lines."""
+        columns = []
+        for side, head, *cells in zip(self.align, self.heads, *self.body, strict=True):
+            longest = max(map(len, cells), default=0)
+            width = max(NARROWEST, longest if side == "r" else min(longest, WIDEST_LABEL))
+            columns.append(
+                [_stacked(head, width, side, "b"), *(_stacked(x, width, side, "t") for x in cells)]
+            )
+        top, *rows = (" & ".join(row) + r" \\" for row in zip(*columns, strict=True))
+        begin = rf"\begin{{tabular}}{{{self.align}}}"
+        return "\n".join([begin, r"\toprule", top, r"\midrule", *rows, r"\bottomrule", r"\end{tabular}", ""])
+
     def markdown(self) -> str:
         """Return the table as Markdown for Quarto or Pandoc, without its caption."""
         return markdown_table(self.heads, self.body, self.align)
@@ -201,8 +214,19 @@ def latex_text(text: object) -> str:
     """Escape a table cell for LaTeX, and turn hyphens before numbers into minus signs."""
     escaped = re.sub(r"(?<![\w.-])-(?=\d)", r"\\ensuremath{-}", escape_latex(str(text)))
     return (
-        "{}" + escaped if escaped.startswith("[") else escaped
-    )  # a row that begins with [ is an option of \\
+        "{}" + escaped if escaped.startswith(("[", "*")) else escaped
+    )  # a row that begins with [ or * is an option of \\
+
+
+def _stacked(text: str, width: int, side: str, anchor: str) -> str:
+    """Return a LaTeX cell that is wrapped at `width` characters, and aligned at its top ("t") or bottom ("b")."""
+    lines = [
+        latex_text(x) for part in text.split("\n") for x in textwrap.wrap(part, width, break_long_words=False)
+    ]
+    content = r"\\ ".join(lines)
+    return (
+        rf"\begin{{tabular}}[{anchor}]{{@{{}}{side}@{{}}}}{content}\end{{tabular}}" if lines[1:] else content
+    )
 
 
 def stacked_key(key: str) -> str:

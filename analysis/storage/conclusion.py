@@ -20,7 +20,7 @@ from analysis.formats.point_columns import with_cells
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
 from analysis.storage.likely import gains_json
-from analysis.storage.results_folder import open_unchecked
+from analysis.storage.results_folder import LESSER_COLUMNS, open_unchecked
 from analysis.storage.stored_tables import refuse_all_failed, store_table
 from experiments.storage.folder import store_file, store_files
 from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
@@ -66,8 +66,7 @@ class Draft:
         """The contents of the figures and their data files, by path in the results folder."""
         if not self._figures:
             return {}
-        from analysis.figures.estimates import draw_estimates  # Matplotlib loads after the answer is printed
-        from analysis.figures.maps import draw_study_maps
+        from analysis.figures.maps import draw_study_maps  # Matplotlib loads after the answer is printed
         from analysis.figures.sweep import draw_study
 
         results, study = self.results, self.results.study
@@ -81,7 +80,7 @@ class Draft:
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {study.seed}."
         ) + "".join(f" {caveat}" for caveat in study.caveats())
         caption = f"{about} Outcome: {study.outcomes[0]}; effect = 1 - framework / monitoring only. {basis}"
-        figures = draw_estimates(results.wording) if results.table.points else {}
+        figures = results.main_figure() if results.table.points else {}
         figures |= draw_study(results, caption, drawn) | draw_study_maps(results, f"{about} {basis}", drawn)
         if ranking := main_ranking(results.wording):
             figures |= ranking.figure_files()
@@ -121,7 +120,9 @@ def write_outputs(
         whole.table = early.results.table
     own = draft.results
     if own.without_partners is not None:
-        store_file(folder, UKRAINE_ACTS_RUNS, as_parquet(own.without_partners))
+        unlisted = [name for name in LESSER_COLUMNS if name not in study.outcomes]  # they are in baselines/
+        alone = own.without_partners.drop(columns=unlisted, errors="ignore")
+        store_file(folder, UKRAINE_ACTS_RUNS, as_parquet(alone))
     if own.basis == CALIBRATED and own.gains:
         store_file(folder, LIKELY, gains_json(own.gains))
     if len(ranges := ranges_table(own.wording)):

@@ -193,6 +193,9 @@ def ukraine_alone_frame(
     return done.drop(columns=[*unused], errors="ignore").assign(**labels).reset_index(drop=True)
 
 
+LESSER_COLUMNS = tuple(name for name in columns_needed(["lesser"]) if name not in HEADLINE_COLUMNS)
+
+
 def run_columns(study: Study, *more: str) -> tuple[str, ...]:
     """Return the columns that a study's printed tables need, followed by `more`.
 
@@ -211,6 +214,7 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
         "violence",
         *study.varied(),
         *study.outcomes,
+        *LESSER_COLUMNS,
         *more,
     )
     return tuple(dict.fromkeys(needed))

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from functools import cached_property
 from typing import Any, NamedTuple, Self
 
@@ -15,7 +16,6 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.cross_table import CrossTable
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow
 from analysis.answers.study_answer import StudyAnswer
@@ -95,6 +95,7 @@ class CommittedTable(EstimateTable):
         source: EstimateTable | None = None,
     ) -> None:
         self.parameters, self.basis, self.points = study.varied(), CALIBRATED, points
+        self.own_outcomes = ()
         self.known, self._source, self._study = known, source, study.name
 
     def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
@@ -203,9 +204,8 @@ class CommittedStudy(Results):
 
     @cached_property
     def wording(self) -> StudyAnswer:
-        """The main table and its sentences, without main effects, which need the runs."""
-        wording = super().wording
-        return StudyAnswer(self.study, self.table) if isinstance(wording, CrossTable) else wording
+        """The main table and its sentences, without the violations, which are not committed for every baseline."""
+        return replace(super().wording, shows_violations=False)
 
     def answer(self) -> Answer:
         """Return the sentences and the table, without the further differences that no document reads."""
@@ -240,8 +240,8 @@ class CommittedStudy(Results):
         """Yield the rows of `tidy`. The default is those of the printed table, since others may not be committed."""
         return super().selected(*(quantities or MAIN))
 
-    def _reproduction(self, change: Mapping[str, Any] | None = None) -> Reproduction:
-        return Reproduction.of_study(self.study, Reproduction.of_new_runs().provenance, change)
+    def _reproduction(self) -> Reproduction:
+        return Reproduction.of_study(self.study, Reproduction.of_new_runs().provenance)
 
     def _committed_tables(self) -> list[tuple[str, CommittedTable]]:
         return [(name, table) for name, table in self.tables.items() if isinstance(table, CommittedTable)]

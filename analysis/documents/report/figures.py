@@ -12,7 +12,7 @@ from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
 from analysis.effects.spread import notable_runs
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
-from analysis.figures.estimates import NAME, draw_estimates
+from analysis.figures.estimates import NAME
 from analysis.figures.maps import draw_study_maps
 from analysis.figures.spread import draw_spread
 from analysis.figures.survival import draw_incidence
@@ -50,7 +50,7 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
     """Yield the main figure of the sweep, which plots the main table, and that of the user's ranges."""
     if data.has_estimates:
         wording = data.results.wording
-        yield Drawing(NAME, data.caption(interval=f"{wording.interval_name}s"), draw_estimates(wording))
+        yield Drawing(NAME, data.caption(interval=f"{wording.interval_name}s"), data.results.main_figure())
         if ranking := main_ranking(wording):
             yield Drawing("ranges", " ".join(ranking.sentences()), ranking.figure_files())
 

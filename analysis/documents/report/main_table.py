@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.cross_table import CrossTable
 from analysis.answers.phrases import capital
 from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.sweep_answer import SweepAnswer
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
@@ -32,8 +32,8 @@ def main_tables(data: ReportContext) -> list[Table]:
     """Return the table of `Results.answer` in a list, which is empty for talks and for sampled studies."""
     if not data.has_estimates:
         return []
-    wording, answer = data.results.wording, data.results.answer()
-    if isinstance(wording, CrossTable):  # a report has room for a row per design point, with every quantity
+    wording, answer = data.results.wording, data.results.usual_answer()
+    if isinstance(wording, SweepAnswer) and wording.is_crossed:  # a report has room for every quantity
         answer = StudyAnswer.answer(wording)
     rows, records, numbers = [], [], []
     for line, (label, *texts) in zip(wording.lines, answer.rows, strict=True):

@@ -23,7 +23,7 @@ SCOPE = (
 
 def change_table(data: ReportContext, changed: ChangeResults) -> Table:
     """Return the printed table of a what-if, with a name for each number behind it."""
-    answer, wording = changed.answer(), changed.results.wording
+    answer, wording = changed.usual_answer(), changed.results.wording
     numbers: list[NamedEstimate] = []
     frame = changed.tidy(*MAIN)
     selected = [*changed.selected(*MAIN)]

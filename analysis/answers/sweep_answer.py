@@ -1,0 +1,59 @@
+"""The usual answer of a sweep, which is the general answer about survival."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import cached_property
+
+from analysis.answers.answer import Answer
+from analysis.answers.layouts import study_layout
+from analysis.answers.phrases import capital
+from analysis.answers.quantity_results import Experiment, QuantityResults
+from analysis.answers.study_answer import StudyAnswer
+from analysis.estimation.estimate_table import MONITORING_ONLY
+
+
+def study_experiment(wording: StudyAnswer) -> Experiment:
+    """Return a study with its layout, its settings and the notes on them."""
+    notes = [wording.assumption_note(), *wording.limit_notes]
+    return Experiment(wording, study_layout(wording), wording.settings, notes)
+
+
+class SweepAnswer(StudyAnswer):
+    """The answer of a study that varies settings. A single factor leaves room to describe one point in full."""
+
+    @cached_property
+    def general(self) -> QuantityResults:
+        """The answer about survival."""
+        return QuantityResults(study_experiment(self), "survival")
+
+    @property
+    def is_crossed(self) -> bool:
+        """Whether the study has several factors."""
+        return len(self.general.factorial.layout.factors) > 1
+
+    def answer(self) -> Answer:
+        """Return the general answer or, for a single factor, its finding with the table of a comparison."""
+        if self.is_crossed:
+            return replace(self.general.answer(), question=self.question, sentences=self.sentences())
+        answer = super().answer()
+        return replace(answer, notes=[note for note in answer.notes if note not in answer.sentences])
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the main figure."""
+        return self.general.finding()
+
+    def sentences(self) -> list[str]:
+        """Return the effect of each factor or, for a single one, also the partners' contribution at one point."""
+        factorial, point = self.general.factorial, self.named
+        if self.is_crossed or not factorial.effects:
+            return self.general.sentences()
+        level = f"{self._share(point)} of cease-fires last {self.period}"
+        gain = self._gain(
+            point, f"{self.at(point)}, {level}{self._baselines(point, (MONITORING_ONLY,))}, and "
+        )
+        [effect], risk = factorial.effects, self._risk(point)
+        has_trend = self.axis and effect.change.is_substantial and effect.turn is None
+        if not has_trend and (war := self.cases.war_clause()):
+            risk = f"among the cases that are tied for the highest survival, {war}."
+        return [f"{self.opening}, {self.finding()}.", *map(capital, filter(None, [gain, risk]))]

@@ -1,0 +1,26 @@
+"""Say which quantity a study is about."""
+
+from __future__ import annotations
+
+from analysis.estimation.quantities import VIOLENCE
+from analysis.estimation.vocabulary import quantity_of_column, vocabulary
+from experiments.designs.study import Study
+
+
+def chosen_quantity(study: Study) -> str:
+    """Return a study's ``quantity``, or else that of its only outcome; empty if it gets the usual answer."""
+    return study.quantity or _only_outcome(study)
+
+
+def undeclared_outcomes(study: Study) -> list[str]:
+    """Return a study's only outcome in a list if no quantity measures it, so that it is a mean per run."""
+    name = _only_outcome(study)
+    return [name] if name and name not in vocabulary() else []
+
+
+def _only_outcome(study: Study) -> str:
+    outcome, *others = study.outcomes
+    if others or outcome == VIOLENCE or study.target or study.figure.ranking:
+        return ""
+    quantity = quantity_of_column(outcome)
+    return quantity.name if quantity else outcome
