@@ -14,6 +14,7 @@ RETURNED = {
     "Comparison": "analysis.evidence.comparison",
     "Negotiation": "analysis.talks.results",
     "OutlookResults": "analysis.answers.outlook_results",
+    "QuantityResults": "analysis.answers.quantity_results",
     "RangeResults": "analysis.answers.range_results",
     "PatternValidation": "analysis.evidence.pattern_result",
     "SampledResults": "analysis.sensitivity.sampled_results",

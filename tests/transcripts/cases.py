@@ -40,6 +40,7 @@ from tests.support.invented_results import (
     simulated,
     with_target,
 )
+from tests.support.toy_designs import toy_results
 from tests.transcripts.recording import Entries
 
 QUIET = {"workers": 1, "progress": False}
@@ -96,6 +97,21 @@ def sweeps() -> Entries:
     yield "A design point in a sentence", grid.wording.at(1)
     three = {"reliability": [0.1, 0.9], "arrival_hours": [12, 72], "bad_faith": [0, 0.6]}
     yield "Three factors", simulated(parameters=three)
+
+
+def quantities() -> Entries:
+    def peaked(values: dict[str, Any]) -> float:
+        return {0.1: 20, 0.5: 30, 0.9: 16}[values["reliability"]] * (1 + values.get("bad_faith", 0))
+
+    one = {"reliability": [0.1, 0.5, 0.9]}
+    yield "A peak between the ends", toy_results({"parameters": one}, peaked).about("outages")
+    two = toy_results({"parameters": one | {"bad_faith": [0, 0.8]}}, peaked, seed=1)
+    yield "An interaction that is merely proportional", two.about("incursions")
+    yield "The difference that the partners make", two.about("incursions", "Ukraine alone").answer()
+    yield "The forms for a paper", [two.about("cost").caption(paired=True), two.about("cost").to_markdown()]
+    unused = toy_results({"parameters": {"state.USA.withdrawal_day": [500, 600]}}, lambda _: 20, noise=0)
+    yield "An unused factor is no finding", unused.about("cost")
+    yield "No factor", toy_results({"frameworks": ["plan"]}, lambda _: 12).about("violations").answer()
 
 
 def what_ifs() -> Entries:
@@ -298,6 +314,7 @@ TRANSCRIPTS = {
     for entries in (
         comparisons,
         sweeps,
+        quantities,
         what_ifs,
         settings,
         rankings,

@@ -29,7 +29,6 @@ def test_main_effects_have_the_true_size_and_the_paired_error(baseline):
     assert effects["mc_error"].tolist() == pytest.approx([error] * 2, rel=0.06)
     margins = (effects["high"] - effects["low"]) / 2 / effects["mc_error"]
     assert margins.tolist() == pytest.approx([stats.norm.isf(0.025 / 2)] * 2, rel=0.01)
-    assert about.factorial.interaction is None
 
 
 @pytest.mark.slow
