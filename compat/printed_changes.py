@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from analysis.answers.changes import CANDIDATES
+from analysis.answers.setting_words import setting_label
 from analysis.documents.printed_sweep import wrapped
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.estimation.quantities import HOLDS
@@ -93,8 +93,7 @@ def _condition(settings: Mapping[str, Any], before: Scenario) -> str:
             was = "what the evidence leaves open"
         elif key == "violator":
             was = describe_violator(before.values)
-        meaning = f" ({schema()[key].meaning.partition(';')[0].partition(':')[0]})" if key in schema() else ""
-        said.append(f"{key}{meaning} is {cell(value)} instead of {was}")
+        said.append(f"{key} ({setting_label(key)}) is {cell(value)} instead of {was}")
     return " and ".join(said)
 
 
@@ -140,7 +139,7 @@ def assumption_lines(summary: Summary, changes: Sequence[Change]) -> list[str]:
         found = [(change.settings[key], change.moves(summary).interval) for change in own]
         found.sort(key=lambda each: each[1].value)
         cells = [f"{cell(end)}: {signed(HOLDS, each.value, each.low, each.high)}" for end, each in found]
-        body.append([f"{CANDIDATES[key][0]}\n({key})", *cells])
+        body.append([f"{setting_label(key)}\n({key})", *cells])
     what, answer = f"what partners add {ANYWAY}", summary.numbers[summary.named][ADDED].value
     if summary.is_pair:
         first, second = summary.points
@@ -149,7 +148,7 @@ def assumption_lines(summary: Summary, changes: Sequence[Change]) -> list[str]:
     (key, end), most = next(iter(changes[0].settings.items())), changes[0].moves(summary).interval
     lines = [
         f"In the model, {what} is {round(100 * answer)}{summary.of(summary.named)}, as a best guess.",
-        f"{capital(CANDIDATES[key][0])} moves it most: "
+        f"{capital(setting_label(key))} moves it most: "
         f"at {cell(end)}, by {signed(HOLDS, most.value, most.low, most.high)}.",
         "",
         *text_table(["assumption", "change at one value", "at the other"], "l", body)

@@ -47,7 +47,8 @@ KEY_DESCRIPTIONS = {
     "deployment.half_life_days": "time in which half of the partners' remaining forces deploy; 0: all are in place",
     "deployment.on_line": "whether the partners' forces are stationed on the contact line rather than behind it",
     "ukraine.action": "whether Ukraine takes local action after any breach, or only if hostilities continue",
-    "us.participates": "whether the United States backs responses with intelligence and logistics",
+    "us.participates": "whether the United States backs responses with intelligence and logistics; if not, "
+    "it also responds and leads as if disengaged, unless its stance is committed",
 }
 """Descriptions of the keys of a framework's general clauses."""
 TIER_DESCRIPTIONS = {

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from analysis.answers.labels import framework_title
+from analysis.answers.setting_words import setting_label, value_words
 from environment import frameworks, tables
 from environment.framework_text import describe_key
 from environment.parameters import COMBINED, VIOLATORS, Spec, devices_last, schema
@@ -38,7 +39,7 @@ MAIN = (
 
 
 def settings() -> dict[str, Any]:
-    """Return every parameter's description, range and source, and the titles of built-in frameworks and scenarios."""
+    """Return every setting's label, range and source, and the titles of built-in frameworks and scenarios."""
     known = schema()
     combined = {
         "violator": Spec(
@@ -71,6 +72,8 @@ def settings() -> dict[str, Any]:
 def _described(spec: Spec) -> dict[str, Any]:
     return {
         "key": spec.key,
+        "label": setting_label(spec.key),
+        "choice_labels": {choice: value_words(spec.key, choice) for choice in spec.choices},
         "value": spec.value,
         "unit": spec.unit,
         "meaning": spec.meaning,
@@ -107,4 +110,7 @@ def _optional_settings() -> Iterator[dict[str, Any]]:
         ):  # lists and states need the framework editor
             continue
         spec = Spec(f"framework.{key}", leaf.kind(), leaf.unit, "assumed", "the framework", describe_key(key))
-        yield _described(replace(spec, min=leaf.low, max=leaf.high)) | {"value": None, "choices": choices}
+        yield _described(replace(spec, min=leaf.low, max=leaf.high, choices=leaf.choices)) | {
+            "value": None,
+            "choices": choices,
+        }

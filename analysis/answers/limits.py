@@ -10,6 +10,12 @@ MONITORING_LIMIT = (
     "The model cannot rank monitoring arrangements: "
     "under its assumed rules, better monitoring can lower survival."
 )
+WAR_RESPONSE_LIMIT = (
+    "With response.to_war=0, no response to a renewed war is simulated, but Russia still expects one, as to an "
+    "ordinary major attack. This can raise survival. For partners who stay out of an open war, raise response.open_war."
+)
+LIMITS = {MONITORING: MONITORING_LIMIT, ("response.to_war",): WAR_RESPONSE_LIMIT}
+"""The notes, by the key prefixes of the settings that need them."""
 SURVIVED_ATTACK = (
     "An attack can improve the odds because it is assumed to wear down Russia's army, and because a Russia that "
     "attacks more renounces less in the calibrated parameter sets. This is no evidence about real attacks."
@@ -17,6 +23,6 @@ SURVIVED_ATTACK = (
 
 
 def monitoring_notes(keys: Iterable[str]) -> list[str]:
-    """Return the note on monitoring in a list, which is empty if none of these settings concerns monitoring."""
-    concerned = any(key.removeprefix("framework.").startswith(MONITORING) for key in keys)
-    return [MONITORING_LIMIT] if concerned else []
+    """Return the notes on those of some settings whose results are easily misread."""
+    names = [key.removeprefix("framework.") for key in keys]
+    return [note for prefixes, note in LIMITS.items() if any(name.startswith(prefixes) for name in names)]

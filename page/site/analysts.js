@@ -56,7 +56,7 @@ export function analysts({ watch, ask, place }) {
   const caveats = (...choices) => [...new Set(choices.flatMap(({ framework, text }) => (text ? [] : known.caveats[framework])))]
     .map((textContent) => make("p", { className: "caveat", textContent }));
   function settings() {
-    const [box, fields] = search(known, "Search settings", (spec) => field(known, spec, mine, { changed: commands }), (spec) => spec.main || spec.key in mine.settings);
+    const [box, fields] = search(known, "Search settings", (spec) => field(spec, mine, { changed: commands }), (spec) => spec.main || spec.key in mine.settings);
     fields.id = "fields";
     $("#form").replaceChildren(
       make("div", { className: "fields" }, ...frameworkFields(known, mine, settings), labelled("Seed", digitsField("seed", "1")), labelled("Replication", digitsField("replication", "0"))),

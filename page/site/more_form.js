@@ -6,10 +6,10 @@ import { field, frameworkFields, labelled, search, select, specs, title } from "
 
 const HORIZON = "scenario.days";
 const PLAIN = {
-  reliability: { name: "Reliability of the partners, in %", scale: 100, hint: "One value, or a range that you are 90% sure of, such as 20 to 70. The default is 41, so that range also raises the average." },
-  arrival_hours: { name: "Time to arrive, in hours", hint: "From a partner’s decision. One value, or a range such as 24 to 96." },
-  bad_faith: { name: "Chance of bad faith, in %", scale: 100, hint: "One value, or a range such as 10 to 40." },
-  [HORIZON]: { name: "Horizon, in years", scale: 1 / 365, ranges: false, hint: "How long a cease-fire must last, up to 10 years." },
+  reliability: { typedIn: "%", scale: 100, hint: "One value, or a range that you are 90% sure of, such as 20 to 70. The default is 41, so that range also raises the average." },
+  arrival_hours: { typedIn: "hours", hint: "From a partner’s decision. One value, or a range such as 24 to 96." },
+  bad_faith: { typedIn: "%", scale: 100, hint: "One value, or a range such as 10 to 40." },
+  [HORIZON]: { typedIn: "years", scale: 1 / 365, ranges: false, hint: "How long a cease-fire must last, up to 10 years." },
 };
 /** Each kind of target: its words, the name of its field, and its first value. */
 const GOALS = {
@@ -30,7 +30,7 @@ export function drawForm(known, own, target, changed) {
     drawForm(known, own, target, changed);
     (inputs()[focused] ?? $("#more-absent")).focus();
   }
-  const fieldOf = (spec, onchange = changed) => field(known, spec, own, { changed: onchange, ranges: true, ...PLAIN[spec.key] });
+  const fieldOf = (spec, onchange = changed) => field(spec, own, { changed: onchange, ranges: true, ...PLAIN[spec.key] });
   const isAbsence = (key) => /^state\.[A-Z]{3}\.takes_part$/.test(key) && own.settings[key] === 0;
   const remove = (key, words) => make("p", { className: "caveat" }, make("b", {}, `${words} `),
     link("Undo", () => { delete own.settings[key]; redraw(); }, { ariaLabel: `Undo: ${words}` }));
@@ -73,7 +73,7 @@ function targetFields(known, target, changed, redraw) {
     return input;
   }
   const numeric = specs(known).filter(({ key, choices, unit }) => !choices.length && unit !== "yes/no" && key !== HORIZON);
-  const settings = numeric.map((spec) => [spec.key, PLAIN[spec.key]?.name ?? title(known, spec)]);
+  const settings = numeric.map((spec) => [spec.key, title(spec, PLAIN[spec.key]?.typedIn)]);
   const goals = Object.entries(GOALS).map(([key, [words]]) => [key, words]);
   const level = goal === "matches" ? select(Object.entries(known.frameworks), target.matches, (name) => { target.matches = name; changed(); })
     : numberField(goal, { min: 0.0001, max: 0.999, scale: 100 }, { required: true, inputMode: "decimal" });

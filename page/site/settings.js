@@ -21,32 +21,26 @@ export function checkFields(form) {
   if (invalid) throw new Error(`Correct the field “${$("b", invalid.parentElement).textContent}”. ${invalid.validationMessage}`);
 }
 
-/** Return a setting's description, after the party or topic that it belongs to. */
-export function title(known, { key, meaning }) {
-  const parts = key.replaceAll("_", " ").split(".");
-  const state = known.states[parts.at(-2)];
-  const topics = { us: "United States", violator: "Incentive", ladder: parts[1], measures: parts[1], state, schedule: state && `Schedule, ${state}` };
-  const topic = topics[parts[0]] ?? parts[0];
-  return `${topic[0].toUpperCase()}${topic.slice(1)}: ${meaning.replace(", or FILE.py:CLASS", "")}`;
-}
+/** Return a setting's label, with the unit in which it is typed if that is given. */
+export const title = ({ label }, unit) => `${label[0].toUpperCase()}${label.slice(1)}${unit ? `, in ${unit}` : ""}`;
 
 /**
  * Return a field that edits one of `choice.settings` and then calls `changed`.
- * With `ranges` it accepts a range. `name`, `hint` and `scale` give it plain words and units.
+ * With `ranges` it accepts a range. `typedIn` and `scale` give it another unit, and `hint` replaces its description.
  */
-export function field(known, spec, choice, { changed, ranges = false, name = title(known, spec), hint, scale = 1 }) {
+export function field(spec, choice, { changed, ranges = false, typedIn, hint, scale = 1 }) {
   const { key, value, unit, range, choices, allowed, min, max, source } = spec;
   // If a field starts blank, then any value in it, even the default, replaces what the model would use.
   let blank = value === null || choice.scenario !== "baseline" ? "unchanged" : "";
   if (spec.calibrated && !choice.fixed_parameters) blank = "calibrated";
   const usual = blank ? null : value;
   const text = (setting) => (choices.length ? String(setting ?? "") : typedText(setting, scale));
-  const options = [...(blank ? [["", blank]] : []), ...choices.map((each) => [each, plainSetting([key, each])[1]])];
+  const options = [...(blank ? [["", blank]] : []), ...choices.map((each) => [each, spec.choice_labels[each] ?? (each ? "yes" : "no")])];
   const input = choices.length ? select(options) : make("input", { inputMode: ranges || (min ?? -1) < 0 ? "text" : "decimal", placeholder: blank });
   input.value = text(choice.settings[key] ?? usual);
   const [plainKey, plainValue] = plainSetting([key, value]);
-  const facts = [plainKey, unit, value !== null && `default ${plainValue}`, range && `evidence ${range.join(" to ")}`];
-  const item = labelled(name, input, hint ?? facts.filter(Boolean).join(" · "));
+  const facts = [plainKey, unit, value !== null && `default ${plainValue}`, range && `evidence ${range.join(" to ")}`, spec.meaning.replace(", or FILE.py:CLASS", "")];
+  const item = labelled(title(spec, typedIn), input, hint ?? facts.filter(Boolean).join(" · "));
   item.lastChild.title = `${source}. Allowed: ${allowed}`;
   const mark = () => item.classList.toggle("changed", key in choice.settings);
   input.onchange = () => {
@@ -71,7 +65,7 @@ export function search(known, label, fieldOf, isListed) {
   box.onkeydown = ({ key }) => key !== "Enter"; // Enter would submit the form
   box.oninput = () => {
     const words = box.value.toLowerCase().split(/[\s,]+/).filter(Boolean).map((word) => [word].concat(known.related[word] ?? []));
-    const matches = (spec) => words.every((terms) => terms.some((term) => `${spec.key} ${title(known, spec)}`.toLowerCase().includes(term)));
+    const matches = (spec) => words.every((terms) => terms.some((term) => `${spec.key} ${spec.label} ${spec.meaning}`.toLowerCase().includes(term)));
     const found = specs(known).filter(words.length ? matches : isListed);
     fields.replaceChildren(...found.slice(0, MOST_SHOWN).map(fieldOf));
     if (words.length && !found.length) fields.append("No setting matches this search.");

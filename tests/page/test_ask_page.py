@@ -48,7 +48,7 @@ def more(context, served):
     """The form under "More", with a horizon that keeps simulations short."""
     page = open_page(context.new_page(), f"{served.address}#ask")
     page.click("#open-more")
-    page.get_by_label("Horizon, in years").fill("0,04")
+    page.get_by_label("Simulated period, in years").fill("0,04")
     return page
 
 
@@ -117,10 +117,10 @@ def test_the_main_page_is_short_and_its_charts_say_what_they_lack(opened):
 
 def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     more.select_option("#more-absent", label="Germany")
-    more.get_by_label("Reliability of the partners, in").fill("70 to 20")
+    more.get_by_label("Partners' reliability, in").fill("70 to 20")
     more.click("#simulate")
     assert "smaller number first" in more.inner_text("#more-status")
-    more.get_by_label("Reliability of the partners, in").fill("20–70 %")
+    more.get_by_label("Partners' reliability, in").fill("20–70 %")
     more.check("[name=arrival_hours][value='36']")
     more.click("#simulate")
     more.wait_for_selector("#more-answer:has-text('Provisional. This rests on only 100 runs')")
@@ -150,7 +150,7 @@ def test_a_target_is_sent_in_the_librarys_units_and_can_be_stopped(more):
 def test_eight_questions_within_a_second_end_with_the_last_answer(more):
     responses = []
     more.on("response", lambda response: responses.append(response.status))
-    more.get_by_label("Time to arrive, in hours").focus()
+    more.get_by_label("mean arrival time, in hours").focus()
     more.evaluate("""async () => {
       const field = document.activeElement;
       for (let hours = 41; hours <= 48; hours++) {
@@ -166,8 +166,8 @@ def test_eight_questions_within_a_second_end_with_the_last_answer(more):
 
 def test_the_search_finds_settings_by_everyday_words(more):
     for word, found in {
-        "speed": "Time to arrive",
-        "pause": "Chance of bad faith",
+        "speed": "mean arrival time",
+        "pause": "signs in bad faith",
         "France": "state.FRA.strength",
         "withdraw": "withdrawal_day",
         "drone": "deep_strike",

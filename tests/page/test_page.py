@@ -383,7 +383,7 @@ def test_no_horizontal_overflow_and_no_axe_violations(
     check()
     visit(page, "ask").click("[data-q=kept]")
     page.click("#open-more")
-    page.get_by_label("Horizon, in years").fill("0.04")
+    page.get_by_label("Simulated period, in years").fill("0.04")
     page.click("#simulate")
     page.wait_for_selector("#more-answer img")
     page.check("[name=kind][value=target]")

@@ -1,12 +1,24 @@
-"""Settings are put into words from their descriptions."""
+"""Settings are put into words from their labels."""
 
 from __future__ import annotations
 
+import inspect
 import re
+import tomllib
+from collections import Counter
+from pathlib import Path
 
-from analysis.answers.setting_words import describe_settings, setting_name
+import pytest
+
+from analysis.answers.setting_words import describe_settings, usual_values, value_words
+from analysis.answers.without_effect import study_notes
 from environment import frameworks
+from environment.talks.parameters import schema as talks_schema
+from experiments.designs.study import load_study
 from experiments.settings.keys import schema
+from experiments.settings.labels import Label, label_of
+from experiments.settings.plain_names import plain_specs
+from experiments.settings.what_ifs import PATTERNS
 
 
 def test_no_settings_need_no_words():
@@ -19,10 +31,67 @@ def test_a_users_own_words_are_kept():
     assert factor in clause and value in clause
 
 
-def test_no_setting_is_described_by_its_key():
-    values = {key: spec.value for key, spec in schema().items()}
-    values |= {f"framework.{key}": (*leaf.choices, 1)[0] for key, leaf in frameworks.schema().items()}
-    for key, value in values.items():
-        words = describe_settings({key: value})
-        assert key not in words and not re.search(r"[{}=]", words), words
-        assert setting_name(key) != key.replace("_", " ").replace(".", " ")
+def test_changes_are_told_in_order_of_time():
+    settings = {"schedule.b.day": "100", "schedule.b.us.stance": "committed", "state.FRA.withdrawal_day": "50..70"}
+    settings |= {"schedule.a.reliability": 0.1, "schedule.a.day": 20, "reliability": 0.9}
+    assert re.findall(r"\d+%?", describe_settings(settings)) == ["90%", "10%", "20", "50", "70", "100"]
+
+
+@pytest.mark.parametrize(
+    ("key", "value", "words"),
+    [
+        ("arrival_hours", "1..1500", "between 1 and 1,500 hours"),
+        ("halting.by_russia", 0.04, "4% an hour"),
+        ("weight.us.effort", 0.00002, "0.00002 war-years"),
+        ("worth.seed", 20260203, "20,260,203"),
+        ("reliability.tier_2", -1.0, "left to the model"),
+        ("framework.deployment.on_line", "off", "no"),
+        ("framework.tier_2.lowest_level", "3", "a deep strike"),
+        ("table.term", "5|15", "a 5-year guarantee or a 15-year guarantee"),
+        ("rules.russia", "agents/mine.py:Sceptic", "Sceptic"),
+        ("year", 2027, "2027"),
+        ("option", "1..2", "1..2"),
+    ],
+)
+def test_values_are_shown_in_their_display_unit(key, value, words):
+    assert value_words(key, value) == words
+
+
+def example_values():
+    """Return the choices, or some values, of every setting. A what-if takes the longest name of a state."""
+    specs = {**schema(), **talks_schema(), **plain_specs()}
+    specs |= {key.replace("STATE", "GBR"): spec for key, spec in PATTERNS.items()}
+    values = {key: spec.choices or (spec.value, 0, 1) for key, spec in specs.items()}
+    return values | {f"framework.{key}": leaf.choices or (0, 1) for key, leaf in frameworks.schema().items()}
+
+
+def test_every_setting_has_a_short_label_of_its_own():
+    labels = {key: label_of(key) for key in example_values() if key != "truce.unmeant"}  # that is bad_faith
+    assert [key for key, label in labels.items() if not label.form or len(label.text) > 60] == []
+    assert [text for text, uses in Counter(each.text for each in labels.values()).items() if uses > 1] == []
+
+
+def test_every_entry_of_the_labels_belongs_to_a_setting():
+    wording = tomllib.loads(Path(inspect.getfile(Label)).with_suffix(".toml").read_text("utf-8"))
+    others = ("framework", "scenario", "model_version", "incentive", "reliability", "us.stance", "usa.nerve")
+    used = {label_of(key).form for key in (*example_values(), *others)}
+    assert {form for table in ("labels", "shown_as", "values", "clauses") for form in wording[table]} == used
+
+
+def test_each_value_has_its_own_clause_without_keys():
+    for key, values in example_values().items():
+        clauses = {describe_settings({key: value}) for value in values}
+        assert len(clauses) == len({*values}), key
+        assert not re.search(r"[{}=_]| is (yes|no)$", "\n".join(clauses), re.MULTILINE), key
+
+
+def test_only_abstract_values_are_compared_with_the_usual_ones():
+    keys = ["payoff.collapse", "payoff.peace_russia", "abrogation.war_value", "arrival_hours"]
+    assert usual_values(keys) == {keys[0]: "default: 20", keys[1]: "calibrated median: 42.3"}
+    assert usual_values(keys, fixed_parameters=True)[keys[1]] == "default: 42.3"
+
+
+def test_the_switch_for_renewed_war_points_to_the_setting_that_withholds_help():
+    study = load_study("reliability")
+    assert any("response.open_war" in note for note in study_notes(study, {"response.to_war": 0}))
+    assert not any("response.open_war" in note for note in study_notes(study))
