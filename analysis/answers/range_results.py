@@ -15,7 +15,7 @@ from analysis.answers.cases import Case, Cases, End
 from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, capital
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.setting_words import describe_setup, setting_name, value_words
+from analysis.answers.setting_words import describe_setup, setting_label, setting_name, value_words
 from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.tidy import MAIN, factors, selections
 from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
@@ -359,7 +359,7 @@ class RangeResults(Result):
 
     def label(self, effect: RangeEffect) -> str:
         """Return the setting of a range in words."""
-        return setting_name(effect.key).removeprefix("the ")
+        return setting_label(effect.key)
 
     def ends(self, effect: RangeEffect) -> list[str]:
         """Return both ends of a range with their unit."""

@@ -65,7 +65,7 @@ def draw_over_sample(
         )
         seen = "; ".join(
             estimated(row["effect"], row["low"], row["high"], 2)
-            + (f" at {at_words(row)}" if place_text(row) else "")
+            + (f" if {at_words(row)}" if place_text(row) else "")
             for row in table.to_dict("records")
         )
         for axes in figure.axes[:1]:
@@ -73,7 +73,7 @@ def draw_over_sample(
         rows = table.sort_values("effect", kind="stable").to_dict("records")
         title = f"The effect over all draws: {rows[-1]['effect']:.0%}"
         if len(rows) > 1:
-            title += f" at {at_words(rows[-1])}, {rows[0]['effect']:.0%} at {at_words(rows[0])}"
+            title += f" if {at_words(rows[-1])}, {rows[0]['effect']:.0%} if {at_words(rows[0])}"
         elif not np.isnan(rows[0]["band_low"]):
             title += f"; 95% of draws: {rows[0]['band_low']:.0%} to {min(1.0, rows[0]['band_high']):.0%}"
         return captioned(figure, "over-sample", title, f"Effect: {seen}.", note)

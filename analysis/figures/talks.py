@@ -142,7 +142,7 @@ def _ticks(axes: Axes, values: pd.DataFrame, x: Floats, numeric: bool) -> None:
 def _finding(table: pd.DataFrame) -> str:
     """Return a title with the largest and smallest share of guaranteed packages that both sides accept."""
     rows = table.sort_values("zone_with_response", kind="stable").to_dict("records")
-    shares = [f"{row['zone_with_response']:.0%} at {at_words(row)}" for row in (rows[-1], rows[0])]
+    shares = [f"{row['zone_with_response']:.0%} if {at_words(row)}" for row in (rows[-1], rows[0])]
     return f"Packages with a response that suit both sides: {', '.join(dict.fromkeys(shares))}"
 
 
@@ -158,7 +158,7 @@ def _talks_at(row: Mapping[Any, Any]) -> str:
         for name in ("accepts_ukraine_with_response", "accepts_russia_with_response", "agreed")
     )
     return (
-        f"At {at_words(row)} the share of packages with a response that is preferred to the war is {ukraine} for "
+        f"If {at_words(row)}, the share of packages with a response that is preferred to the war is {ukraine} for "
         f"Ukraine and {russia} for Russia, and the share of talks that agree is {agreed}."
     )
 

@@ -32,7 +32,11 @@ def test_a_users_own_words_are_kept():
 
 
 def test_changes_are_told_in_order_of_time():
-    settings = {"schedule.b.day": "100", "schedule.b.us.stance": "committed", "state.FRA.withdrawal_day": "50..70"}
+    settings = {
+        "schedule.b.day": "100",
+        "schedule.b.us.stance": "committed",
+        "state.FRA.withdrawal_day": "50..70",
+    }
     settings |= {"schedule.a.reliability": 0.1, "schedule.a.day": 20, "reliability": 0.9}
     assert re.findall(r"\d+%?", describe_settings(settings)) == ["90%", "10%", "20", "50", "70", "100"]
 

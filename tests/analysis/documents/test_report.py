@@ -345,9 +345,9 @@ def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder, numb
     assert [row.split("|")[1].strip() for row in rows] == [
         "monitoring only",
         "Ukraine alone",
-        "0",
-        "0.41",
-        "1",
+        "0%",
+        "41%",
+        "100%",
     ]
     acts, added = numbers["little.gain-holds_ukraine_acts.0"], numbers["little.gain-holds_added.1"]
     assert acts.value == numbers["little.holds.0"].value
@@ -627,7 +627,7 @@ def test_talks_are_compared_with_the_same_talks_without_a_guarantee(data):
     names = ("accepts_ukraine_with_response", "accepts_russia_with_response", "agreed")
     row = {f"{name}{end}": x for name in names for end, x in (("", 0.5), ("_low", 0.2), ("_high", 0.7))}
     output = talks_words(pd.DataFrame([row | {"parameter": "table.term", "value": "15|50"}]))
-    assert output.startswith("At table term 15|50 ") and output.count("0.50 [0.20, 0.70]") == 3
+    assert "a 15-year guarantee or a 50-year guarantee" in output and output.count("0.50 [0.20, 0.70]") == 3
 
 
 def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):

@@ -126,16 +126,19 @@ DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "hi
             {"kept": 0.33, "kept_low": 0.29, "kept_high": 0.4},
             "33 of 100 commitments [29, 40], at a reliability of 27%",
         ),
-        ({}, "Major attacks a year fall by half once reliability is at least 27% [21%, 36%]."),
+        ({}, "Major attacks a year fall by half once partners' reliability is at least 27% [21%, 36%]."),
         ({"parameter": "reliability.usa", "kept": 0.5}, "reliability of the United States is at least 27%"),
         ({"target": 0.3}, "fall by 30% once"),
         ({"high": math.inf}, "[21%, above 100%]"),
         ({"low": -math.inf}, "[below 10%, 36%]"),
         ({"status": NOWHERE}, "do not fall by half within the range tested"),
-        ({"status": EVERYWHERE}, "fall by half or more at every reliability tested, 10% to 100%"),
+        (
+            {"status": EVERYWHERE},
+            "fall by half or more at every tested value of partners' reliability, 10% to 100%",
+        ),
         ({"status": TOO_FEW}, "These runs are too few to say"),
         ({"outcome": "days_survived"}, "Days survived rise by half"),
-        (DELAY, "once verification delay hours is at most 12 [9, 15] h."),
+        (DELAY, "once the mean time to verify an incident is at most 12 [9, 15] hours."),
     ],
 )
 def test_the_sentence_follows_what_was_found(changes, words):

@@ -118,7 +118,7 @@ def test_a_third_parameter_adds_panels_and_a_map_needs_two_numeric_parameters():
 def test_the_title_says_what_each_parameter_does(shares, first, second):
     charts = maps(effect_rows("reliability;delay", ["0;5", "0;9", "1;5", "1;9"], shares))
     assert held_finding(charts, "a year") == (
-        f"Of 100 cease-fires, raising reliability from 0% to 100% makes {first} last a year; "
+        f"Of 100 cease-fires, raising partners' reliability from 0% to 100% makes {first} last a year; "
         f"raising delay from 5 to 9 makes {second} last"
     )
 
@@ -132,7 +132,7 @@ def test_the_map_of_a_sweep_plots_survival(stored_grid):
     held = held_table(headline, results.study)
     assert maps(held)[0].effect.T.ravel().tolist() == headline.query("arm == 'full'")["holds"].tolist()
     title, seen = words_in(draw_maps(results.effects(), "c", held=held)["map.svg"])
-    assert title.startswith("Of 100 cease-fires, raising reliability from 0% to 50%")
+    assert title.startswith("Of 100 cease-fires, raising partners' reliability from 0% to 50%")
     assert "last 60 days" in title and "with monitoring only" in seen and "Ukraine" not in seen
 
 
