@@ -16,6 +16,7 @@ import pandas as pd
 import pytest
 
 from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
+from analysis.answers.setting_words import setting_name
 from analysis.sensitivity.conclusion import Concluded, _regions, write_sampled_outputs
 from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import clustered_fall, spread
@@ -135,7 +136,8 @@ def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path):
     concluded = sweep(study_of({"method": "latin-hypercube", "size": 120, "keys": keys}), tmp_path / "l")
     said = "\n".join(concluded.lines)
     assert (
-        "Effect below 0.50: where reliability below 0." in said and "Monte Carlo noise accounts for" in said
+        "Effect below 0.50: where partners' reliability is below" in said
+        and "Monte Carlo noise accounts for" in said
     )
     assert "and is confirmed by" in said and "not confirmed" not in said
     rows = pd.read_csv(tmp_path / "l" / "regions.csv")
@@ -156,7 +158,9 @@ def attributed(tmp_path_factory):
 def test_reversals_find_where_better_attribution_raises_violence(attributed):
     folder, concluded = attributed
     row = pd.read_csv(folder / "reversals.csv").iloc[0]
-    assert row["weakens"] and "war intensity above 2" in row["where"].replace("1.9", "2")
+    assert row["weakens"] and f"{setting_name('war.intensity')} is above 2" in row["where"].replace(
+        " 19", " 2"
+    )
     assert row["there"] == pytest.approx(1.0, abs=0.1)  # 2.0 x 0.5, paired
     assert row["there_low"] > 0 and row["held_out"] > 12
     reach = (row["change_high"] - row["change_low"]) / 2  # 1.98 standard errors, for 120 points
