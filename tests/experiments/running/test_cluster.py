@@ -89,6 +89,14 @@ def test_the_command_gives_the_same_results_locally_and_under_a_dask_nanny(tmp_p
 
 
 @pytest.mark.usefixtures("unrendered")
+def test_a_cluster_runs_a_class_whose_file_it_lacks(tmp_path, two):
+    from tests.support.own_theory import sweep_example
+
+    far = sweep_example(tmp_path / "far", cluster=two.address)
+    assert stored(far) == stored(sweep_example(tmp_path / "here", workers=2))
+
+
+@pytest.mark.usefixtures("unrendered")
 def test_a_cluster_draws_the_same_values_of_a_range(tmp_path, two):
     words = (
         "compare",
