@@ -1,11 +1,12 @@
 """The cases in the transcripts. Each generator yields the headings and the answers of one file.
 
 A heading says what the answer must convey, so that a reviewer can judge new wording. The runs are few or invented:
-none of these numbers is a finding. Avoid invented numbers that lie halfway between two rounded values.
+cite none of these numbers. Avoid invented numbers that lie halfway between two rounded values.
 """
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 from unittest.mock import patch
 
@@ -21,16 +22,22 @@ from analysis.answers.without_effect import scenario_notes, study_notes
 from analysis.documents.effect_summary import _effect_sentence, summary_lines
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import describe_ceasefires
+from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
 from analysis.results import Results
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison
+from environment.compiler.kernel import ROOT
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.sweep import compare_study
+from solvers.learning.result import LearningResult
 from tests.analysis.answers.test_reproduction import variant
 from tests.analysis.answers.test_without_effect import UNUSED
 from tests.analysis.estimation.test_estimate_table import RISING, synthetic
+from tests.analysis.evidence.test_events import incomparable
+from tests.analysis.sensitivity.test_all_assumptions import synthetic as all_assumptions
+from tests.api.test_validation_results import directions, three_patterns
 from tests.support.invented_results import (
     RANGED_KEYS,
     exact_sweep,
@@ -49,24 +56,18 @@ TIES = {"a clear difference below one point": (24, 0), "level": (23, 20), "an un
 """The kinds of tie, each with the numbers of runs in 4,000 that a case saves and loses."""
 
 
-def compared(
-    *frameworks: str, runs: int, days: int, fixed_parameters: bool = False, **settings: Any
-) -> Results:
-    study = comparison(frameworks, settings)
-    return results_in_memory(configured(study, runs=runs, days=days, fixed_parameters=fixed_parameters))
+def compared(*frameworks: str, runs: int, days: int, **settings: Any) -> Results:
+    return results_in_memory(configured(comparison(frameworks, settings), runs=runs, days=days))
 
 
 def comparisons() -> Entries:
     yield "The default comparison", compared(runs=80, days=365)
-    three = compared(
-        "ukraine-acts", "plan", "snapback", reliability=1, runs=100, days=730, fixed_parameters=True
-    )
+    three = compared("ukraine-acts", "plan", "snapback", reliability=1, runs=100, days=730)
     yield "Two years: the leader, its risk, and a runner-up whose risk is zero by assumption", three
     yield "Survival curves, which assume good faith", three.plot_survival(Figure().subplots())
-    calibrated = compared("plan", "observe-only", runs=80, days=365)
     for heading, low in (("includes zero is qualified", -0.01), ("excludes zero is not qualified", 0.01)):
         with patch.object(StudyAnswer, "interval", return_value=(low, 0.9)):
-            yield f"A lead whose 90% interval {heading}", calibrated.wording.sentences()[1]
+            yield f"A lead whose 90% interval {heading}", three.wording.sentences()[1]
     yield "Equal frameworks have no leader", compared("plan", "snapback", reliability=0, runs=8, days=30)
     doubtful = compared(bad_faith=0.3, runs=8, days=30)
     yield (
@@ -85,6 +86,16 @@ def sweeps() -> Entries:
         )
     yield "One factor, with rough intervals from some of the parameter sets", synthetic(RISING, runs=400)
     yield "One factor, with all parameter sets", synthetic(RISING).answer()
+    for heading, gains in {
+        "A fall": {0.0: 0.2, 1.0: 0.0},
+        "A peak is no trend": {0.0: 0.0, 0.5: 0.25, 1.0: 0.1},
+        "Level": {0.0: 0.1, 1.0: 0.1},
+    }.items():
+        yield heading, synthetic(gains).answer().sentences[0]
+    yield (
+        "A swept chance of bad faith is noted",
+        simulated(parameters={"bad_faith": [0.3]}, runs=4, days=10).answer(),
+    )
     yield "A clause of the framework", simulated(parameters={"framework.tier_2.deadline_hours": [48, 72]})
     options = {"eFP at $5bn": {"reliability": 0.9}, "our draft": {"bad_faith": 0.6}}
     yield "A user's own labels", simulated(named={"option": options})
@@ -172,7 +183,7 @@ def settings() -> Entries:
 
 def _without_effect() -> Entries:
     late = {"framework.entry.condition": "signature", "framework.entry.days": 40, "entry.signature_day": 20}
-    for framework, values, *_ in (
+    for framework, values in (
         *UNUSED,
         ("plan", {"state.USA.withdrawal_day": "300..400"}),
         ("plan", {"state.DEU.takes_part": 0, "state.DEU.strength": 50}),
@@ -269,6 +280,18 @@ def outlooks() -> Entries:
     yield "A period too short for a renunciation", ceasefire.outlook(day=2, days=3, runs=120, **QUIET)
 
 
+def evidence() -> Entries:
+    yield "Patterns inside the target, outside it and unknown", three_patterns()
+    yield "A failed directional test", directions([RIGHT, RIGHT, UNCLEAR, WRONG]).answer()
+    for reason, events in incomparable().items():
+        yield f"No verdict on event data: {reason}", events.answer().sentences[0]
+    yield "All assumptions: high fear does harm through early renunciations", all_assumptions(0.1)[0].answer()
+    learned = LearningResult.load(ROOT / "docs" / "findings")
+    yield "Learning: the weights explain a spread beyond its error", [*learned.answer().sentences]
+    noisy = replace(learned, estimates=learned.estimates.assign(low=0.0, high=1.0))
+    yield "Learning: a spread within its error", [*noisy.answer().sentences]
+
+
 def ties() -> Entries:
     for heading, difference in {
         "A clear difference below one point": Estimate(0.006, 0.002, 0.008, runs=4000),
@@ -322,6 +345,7 @@ TRANSCRIPTS = {
         ranges,
         effects,
         outlooks,
+        evidence,
         ties,
     )
 }

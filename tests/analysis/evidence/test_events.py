@@ -477,18 +477,23 @@ def test_text_and_figure_name_the_one_measure_that_lies_outside():
     assert "Outside the range: level in the first 14 days: just under 20% (model: 20% to 90%)." in figure
 
 
-def test_weekly_counts_late_beginnings_and_too_few_runs_give_no_verdict():
+def incomparable():
+    """Return comparisons that allow no verdict, by the reason that their answer must give."""
     weeks = pd.DataFrame({"WEEK": pd.date_range("2025-05-03", periods=9, freq="7D"), "EVENTS": 10})
     late = pd.Series([0] * 20 + [5] * 30, pd.date_range("2025-05-13", periods=50))
-    for frame, start, why in (
-        (weeks, START, "weekly, not daily"),
-        (late, "2025-06-02", "no violation in the 20 days"),
-        (EXPORT[EXPORT["event_date"].str.contains("June")], "2025-06-02", "7 days"),
-        (EXPORT, START, ": only"),
-    ):
-        found = compare_events(frame, start, runs=2, draws=0)
-        verdict = found.answer().sentences[0]
-        assert verdict.startswith("Nothing can be compared") and why in verdict
+    inputs = {
+        "weekly counts": (weeks, START),
+        "20 days without a violation": (late, "2025-06-02"),
+        "too few days before the start": (EXPORT[EXPORT["event_date"].str.contains("June")], "2025-06-02"),
+        "too few runs": (EXPORT, START),
+    }
+    return {
+        reason: compare_events(frame, start, runs=2, draws=0) for reason, (frame, start) in inputs.items()
+    }
+
+
+def test_weekly_counts_late_beginnings_and_too_few_runs_give_no_verdict():
+    for found in incomparable().values():
         assert found.summary().empty and not found.answer().rows
         assert set(found.table["verdict"]) == {NO}
 

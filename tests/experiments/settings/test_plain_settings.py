@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 import ceasefire
+from analysis.answers.study_answer import VALUES_PEACE
 from analysis.answers.without_effect import study_notes
 from analysis.documents.briefing.cases import brief_study
 from api.changes import changed_study
@@ -80,7 +81,7 @@ def test_an_answer_with_bad_faith_does_not_claim_good_faith():
     notes = (
         results_in_memory(ceasefire.Study(parameters={"bad_faith": [0.3]}, runs=4, days=10)).answer().notes
     )
-    assert "Russia may sign in bad faith." in notes[-1]
+    assert notes and VALUES_PEACE not in " ".join(notes)
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,6 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from environment.compiler.kernel import ROOT
 from experiments.settings.scenario import resolve
 from solvers.learning import search
 from solvers.learning.pipeline import ARMS, BOTH
@@ -140,10 +139,3 @@ def test_a_generation_shares_its_random_numbers_and_none_with_the_evaluation(mon
 def test_bad_input_is_refused_before_the_search(arguments, message):
     with pytest.raises(ceasefire.BadInput, match=message):
         ceasefire.learn(**arguments)
-
-
-def test_a_spread_is_attributed_to_the_weights_only_beyond_its_error():
-    published = LearningResult.load(ROOT / "docs" / "findings")
-    assert "the weight on a collapse moves survival" in published.answer().paragraph
-    noisy = replace(published, estimates=published.estimates.assign(low=0.0, high=1.0))
-    assert "may be Monte Carlo error" in noisy.answer().paragraph
