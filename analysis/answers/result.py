@@ -11,7 +11,6 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
 from analysis.answers.answer import RESIZABLE, USUAL_LIMITS, Answer, title_of
-from environment.errors import CeasefireError
 from environment.plain_values import plain
 
 if TYPE_CHECKING:
@@ -190,12 +189,15 @@ class Result(ABC):
         return self.paper_table().markdown()
 
     def paper_table(self) -> Table:
-        """Return the table that `to_latex` and `to_markdown` render."""
+        """Return the table that `to_latex` and `to_markdown` render: that of the answer, or else the tidy one."""
         from analysis.formats.tables import text_table
 
         answer = self._memo_answer()
         if not answer.rows:
-            raise CeasefireError(f"this result has no table. {answer.paragraph}")
+            tidy = self.tidy().map(
+                lambda x: f"{x:.3g}" if isinstance(x, float) else str(x), na_action="ignore"
+            )
+            return text_table([*tidy.columns], "l", tidy.to_numpy(object, na_value="-").tolist())
         return text_table(answer.heads, "lr"[: len(answer.heads)], answer.rows)
 
     def to_dict(self) -> dict[str, Any]:

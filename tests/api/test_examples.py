@@ -21,6 +21,8 @@ RETURNED = {
     "Uncertainty": "analysis.sensitivity.uncertainty",
 }
 """Result classes that public functions return, with their modules."""
+PARTS = ("analysis.study.", "analysis.answers.experiment_results")
+"""The modules of the base classes whose examples run with those of a class."""
 NAMES = ["ceasefire", *ceasefire.__all__, *RETURNED]
 QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}
 EXTRAS = {"design": "pymoo", "learn": "cma"}
@@ -33,7 +35,7 @@ def docstrings(name):
         ceasefire if name == "ceasefire" else getattr(import_module(RETURNED.get(name, "ceasefire")), name)
     )
     finder = doctest.DocTestFinder(recurse=inspect.isclass(public), exclude_empty=False)
-    parts = [base for base in getattr(public, "__mro__", ()) if base.__module__.startswith("analysis.study.")]
+    parts = [base for base in getattr(public, "__mro__", ()) if base.__module__.startswith(PARTS)]
     return [docstring for owner in (public, *parts) for docstring in finder.find(owner, name)]
 
 
