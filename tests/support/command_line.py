@@ -53,7 +53,8 @@ def python(
 
 def table_in(text: str, first_heading: str) -> dict[str, dict[str, str]]:
     """Parse a printed table with two header lines into ``{first cell: {heading: cell}}``."""
-    block = next(block for block in text.split("\n\n") if re.match(rf"{first_heading}  ", block))
+    heading = first_heading.replace(" ", r"(?: |  .*\n)")  # it may continue on the second line
+    block = next(block for block in text.split("\n\n") if re.match(rf"{heading}  ", block))
     lines = block.splitlines()
     starts = [found.start() for found in re.finditer(r"(?:^|(?<=  ))\S", lines[0])]
     spans = list(zip(starts, [*starts[1:], None], strict=True))
