@@ -72,3 +72,4 @@ def test_an_undefined_level_blocks_no_effect():
 def test_a_failed_point_does_not_bias_the_effects():
     results = toy_results(SQUARE, lambda values: None if all(values.values()) else additive(values), runs=100)
     assert results.about("cost").main_effects()["change"].tolist() == pytest.approx([-5, 2], abs=0.3)
+    assert "1 design point" in results.caption()
