@@ -68,6 +68,14 @@ def test_an_installed_uv_gets_the_arguments_and_the_callers_folder(machine):
     assert not (machine.clone / ".uv").exists()
 
 
+def test_a_half_made_environment_is_marked_for_uv_to_rebuild(machine):
+    machine.add("uv", UV)
+    (machine.clone / ".venv" / "bin").mkdir(parents=True)
+    (machine.clone / ".venv" / "bin" / "python").symlink_to(sys.executable)
+    machine.assert_runs()
+    assert (machine.clone / ".venv" / "pyvenv.cfg").is_file() and not list(machine.clone.glob(".venv/bin/*"))
+
+
 @pytest.mark.parametrize("has_venv", [True, False])
 def test_uv_is_installed_once_in_place_of_a_broken_one(machine, has_venv):
     bundled = find_spec("ensurepip")
