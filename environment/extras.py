@@ -11,8 +11,7 @@ from importlib.metadata import requires
 from importlib.util import find_spec
 from pathlib import Path
 
-from environment import platforms
-from environment.platforms import python_command, shell_join, shell_quote
+from environment.platforms import has_posix_shell, python_command, shell_join, shell_quote
 from environment.sources import ROOT
 from packaging_support.names import PACKAGE, PREFIX
 
@@ -38,7 +37,7 @@ def how_to_install(extra: str, command: str = "") -> str:
         else:
             pip = f"{own} -m pip install"
         return f"{pip} {shell_join(libraries(extra))}"
-    if platforms.SYSTEM == platforms.WINDOWS:
+    if not has_posix_shell():
         return (
             f"{python} -m uv run --extra {extra} {command}"
             if command

@@ -68,6 +68,11 @@ def shell_split(command: str) -> list[str]:
     return [re.sub(quotes, unquote, word[0]) for word in re.finditer(rf'(?:{quotes}|[^\s"])+', command)]
 
 
+def has_posix_shell() -> bool:
+    """Return whether users can start a shell script, such as a clone's ``run``."""
+    return SYSTEM != WINDOWS
+
+
 def python_command() -> str:
     """Return the name by which users start Python; the usual Windows installer provides no ``python3``."""
     return "python" if SYSTEM == WINDOWS else "python3"
