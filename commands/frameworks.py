@@ -25,6 +25,7 @@ from environment.sourced import table_of
 from environment.toml_files import is_toml
 from experiments.designs.study import name_of
 from experiments.designs.toml_text import toml_value
+from experiments.settings.clauses import announce_adjustments, with_clauses
 from experiments.settings.plain_names import stored_framework
 
 
@@ -33,7 +34,10 @@ def _load(name: str, settings: Mapping[str, Any]) -> Framework:
     if unknown:
         raise BadInput("--set", unknown[0], "a key of the framework, e.g. framework.tier_2.deadline_hours=48")
     changes = {key.removeprefix("framework."): value for key, value in settings.items()}
-    return load(stored_framework(name), changes, known_states=[state.iso3 for state in tables.states()])
+    loaded = load(stored_framework(name), known_states=[state.iso3 for state in tables.states()])
+    framework, adjustments = with_clauses(loaded, changes, f"framework {name}")
+    announce_adjustments(adjustments)
+    return framework
 
 
 def list_command() -> None:

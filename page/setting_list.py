@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
 from analysis.answers.labels import framework_title
 from analysis.answers.setting_words import setting_label, value_words
 from environment import frameworks, tables
-from environment.framework_text import describe_key
-from environment.parameters import COMBINED, VIOLATORS, Spec, devices_last, schema
+from environment.parameters import Spec
 from experiments.settings.explaining import RELATED
-from experiments.settings.plain_names import plain_specs
 from experiments.settings.scenario import shipped, title_and_summary
-from experiments.settings.violators import LOSS, violator_at
-from experiments.settings.what_ifs import PATTERNS
+from experiments.settings.table import Setting, all_settings
+from experiments.settings.what_ifs import PARTNER_RULES
 from experiments.uncertainty.parameter_sets import ordered_draws
 from page.request import MOST_DAYS
 
@@ -40,27 +37,13 @@ MAIN = (
 
 def settings() -> dict[str, Any]:
     """Return every setting's label, range and source, and the titles of built-in frameworks and scenarios."""
-    known = schema()
-    combined = {
-        "violator": Spec(
-            "violator",
-            violator_at(float(known[LOSS].value)),
-            "type",
-            "assumed",
-            known[LOSS].source,
-            COMBINED["violator"].partition(":")[0],
-            tuple(VIOLATORS),
-        ),
-        "reliability": replace(
-            known["reliability.coalition"], key="reliability", meaning=COMBINED["reliability"]
-        ),
-    }
-    days = {"scenario.days": replace(known["scenario.days"], max=MOST_DAYS)}
-    specs = combined | dict(plain_specs()) | devices_last(known) | days
+    rows = [row for row in all_settings() if _fits_a_form(row)]
+    specs = {row.key: row.spec for row in rows if row.has_default}
+    specs["scenario.days"] = replace(specs["scenario.days"], max=MOST_DAYS)
     titles = {name: framework_title(name) for name in frameworks.shipped()}
     return {
         "parameters": [_described(spec) for spec in specs.values()],
-        "optional": [*_optional_settings()],
+        "optional": [_without_default(row) for row in rows if not row.has_default],
         "states": _partners(),
         "related": RELATED,
         "frameworks": titles,
@@ -94,23 +77,14 @@ def _partners() -> dict[str, str]:
     return {state.iso3: state.name for state in states if state.group != "ukraine"}
 
 
-def _optional_settings() -> Iterator[dict[str, Any]]:
-    """Yield the settings without a default: those of single states, of one scheduled change, and of a framework."""
-    for pattern, spec in PATTERNS.items():
-        if pattern.startswith("rules."):  # these name files
-            continue
-        for code in _partners() if "STATE" in pattern else [""]:
-            key = pattern.replace("STATE", code).replace("NAME", "later")
-            meaning = spec.meaning.replace("changes called NAME", "scheduled changes")
-            yield _described(replace(spec, key=key, meaning=meaning)) | {"value": None}
-    for key, leaf in frameworks.schema().items():
-        choices = (True, False) if leaf.kind is bool else leaf.choices
-        if leaf.kind is tuple or (
-            leaf.kind is str and not choices
-        ):  # lists and states need the framework editor
-            continue
-        spec = Spec(f"framework.{key}", leaf.kind(), leaf.unit, "assumed", "the framework", describe_key(key))
-        yield _described(replace(spec, min=leaf.low, max=leaf.high, choices=leaf.choices)) | {
-            "value": None,
-            "choices": choices,
-        }
+def _fits_a_form(row: Setting) -> bool:
+    """Return whether the form offers a setting. Lists and states need the framework editor, and classes need files."""
+    if row.key in (*PARTNER_RULES.values(), "model_version") or row.kind is tuple:
+        return False
+    return row.has_default or row.kind is not str or bool(row.choices)
+
+
+def _without_default(row: Setting) -> dict[str, Any]:
+    """Describe a setting of a single state, of the form's one scheduled change, or of a framework."""
+    meaning = row.spec.meaning.replace("changes called NAME", "scheduled changes")
+    return _described(row.spec) | {"value": None, "choices": [*row.choices], "meaning": meaning}

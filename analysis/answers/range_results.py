@@ -18,6 +18,7 @@ from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_setup, setting_label, setting_name, value_words
 from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.tidy import MAIN, factors, selections
+from analysis.answers.without_effect import as_simulated
 from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import UNMEANT, VALUES_PEACE, WAR
@@ -255,14 +256,16 @@ class RangeResults(Result):
     @property
     def settings(self) -> str:
         """The study's settings and the ranges, in words."""
-        return describe_setup({**self.wording.study.settings, **self.ranges}, self.wording.study.scenario)
+        return describe_setup(
+            {**as_simulated(self.wording.study).settings, **self.ranges}, self.wording.study.scenario
+        )
 
     @property
     def _fixed_settings(self) -> str:
         study = self.wording.study
         fixed = {
             key: x
-            for key, x in study.settings.items()
+            for key, x in as_simulated(study).settings.items()
             if key not in self.ranges or key.startswith("schedule.")
         }
         return describe_setup(fixed, study.scenario)

@@ -16,6 +16,7 @@ from analysis.answers.phrases import RUNS_FOR_AN_INTERVAL, capital
 from analysis.answers.setting_words import is_share, setting_name, value_words
 from analysis.answers.study_answer import Line, StudyAnswer
 from analysis.answers.tidy import MAIN
+from analysis.answers.without_effect import why_unused
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import NORMAL_95, Estimate
@@ -234,7 +235,13 @@ class ThresholdAnswer(StudyAnswer):
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
+        if self._why_unused:
+            return f"no threshold can be found for {setting_name(self.setting)}, because {self._why_unused}"
         return self._finding("")
+
+    @cached_property
+    def _why_unused(self) -> str | None:
+        return why_unused(self.study).get(self.setting)
 
     def _finding(self, interval: str) -> str:
         (status, found, rising), name = self.threshold, setting_name(self.setting)
@@ -265,7 +272,7 @@ class ThresholdAnswer(StudyAnswer):
     def sentences(self) -> list[str]:
         """Return the finding, the levels around it, and either the risk at the threshold or a qualification."""
         status, finding = self.threshold.status, self.finding()
-        if status == TOO_FEW:
+        if status == TOO_FEW or self._why_unused:
             return [f"{capital(finding)}."]
         if status == REACHED:
             finding = self._finding(f" ({self.interval_name} {self.threshold_interval})")

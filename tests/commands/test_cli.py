@@ -20,7 +20,10 @@ BAD = [
     (("run", "--set", "reliability=high"), ("reliability", "high", "0 to 1")),
     (("run", "--set", "reliability=nan"), ("reliability", "nan", "0 to 1")),
     (("run", "--set", "us.initial_stance=commited"), ("us.initial_stance", "did you mean 'committed'")),
-    (("run", "--set", "framework.tier_2.deadline_hours=10"), ("tier_2.deadline_hours", "10", "24")),
+    (
+        ("run", "--set", "framework.tier_2.deadline_hours=10", "--set", "framework.tier_2.opens_hours=24"),
+        ("tier_2.deadline_hours", "10", "24"),
+    ),
     (("run", "--set", "framework.tier_9.deadline_hours=10"), ("tier_9",)),
     (("run", "--set", "novalue"), ("--set", "novalue", "KEY=VALUE")),
     (("run", "--days", "-5"), ("scenario.days", "-5")),
