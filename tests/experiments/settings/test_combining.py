@@ -1,6 +1,7 @@
 """Every kind of name, and every pair of overlapping names, gives the same scenario on every route."""
 
 import json
+import tarfile
 from itertools import product
 from pathlib import Path
 
@@ -267,3 +268,28 @@ def test_numbers_may_be_quoted_in_every_table_of_a_study():
         )
 
     assert studies(str) == studies(lambda number: number)
+
+
+@pytest.mark.slow
+def test_a_folder_of_an_earlier_release_is_replayed_under_its_own_version(monkeypatch):
+    folder = Path("semantics-10").absolute()
+    with tarfile.open(Path(__file__).parents[2] / "released/results/semantics-10.tar.xz") as archive:
+        archive.extractall(filter="data")
+    monkeypatch.undo()
+    assert "model_version=10" in ceasefire.Results(folder).typical("failure").command
+    with pytest.raises(BadInput, match=r"a new folder.*model_version=10"):
+        ceasefire.sweep(folder / "study.toml", out=folder, resume=True, workers=1)
+    advised = ceasefire.Study.load(folder / "study.toml").replace(settings={"model_version": 10})
+    stored = json.loads((folder / "provenance.json").read_bytes())["scenarios"]
+    assert [group.recipe.digest for group in design_of(advised).groups] == [each["digest"] for each in stored]
+
+
+@pytest.mark.slow
+def test_a_setting_of_an_own_class_follows_the_rule():
+    source = "from agents.russia import Russia\n\nclass Patient(Russia):\n    patience = 1.0\n"
+    Path("patient.py").write_text(source, "utf-8")
+    earlier, later = {"russia": "patient.py:Patient", "russia.patience": 2.0}, {"russia.patience": 3.0}
+    routes = {name: route for name, route in TWO_SOURCES.items() if not name.endswith("game")}
+    assert {route(earlier, later).values["russia.patience"] for route in routes.values()} == {3.0}
+    with pytest.raises(BadInput, match="built-in"):
+        make_setup("usa", scenario={"name": "mine", "set": earlier})
