@@ -276,7 +276,7 @@ def test_a_folder_of_an_earlier_release_is_replayed_under_its_own_version(monkey
     with tarfile.open(Path(__file__).parents[2] / "released/results/semantics-10.tar.xz") as archive:
         archive.extractall(filter="data")
     monkeypatch.undo()
-    assert "model_version=10" in ceasefire.Results(folder).typical("failure").command
+    assert "model_version=10" in ceasefire.Results(folder).typical("failure", point=0).command
     with pytest.raises(BadInput, match=r"a new folder.*model_version=10"):
         ceasefire.sweep(folder / "study.toml", out=folder, resume=True, workers=1)
     advised = ceasefire.Study.load(folder / "study.toml").replace(settings={"model_version": 10})
@@ -290,6 +290,6 @@ def test_a_setting_of_an_own_class_follows_the_rule():
     Path("patient.py").write_text(source, "utf-8")
     earlier, later = {"russia": "patient.py:Patient", "russia.patience": 2.0}, {"russia.patience": 3.0}
     routes = {name: route for name, route in TWO_SOURCES.items() if not name.endswith("game")}
-    assert {route(earlier, later).values["russia.patience"] for route in routes.values()} == {3.0}
+    assert {float(route(earlier, later).values["russia.patience"]) for route in routes.values()} == {3.0}
     with pytest.raises(BadInput, match="built-in"):
         make_setup("usa", scenario={"name": "mine", "set": earlier})
