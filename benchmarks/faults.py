@@ -1,6 +1,7 @@
 """Count the planted faults that the quick tests notice.
 
     python -m benchmarks.faults [--reach FILE] [--only NUMBER ...] [--remember]
+    python -m benchmarks.faults --check
 
 Each fault of `faults.json` is planted in a scratch copy of the checkout, and quick tests run until one fails. The
 test that noticed it last time runs first. Needs `os.fork`.
@@ -23,7 +24,7 @@ import sys
 import tempfile
 import warnings
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field, replace
 from functools import cache
@@ -249,17 +250,44 @@ def _test_sources(tree: Path) -> dict[str, str]:
     return {path.relative_to(tree).as_posix(): path.read_text(encoding="utf-8") for path in paths}
 
 
+def _modules_with(test: str, tree: Path) -> list[str]:
+    return [name for name, text in _test_sources(tree).items() if f"def {test}(" in text]
+
+
+def quick_tests(names: Iterable[str]) -> set[str]:
+    """Return the names of all quick tests in the modules that define any of the named tests."""
+    modules = {module for name in names for module in _modules_with(name, ROOT)}
+    words = [sys.executable, "-m", "pytest", "-n0", "-q", "--collect-only", *sorted(modules)]
+    listed = subprocess.run(words, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
+    if listed.returncode not in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED):
+        raise SystemExit(listed.stdout + listed.stderr)
+    return set(re.findall(r"\.py::(\w+)", listed.stdout))
+
+
+def check(faults: list[Fault]) -> None:
+    """Exit with a list of the noticed faults whose code is gone or whose test is not quick. Nothing is planted."""
+    noticed = {number: fault for number, fault in enumerate(faults, 1) if fault.noticed_by}
+    quick = quick_tests(fault.noticed_by for fault in noticed.values())
+    problems = []
+    for number, fault in noticed.items():
+        if locate(fault, ROOT) is None:
+            problems.append(f"{number:3} {fault.function} no longer contains {fault.text}")
+        if fault.noticed_by not in quick:
+            problems.append(f"{number:3} {fault.noticed_by} is not a quick test")
+    if problems:
+        raise SystemExit("\n".join(problems))
+    print(
+        f"{len(noticed)} of {len(faults)} faults have a quick test that noticed them when they were last planted."
+    )
+
+
 def try_fault(fault: Fault, tree: Path, reach: list[dict[str, Any]], seconds: float) -> tuple[str, str]:
     """Plant a fault; return the verdict and the name of the test that noticed it."""
     if (place := locate(fault, tree)) is None:
         return "gone", ""
     file, node = place
     plain, verdict = is_compiled(file), tree.parent / "verdict"
-    remembered = [
-        f"{name}::{fault.noticed_by}"
-        for name, text in _test_sources(tree).items()
-        if f"def {fault.noticed_by}(" in text
-    ]
+    remembered = [f"{name}::{fault.noticed_by}" for name in _modules_with(fault.noticed_by, tree)]
     spared: list[str] = []
     in_time = True
     for chosen in (remembered, suspects(replace(fault, file=file), node, tree, reach)):
@@ -311,8 +339,11 @@ def main() -> None:
     )
     parser.add_argument("--remember", action="store_true", help="store which test noticed each fault")
     parser.add_argument("--draw", type=int, metavar="SEED", help="replace the drawn faults, and run nothing")
+    parser.add_argument("--check", action="store_true", help="only check that the remembered tests are quick")
     options = parser.parse_args()
     faults = [Fault(**row) for row in json.loads(FAULTS.read_text(encoding="utf-8"))]
+    if options.check:
+        return check(faults)
     if options.draw is not None:
         return store(draw(options.draw) + [fault for fault in faults if fault.chosen != "drawn"])
     rows = options.reach.read_text(encoding="utf-8").splitlines() if options.reach else []
