@@ -606,7 +606,6 @@ def test_a_precomputed_briefing_simulates_only_the_arms_that_it_cites():
     assert arms == {"full": 4, OBSERVE_ONLY: 1, UKRAINE_ACTS: 1, **further}
 
 
-@pytest.mark.slow
 def test_a_briefing_has_the_numbers_of_its_runs():
     measured = simulate(brief_study("observe-only", {}, 8, 1))
     runs = over_sets(simulate_many, resolve("observe-only"), 1, range(8))

@@ -20,6 +20,7 @@ from environment.talks.packages import (
     US,
     code_of,
     is_given,
+    issue_of,
     package_words,
 )
 from experiments.designs.study import load_study, override
@@ -41,7 +42,7 @@ SMALL = {
 
 
 def options(setting, issue):
-    return {package_words(code)[issue] for code in setting.space.codes.tolist()}
+    return {each.name for each in issue_of(issue).options if setting.space.has({issue: (each.name,)}).any()}
 
 
 def gains(setting, **features):

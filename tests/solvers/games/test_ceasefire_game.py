@@ -351,7 +351,8 @@ def test_the_solution_is_json_compatible_and_described_in_sentences(framework):
     assert "units of effort" in lines[1] and "units of utility" in lines[1]
 
 
-@pytest.mark.parametrize("belief", [0.0, pytest.param(0.45, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("belief", [0.0, 0.45])
 def test_a_game_with_two_levels_uses_grid_search_and_says_so(belief):
     found = solve_ceasefire(scenario(), levels=(4, 5), belief=belief, stakes=clear())
     assert found["in_doubt"]["violates"] > 0.99 and found["in_doubt"]["gap"] < 0.1
