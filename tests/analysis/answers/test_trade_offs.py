@@ -62,16 +62,16 @@ def test_survival_curves_end_at_the_numbers_of_the_table(two_years):
 
 
 @pytest.mark.slow
-def test_two_factors_give_a_cross_table_and_their_main_effects():
+def test_two_factors_give_a_table_and_their_main_effects():
     results = simulated(parameters={"arrival_hours": [18, 19], "bad_faith": [0, 0.4, 0.8]}, runs=60, days=60)
     answer = results.answer()
     shares = results.tidy("survival").pivot(index="bad_faith", columns="arrival_hours", values="estimate")
-    assert [row[0] for row in answer.rows] == ["0%", "40%", "80%"]
-    assert [[cell.split()[0] for cell in row[1:]] for row in answer.rows] == shares.map(
-        "{:.0%}".format
+    assert [row[0] for row in answer.rows] == ["18 hours", "19 hours"]
+    assert [[cell.split()[0] for cell in row[1:]] for row in answer.rows] == (100 * shares.T).map(
+        "{:.0f}".format
     ).to_numpy().tolist()
     loss = 100 * (shares.loc[0] - shares.loc[0.8]).mean()
-    assert f"{loss:.0f}" in answer.paragraph.split()
+    assert f"(-{loss:.0f}" in answer.paragraph.split()
 
 
 def test_runs_have_the_values_that_were_simulated():
