@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from typing import TYPE_CHECKING, NamedTuple
 
 from analysis.answers.setting_words import setting_label, value_words
@@ -90,7 +91,35 @@ VIOLATION_NAMES = (
 """Names of the five levels of violation, which the outcomes ``violations_1`` to ``violations_5`` count."""
 
 
+TOTALS = re.compile(
+    r"violations_(\d(_ukraine)?|ordered|unauthorised|retaliation)|unauthorised_(russia|ukraine)|tiers_called"
+    r"|tier_\d_(called|delivered)|(choices|us)_(decline|support|force)|deadlines_(met|missed|late)|cases|verified"
+    r"|commitments_(called|kept)|attacks_(grown|called_off)|false_responses|wrong_attributions|dismissed|exchanges"
+    r"|opportunities|outage_hours|ground_km2|responder_cost|recommitments|relapses|violence_before|war_risk"
+)
+"""The outcomes that accumulate while a cease-fire is in force."""
+ZERO_BASELINE = "its mean with monitoring only is not above zero"
+"""Why an outcome has no relative effect."""
+
+
+def total_warning(outcome: str) -> str:
+    """Return the sentence that must accompany an effect on a total per run; empty for any other outcome."""
+    if not TOTALS.fullmatch(outcome):
+        return ""
+    return "This outcome is a total per run, and longer cease-fires hold more, so it can rise while its rate falls."
+
+
 def outcome_name(outcome: str) -> str:
+    """Return the label of an outcome, which says so if it is a total per run."""
+    return outcome_words(outcome) + (" (total per run)" if TOTALS.fullmatch(outcome) else "")
+
+
+def outcome_subject(outcome: str) -> str:
+    """Return an outcome as the subject of a sentence."""
+    return ("the total per run of " if TOTALS.fullmatch(outcome) else "") + outcome_words(outcome)
+
+
+def outcome_words(outcome: str) -> str:
     """Return the name of an outcome's column in words."""
     kind, _, level = outcome.partition("_")
     if kind == "violations" and level.isdigit():

@@ -9,7 +9,7 @@ import math
 import re
 import tomllib
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.labels import SHORT_NAMES, improvement_sign
+from analysis.answers.totals import outcome_note
 from analysis.documents.printed_sweep import (
     headline_note,
 )
@@ -31,7 +32,7 @@ from analysis.formats.point_columns import Row
 from analysis.formats.table_files import cell
 from analysis.formats.tables import Columns, Table, json_rows, narrow_head
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
-from environment.formatting import MISSING, fixed, format_points, typeset
+from environment.formatting import MISSING, filled, fixed, format_points, typeset
 from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
 
 if TYPE_CHECKING:
@@ -39,6 +40,8 @@ if TYPE_CHECKING:
 
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+WITHOUT_OUTCOME = ("headline", "differences", "survival", "hazards")
+"""The sections that do not depend on the chosen outcome."""
 SMALL = 0.001
 """Smaller p-values are printed as ``< 0.001``."""
 MOST_ROWS = 40
@@ -128,7 +131,14 @@ def build_sections(
     blanks["comparisons"] = WORDS["comparisons"].format(**blanks)
     # A section has its own note on what the effect means, and may reverse its sign.
     made = ((name, frames[name]().drop(columns="effect_label", errors="ignore")) for name in names)
-    return [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
+    sections = [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
+    caution = filled(outcome_note(results.wording, results.effects(measured)))
+    return [
+        replace(each, note=f"{each.note}\n{caution}")
+        if caution and each.name not in WITHOUT_OUTCOME
+        else each
+        for each in sections
+    ]
 
 
 def _homogeneity(results: Results, outcome: str) -> pd.DataFrame:

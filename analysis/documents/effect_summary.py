@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -11,7 +12,14 @@ import pandas as pd
 from analysis.answers import phrases
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Case, Cases
-from analysis.answers.labels import RELIABILITY, improvement_sign, outcome_name
+from analysis.answers.labels import (
+    RELIABILITY,
+    ZERO_BASELINE,
+    improvement_sign,
+    outcome_name,
+    outcome_subject,
+)
+from analysis.answers.totals import explain_total, format_rate, yearly_rate
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.panel import paired_estimates
@@ -26,6 +34,7 @@ if TYPE_CHECKING:
 
 MOST_POINTS_SHOWN = 10
 """The maximum number of rows printed. Larger studies show the design points with the largest and smallest effects."""
+HEAD_LETTERS = 20
 SIGNIFICANCE = 0.05
 WHO_EARLIER = (
     "In that model version, reliability applies to everyone who is asked to respond, Ukraine included."
@@ -45,15 +54,18 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     name, wording = outcome or results.outcomes[0], results.wording
     results.panel(outcome)  # raises the error that says why, if failed runs leave nothing to compare
     table = as_improvements(results.effects(name)).set_index("point")
+    estimated = table[table["effect"].notna()]
+    best = None if estimated.empty else _cases(results, estimated, name).ranked[0]
     sentences = [
         wording.sentences()[0],
         _effect_sentence(results, table, name),
-        _differences_sentence(results, name),
+        explain_total(wording, name, best),
+        "" if estimated.empty else _differences_sentence(results, name),
     ]
     shown, left_out = strongest_and_weakest(table, MOST_POINTS_SHOWN, "design points")
     heads = [
         wording.first_heading,
-        f"{outcome_name(name)}\n{change_word(name)}",
+        f"{textwrap.fill(outcome_name(name), HEAD_LETTERS)}\n{change_word(name)}",
         f"lasts\n{wording.period}",
         "risk of direct war\nper year",
     ]
@@ -66,6 +78,10 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
         ]
         for point, row in zip(map(int, shown.index), shown.to_dict("records"), strict=True)
     ]
+    if rate := yearly_rate(name):
+        heads.insert(2, "per year\nin force")
+        for point, cells in zip(shown.index, rows, strict=True):
+            cells.insert(2, format_rate(rate, rate.estimate(results.table, point)))
     answer = Answer(
         wording.question,
         [*filter(None, sentences)],
@@ -96,16 +112,16 @@ def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: fl
         cautions.append(f"{results.failed} runs failed; comparisons leave their replications out.")
     return [
         f"Brackets: {CONFIDENCE:.0%} Monte Carlo intervals from {runs} runs per row {results.wording.basis_words}.",
-        _precision_note(results, table, outcome, width),
+        *([_precision_note(results, table, outcome, width)] if table["effect"].notna().any() else []),
         " ".join([results.made_by, *cautions]),
         *results.study.caveats(),
     ]
 
 
 def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str:
-    estimated, name = table[table["effect"].notna()], outcome_name(outcome)
+    estimated, name = table[table["effect"].notna()], outcome_subject(outcome)
     if estimated.empty:
-        return f"The effect on {name} is unknown, because there was none with monitoring only."
+        return f"There is no relative effect on {name}, because {ZERO_BASELINE}."
     cases = _cases(results, estimated, outcome)
     point = cases.ranked[0]
     effect, place = cases.cases[point].estimate, results.wording.at(point)

@@ -12,7 +12,7 @@ from analysis.answers.labels import (
     RELIABILITY,
     describe_incentive,
     improvement_sign,
-    outcome_name,
+    outcome_subject,
 )
 from analysis.answers.phrases import capital
 from analysis.answers.setting_words import is_share, setting_name, tick_words
@@ -34,13 +34,15 @@ PLURAL = ("major attacks", "days", "violations", "deadlines")
 def reach_sentence(row: Mapping[Any, Any]) -> str:
     """Return a sentence that describes one row of `analysis.effects.reach.reach_table`."""
     outcome, parameter = str(row["outcome"]), str(row["parameter"])
-    name = NAMES.get(outcome, outcome_name(outcome))
+    name = NAMES.get(outcome, outcome_subject(outcome))
     many = name.startswith(PLURAL)
     change = "rise" if outcome != ATTACKS and improvement_sign(outcome) < 0 else "fall"
     changes = change if many else f"{change}s"
     subject, by = capital(name), describe_target(float(row["target"]))
     at = f" ({row['at']})" if row["at"] else ""
     status = row["status"]
+    if status == TOO_FEW and math.isnan(row["best"]) and row["runs"] > 1:
+        return f"{subject} cannot {change} {by}{at}: these runs have none with monitoring only."
     if status == TOO_FEW:
         return f"These runs are too few to say at which value of {setting_name(parameter)} {name} {changes} {by}{at}."
     if status == EVERYWHERE:

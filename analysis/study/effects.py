@@ -21,6 +21,7 @@ from analysis.effects.study_tables import (
     effect_columns,
 )
 from analysis.estimation.estimates import blank_unreliable
+from analysis.estimation.vocabulary import vocabulary
 from analysis.formats.point_columns import with_parameters
 from analysis.study.runs import StudyRuns
 from environment.errors import BadInput, nearest
@@ -63,7 +64,8 @@ class EffectAnalyses(StudyRuns):
     def effects(self, outcome: str | None = None) -> pd.DataFrame:
         """Estimate the relative reduction in each outcome compared with monitoring only.
 
-        All arms use the same random numbers, so the estimates are paired.
+        All arms use the same random numbers, so the estimates are paired. A count is a total per run, and longer
+        cease-fires hold more; `about` gives rates per year in force.
 
         Parameters
         ----------
@@ -101,7 +103,9 @@ class EffectAnalyses(StudyRuns):
         True
         """
         runs = self.core_runs if outcome is None or outcome in self.outcomes else self.runs
-        table = effect_rows(runs, self.parameters, self.outcomes if outcome is None else (outcome,))
+        table = effect_rows(
+            runs, self.parameters, self.outcomes if outcome is None else (self._outcome(outcome),)
+        )
         ukraine_alone = self.without_partners
         if outcome and ukraine_alone is not None and outcome not in ukraine_alone and self._reread:
             ukraine_alone = self._reread(outcome)[1]
@@ -255,6 +259,9 @@ class EffectAnalyses(StudyRuns):
             )
         if outcome is not None:
             known = outcomes_in(self.runs, self.parameters)
+            if outcome not in known and outcome in vocabulary():
+                call = f'ceasefire.threshold(SETTING, quantity="{outcome}", at_most=...)'
+                raise BadInput("outcome", outcome, f"a column of runs; use {call}, or at_least")
             if outcome not in known:
                 raise BadInput("outcome", outcome, ", ".join(known), nearest=nearest(outcome, known))
         names = (ATTACKS, self.outcomes[0]) if outcome is None else (outcome,)

@@ -1,0 +1,63 @@
+"""Put the yearly rate beside an outcome that is a total per run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import pandas as pd
+
+from analysis.answers.labels import ZERO_BASELINE, total_warning
+from analysis.answers.study_answer import StudyAnswer
+from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.estimation.reported import Estimate
+from analysis.estimation.vocabulary import Measure, quantity_of_column
+from environment.formatting import estimated
+
+
+def yearly_rate(outcome: str) -> Measure | None:
+    """Return the quantity that is an outcome per year in force; None if there is none."""
+    quantity = quantity_of_column(outcome)
+    return Measure.named(quantity.name) if quantity and quantity.yearly else None
+
+
+def format_rate(rate: Measure, found: Estimate) -> str:
+    """Format a yearly rate with its 95% Monte Carlo interval."""
+    return estimated(found.value, found.low, found.high, rate.quantity.digits)
+
+
+def explain_total(wording: StudyAnswer, outcome: str, point: int | None = None) -> str:
+    """Return the warning about a total per run, followed by any yearly rate; empty for other outcomes.
+
+    The rate is given at a design point or, by default, at those where it is lowest and highest.
+    """
+    rate, table = yearly_rate(outcome), wording.table
+    if rate is None:
+        return total_warning(outcome)
+    candidates = table.points if point is None else [point]
+    known = [each for each in candidates if rate.estimate(table, each).is_known]
+    if not known:
+        return total_warning(outcome)
+    known.sort(key=lambda each: rate.estimate(table, each).value)
+    return f"{total_warning(outcome)} {_rate_sentence(wording, rate, sorted({known[0], known[-1]}))}"
+
+
+def outcome_note(wording: StudyAnswer, effects: pd.DataFrame) -> str:
+    """Return what a reader must know beside the effects on one outcome; empty if there is nothing to add."""
+    outcome = str(effects["outcome"].iloc[0])
+    is_undefined = effects["effect"].isna().all() and effects["runs"].any()
+    undefined = f"The outcome has no relative effect, because {ZERO_BASELINE}." if is_undefined else ""
+    return f"{undefined} {explain_total(wording, outcome)}".strip()
+
+
+def _rate_sentence(wording: StudyAnswer, rate: Measure, points: Iterable[int]) -> str:
+    table, unit = wording.table, f" {rate.quantity.unit}".rstrip()
+    levels, baselines = [], []
+    for point in points:
+        place = wording.at(point) if len(table.points) > 1 else f"under {wording.subject(point)}"
+        levels.append(f"{format_rate(rate, rate.estimate(table, point))}{unit} {place}")
+        baseline = table.get(rate.selection.key, point, arm=MONITORING_ONLY)
+        baselines.append(format_rate(rate, baseline) if baseline.value else "none")
+    against = " and ".join(dict.fromkeys(baselines))
+    return (
+        f"Per year in force, {rate.noun} is {' and '.join(levels)}, against {against} with {MONITORING_ONLY}."
+    )
