@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
+from analysis.answers.labels import ZERO_BASELINE
 from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.effects.contrasts import p_values
 from analysis.effects.panel import Panel, paired_estimates
@@ -91,6 +92,9 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
     lines = []
     for case, rows in table[table[second] != plain].groupby(second, sort=False):
         here, others = rows[rows[first] == reference].iloc[0], rows[rows[first] != reference]
+        if pd.isna(here["change"]):
+            lines.append(f"{case}: there is no relative effect on {outcome}, because {ZERO_BASELINE}.")
+            continue
         if pd.isna(here["change_low"]):
             lines.append(f"{case}: too few runs for an interval of the effect on {outcome}.")
             continue

@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers.labels import MORE_IS_BETTER, effect_label
+from analysis.answers.labels import MORE_IS_BETTER, effect_label, total_warning
+from analysis.answers.quantity_results import QuantityResults
 from analysis.effects.deterrence import effect_file
+from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.figures.drivers import draw_drivers, draw_screening
 from analysis.figures.over_sample import draw_over_sample
 from analysis.figures.sweep import marks_of
@@ -29,9 +31,11 @@ from analysis.sensitivity.outputs import WAR, outputs
 from analysis.sensitivity.over_draws import band_rows, pooled_rows
 from analysis.sensitivity.regions import chance_sentence, region_sentence, regions, regions_table
 from analysis.sensitivity.reversals import LEVEL, reversal_lines, reversals, reversals_table
-from analysis.storage.results_folder import open_unchecked, run_columns
+from analysis.sensitivity.sensitivity_results import INDICES, SensitivityResults
+from analysis.storage.results_folder import ResultsFolder, open_unchecked, run_columns
 from analysis.storage.stored_tables import store_table, stored_runs
-from experiments.designs.sampling import ASSUMPTIONS
+from environment.errors import BadInput, notice
+from experiments.designs.sampling import ASSUMPTIONS, OVER_SETS
 from experiments.designs.study import Study, stored_study
 from experiments.storage.folder import store_file, store_files
 from experiments.storage.points import read_points
@@ -51,6 +55,8 @@ class Concluded:
     failed: int
     lines: list[str]
     pooled: Results | None = None
+    chosen: SensitivityResults | QuantityResults | None = None
+    """The answer about the quantity that the study names, unless its points are complete parameter sets."""
 
 
 def write_sampled_outputs(folder: Path) -> Concluded:
@@ -84,7 +90,34 @@ def write_sampled_outputs(folder: Path) -> Concluded:
     pooled = Results.from_sample(stored) if study.sample.method == ASSUMPTIONS else None
     if pooled and pooled.uncertainty:
         store_files(folder, pooled.uncertainty.files())
-    return Concluded(study, with_cells(table), with_cells(over), failed, lines, pooled)
+    lines += filter(None, [total_warning(study.outcomes[0])])
+    return Concluded(study, with_cells(table), with_cells(over), failed, lines, pooled, _store_chosen(stored))
+
+
+def sampled_answer(
+    stored: ResultsFolder, quantity: str, baseline: str = ""
+) -> SensitivityResults | QuantityResults:
+    """Return a quantity's sensitivity for a Sobol' or Morris study, and its level over any other sample."""
+    assert stored.study.sample is not None
+    if stored.study.sample.method in INDICES:
+        return SensitivityResults(stored, quantity, baseline)
+    return Results.from_sample(stored).about(quantity, baseline)
+
+
+def _store_chosen(stored: ResultsFolder) -> SensitivityResults | QuantityResults | None:
+    """Store the table and the chart of the quantity that a study names, and return the answer about it."""
+    assert stored.study.sample is not None
+    quantity = chosen_quantity(stored.study)
+    if not quantity or stored.study.sample.method in OVER_SETS:
+        return None
+    try:
+        chosen = sampled_answer(stored, quantity)
+    except BadInput as fault:  # the runs and their usual answer are still of use
+        notice(str(fault))
+        return None
+    _write(stored.folder, f"{chosen.file_stem}.csv", chosen.tidy())
+    _draw(stored.folder, chosen.figure_files())
+    return chosen
 
 
 def _write(folder: Path, name: str, table: pd.DataFrame) -> None:
@@ -103,7 +136,7 @@ def _caption(study: Study, sample: Sample) -> str:
     return (
         f"{study.title}: {study.question} Outcome: {outcome}; {sample.method} sample of {size}, {study.runs} "
         f"paired replications per point; seed {study.seed}.{sign}"
-    ) + "".join(f" {caveat}" for caveat in study.caveats())
+    ) + "".join(f" {caveat}" for caveat in (total_warning(outcome), *study.caveats()) if caveat)
 
 
 def _drivers(folder: Path, sample: Sample, results: list[Outputs], caption: str) -> list[str]:

@@ -29,6 +29,7 @@ WIDEST_INTERVAL = 0.5
 
 Wider intervals say little about indices that lie between 0 and 1.
 """
+IMPOSSIBLE = "A true index lies between 0 and 1; an estimate outside that range is sampling error."
 MOST_SCREENED = 10
 """Number of top-ranked parameters that are listed even if their effect cannot be distinguished from noise."""
 
@@ -123,6 +124,8 @@ def interactions_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
 def ranks_text(each: Sensitivity) -> str:
     """Format the parameter ranking of one quantity as a heading and a text table."""
     quantity = QUANTITIES[each.quantity] + (f" at {grid_text(each.at)}" if each.at else "")
+    if is_lost_in_noise(each.table):
+        return f"These runs are too few to show what drives the {quantity}."
     if not each.varies:
         return f"The {quantity} never varies, so no parameter drives it."
     interval = f"[{CONFIDENCE:.0%} interval]"
@@ -151,6 +154,11 @@ def ranks_text(each: Sensitivity) -> str:
     return f"{head}\n\n{Table.of(columns).text()}"
 
 
+def is_lost_in_noise(table: pd.DataFrame) -> bool:
+    """Return whether a table has no Sobol' indices because noise accounts for all the variance between points."""
+    return bool("noise" in table and table["rank"].isna().all() and table["noise"].iloc[0] > 0)
+
+
 def _sobol_head(sobol: SobolIndices, quantity: str) -> str:
     variance, noise = sobol.table[["variance", "noise"]].iloc[0]
     share = noise / (noise + variance) if variance > 0 else 1.0
@@ -159,7 +167,7 @@ def _sobol_head(sobol: SobolIndices, quantity: str) -> str:
         f"What drives the {quantity}: mean {sobol.mean:.3g}, standard deviation over the points "
         f"{max(variance, 0.0) ** 0.5:.3g}. Monte Carlo noise, {share:.0%} of a single run's variance, is removed. "
         f"First-order effects explain {estimated(additive.value, additive.low, additive.high, 2)} of the rest."
-    )
+    ) + (f" {IMPOSSIBLE}" if (sobol.table["total"] > 1).any() else "")
 
 
 def _intervals(rows: pd.DataFrame, name: str, digits: int = 2) -> list[str]:

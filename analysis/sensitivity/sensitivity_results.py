@@ -18,7 +18,7 @@ from analysis.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
 from analysis.formats.tables import Table, text_table
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
-from analysis.sensitivity.drivers import WIDEST_INTERVAL
+from analysis.sensitivity.drivers import IMPOSSIBLE, WIDEST_INTERVAL
 from analysis.storage.results_folder import ResultsFolder
 from environment.formatting import BARE, PARENTHESES, between, counted, fixed, listed
 from experiments.versioning.identity import describe_other_version
@@ -119,7 +119,7 @@ class SensitivityResults(Result):
             question, sentences, table.heads, table.body, self._notes("Brackets"), describe_study(self._study)
         )
 
-    def plot(self, ax: Axes | None = None, *, plain: bool = False) -> Axes:
+    def plot(self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False) -> Axes:
         """Plot the indices of the strongest parameters with their intervals.
 
         Parameters
@@ -128,6 +128,8 @@ class SensitivityResults(Result):
             The axes to plot on. The default is a new figure.
         plain : bool, default False
             Whether to leave the headline and the notes to `caption`. A new figure is then 3.4 inches wide.
+        paired : bool, default False
+            It changes nothing here, because every index already rests on paired differences.
 
         Returns
         -------
@@ -139,8 +141,13 @@ class SensitivityResults(Result):
         notes = [*assuming_briefly(describe_study(self._study)), *self._notes("Bars"), *self._chart.notes()]
         return self._chart.plot(ax, self._finding(0), notes)
 
-    def caption(self) -> str:
+    def caption(self, *, paired: bool = False) -> str:
         """Return the caption of ``plot(plain=True)``.
+
+        Parameters
+        ----------
+        paired : bool, default False
+            As for `plot`.
 
         Returns
         -------
@@ -278,9 +285,7 @@ class SensitivityResults(Result):
         if not self._is_sobol:
             method.append(f"Values: {self._axis}.")
         elif any(abs(round(row.estimate.value, 2) - 0.5) > 0.5 for row in self.estimate_rows()):
-            method.append(
-                "A true index lies between 0 and 1; an estimate outside that range is sampling error."
-            )
+            method.append(IMPOSSIBLE)
         noise = (
             "Simulation noise is removed." if study.runs > 1 else "One run cannot tell an effect from noise."
         )

@@ -118,8 +118,8 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     with warnings.catch_warnings(action="error"):
         assert {*SampledResults(tmp_path / "m", concluded).sensitivity["at"]} == {""}
     for change, words in (
-        ({}, "depends most on reliability"),
-        ({"rank_high": 2}, f"depends on reliability, with {NO_CLEAR_DIFFERENCE}"),
+        ({}, "depends most on partners' reliability"),
+        ({"rank_high": 2}, f"depends on partners' reliability, with {NO_CLEAR_DIFFERENCE}"),
         ({"strength_low": 0}, "too few to show"),
         ({"rows": 3}, "too few to show"),
         ({"rank": None}, "does not vary"),
