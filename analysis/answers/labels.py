@@ -106,7 +106,9 @@ def total_warning(outcome: str) -> str:
     """Return the sentence that must accompany an effect on a total per run; empty for any other outcome."""
     if not TOTALS.fullmatch(outcome):
         return ""
-    return "This outcome is a total per run, and longer cease-fires hold more, so it can rise while its rate falls."
+    return (
+        f"Longer cease-fires hold more, so {outcome_subject(outcome)} can rise while the yearly rate falls."
+    )
 
 
 def outcome_name(outcome: str) -> str:

@@ -43,6 +43,8 @@ def explain_total(wording: StudyAnswer, outcome: str, point: int | None = None) 
 
 def outcome_note(wording: StudyAnswer, effects: pd.DataFrame) -> str:
     """Return what a reader must know beside the effects on one outcome; empty if there is nothing to add."""
+    if effects.empty:
+        return ""
     outcome = str(effects["outcome"].iloc[0])
     is_undefined = effects["effect"].isna().all() and effects["runs"].any()
     undefined = f"The outcome has no relative effect, because {ZERO_BASELINE}." if is_undefined else ""

@@ -14,6 +14,7 @@ from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, capital
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_study, setting_label, setting_name, value_words
+from analysis.answers.without_effect import as_simulated, study_notes
 from analysis.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
 from analysis.formats.tables import Table, text_table
@@ -116,7 +117,12 @@ class SensitivityResults(Result):
         table = self._table(self._keys[:MOST_PARAMETERS])
         question = f"Which parameters does {self._measure.noun} depend on most?"
         return Answer(
-            question, sentences, table.heads, table.body, self._notes("Brackets"), describe_study(self._study)
+            question,
+            sentences,
+            table.heads,
+            table.body,
+            self._notes("Brackets"),
+            describe_study(as_simulated(self._study)),
         )
 
     def plot(self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False) -> Axes:
@@ -138,7 +144,11 @@ class SensitivityResults(Result):
         """
         if plain:
             return self._chart.plot(ax)
-        notes = [*assuming_briefly(describe_study(self._study)), *self._notes("Bars"), *self._chart.notes()]
+        notes = [
+            *assuming_briefly(describe_study(as_simulated(self._study))),
+            *self._notes("Bars"),
+            *self._chart.notes(),
+        ]
         return self._chart.plot(ax, self._finding(0), notes)
 
     def caption(self, *, paired: bool = False) -> str:
@@ -154,7 +164,11 @@ class SensitivityResults(Result):
         str
             The finding, the assumptions, the meaning of the indices, the number of runs and the seed.
         """
-        notes = [*assuming(describe_study(self._study)), *self._notes("Bars"), *self._chart.notes()]
+        notes = [
+            *assuming(describe_study(as_simulated(self._study))),
+            *self._notes("Bars"),
+            *self._chart.notes(),
+        ]
         return " ".join(
             [f"Simulated sensitivity of {self._measure.noun}.", f"{capital(self._finding(0))}.", *notes]
         )
@@ -302,7 +316,7 @@ class SensitivityResults(Result):
                 f"Some indices rest on only {fewest} of the sample's {sample.size} rows, and may be biased: "
                 "in the other rows a run failed or the quantity is undefined."
             )
-        return [" ".join(method), basis, " ".join(scope), *study.caveats()]
+        return [" ".join(method), basis, " ".join(scope), *study_notes(study), *study.caveats()]
 
     def _reproduction(self) -> Reproduction:
         quantity = (

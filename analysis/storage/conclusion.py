@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import pandas as pd
 
 from analysis.answers.range_results import main_ranking, ranges_table
+from analysis.answers.totals import outcome_note
 from analysis.effects.deterrence import effect_file, replications_text
 from analysis.effects.panel import build_panel
 from analysis.effects.robustness import compare_alternatives, named_pair
@@ -79,6 +80,7 @@ class Draft:
             f"{results.wording.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {study.seed}."
         ) + "".join(f" {caveat}" for caveat in study.caveats())
+        basis = f"{outcome_note(results.wording, results.primary)} {basis}".lstrip()
         caption = f"{about} Outcome: {study.outcomes[0]}; effect = 1 - framework / monitoring only. {basis}"
         figures = results.main_figure() if results.table.points else {}
         figures |= draw_study(results, caption, drawn) | draw_study_maps(results, f"{about} {basis}", drawn)

@@ -18,6 +18,7 @@ RETURNED = {
     "RangeResults": "analysis.answers.range_results",
     "PatternValidation": "analysis.evidence.pattern_result",
     "SampledResults": "analysis.sensitivity.sampled_results",
+    "SensitivityResults": "analysis.sensitivity.sensitivity_results",
     "Uncertainty": "analysis.sensitivity.uncertainty",
 }
 """Result classes that public functions return, with their modules."""

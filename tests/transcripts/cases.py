@@ -225,6 +225,7 @@ def thresholds() -> Entries:
     swept = simulated(parameters={"bad_faith": [1, 0, 0.5]}, runs=80, days=30)
     yield "A target that is met below a threshold", with_target(swept, survival=0.75)
     yield "A ceiling that is always met", with_target(swept, war_risk=0.9)
+    yield "A floor for another quantity", with_target(swept, quantity="days_in_force", at_least=25)
     yield "A floor that is never met", with_target(swept, contribution=0.9)
     relabelled = swept.study.model_copy(update={"parameters": {"bad_faith": (1, 0.5, 0)}})
     yield (
@@ -254,6 +255,8 @@ def effects() -> Entries:
     swept = simulated(parameters={"reliability": [0, 0.5, 1]}, settings={"incentive": "high"}, days=120)
     yield "The effects of a sweep", summary_lines(swept)
     yield "An outcome of which more is better", summary_lines(swept, "days_survived")
+    yield "A total per run, with its yearly rate", summary_lines(swept, "violations_4")
+    yield "A baseline of zero", summary_lines(swept, "responder_cost")
     yield "The caption of the figure", swept.caption()
     yield "One framework", summary_lines(compared(runs=40, days=120))
     results = exact_sweep(0.9, 0.9)

@@ -6,8 +6,9 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
-from analysis.answers.labels import outcome_name
+from analysis.answers.labels import outcome_name, total_warning
 from analysis.answers.range_results import main_ranking
+from analysis.answers.totals import outcome_note
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
 from analysis.effects.spread import notable_runs
@@ -56,16 +57,18 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
 
 
 def _effect(data: ReportContext) -> Drawing:
-    study, files = data.study, draw_study(data.results, data.caption(), data.theory)
+    note = outcome_note(data.results.wording, data.results.primary)
+    study, files = data.study, draw_study(data.results, data.caption(note), data.theory)
     caption = (
         f"Outcome: {outcome_name(study.outcomes[0])}. Effect = 1 - framework / monitoring only, on the same "
-        "random numbers."
-    )
+        f"random numbers. {note}"
+    ).strip()
     return Drawing("effect", data.caption(caption), files)
 
 
 def _map(data: ReportContext) -> Drawing:
-    files = draw_study_maps(data.results, data.caption(), data.theory)
+    note = outcome_note(data.results.wording, data.results.primary)
+    files = draw_study_maps(data.results, data.caption(note), data.theory)
     return Drawing(
         "map",
         data.caption("A cease-fire lasts as long as it is in force, even if attacks occur and are halted."),
@@ -114,7 +117,9 @@ def _spread(data: ReportContext, point: ComparedArms) -> Drawing:
     caption = "Cumulative distribution over runs, at the design point with the median effect; "
     caption += "numbered markers are the single runs listed below."
     return Drawing(
-        "spread", data.caption(caption), draw_spread(arms, marked, outcome_name(outcome), data.caption())
+        "spread",
+        data.caption(caption),
+        draw_spread(arms, marked, outcome_name(outcome), data.caption(total_warning(outcome))),
     )
 
 

@@ -14,6 +14,7 @@ import pandas as pd
 
 from analysis.answers.labels import describe_value, improvement_sign, outcome_name
 from analysis.answers.setting_words import setting_label
+from analysis.answers.totals import outcome_note
 from analysis.documents.report.measured_numbers import (
     BEFORE,
     DECLARED,
@@ -336,6 +337,7 @@ def effect_tables(data: ReportContext) -> list[Table]:
         f"Outcome: {outcome_name(outcomes[0])}. Effect = 1 - mean under the framework / mean with monitoring only, on "
         f"the same random numbers. {split}"
     )
+    effect = f"{effect.strip()} {outcome_note(data.results.wording, primary)}"
     days = (
         "Days in force are counted up to the horizon. The added risk is the difference from monitoring only."
     )
@@ -371,6 +373,7 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
         rows, change = effects[effects["outcome"] == outcome].reset_index(drop=True), "fall"
         if rows["effect"].isna().all():
             continue
+        note = outcome_note(data.results.wording, rows) if data.talks is None else ""
         columns = columns_of("effect" if data.talks is None else "talks-effect")
         if data.talks is None and improvement_sign(outcome) < 0:
             rows, change = as_improvements(rows), "rise"
@@ -382,7 +385,7 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
             columns,
             name=f"effect-{outcome.replace('_', '-')}",
             title=f"Effect on {outcome_name(outcome)}",
-            caption=data.caption(f"A positive effect is a {change} compared with {control}."),
+            caption=data.caption(f"A positive effect is a {change} compared with {control}. {note}".strip()),
             prefix=f"{outcome}-",
         )
 
