@@ -91,7 +91,7 @@ def _read(stored: ResultsFolder, name: str, baseline: str) -> EstimateTable:
             'quantity="contribution" and resume=True (--quantity contribution --resume)'
         )
         raise BadInput("quantity", name, allowed)
-    varied, columns = {*study.varied()}, measure.quantity.columns
+    varied, columns = {*study.varied()} - {"framework"}, measure.quantity.columns
     horizons = [*varied & {"scenario.days"}]
     read = [column for column in run_columns(study, *columns) if column not in varied] + horizons
     tiers_at = cache(lambda point: tiers_of_partners(study, stored.provenance, point))

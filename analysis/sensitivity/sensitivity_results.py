@@ -112,7 +112,7 @@ class SensitivityResults(Result):
         if len(self._grid) > MOST_CASES:
             sentences.append(f"The table has all {len(self._grid)} cases.")
         if "too few runs" in self.statuses or self._is_rough:
-            sentences += ["The runs are too few to say how large the indices are."] if self._is_rough else []
+            sentences += ["The runs are too few for precise indices."] if self._is_rough else []
             sentences.append("A larger sample, with more runs at each point, would narrow the intervals.")
         table = self._table(self._keys[:MOST_PARAMETERS])
         question = f"Which parameters does {self._measure.noun} depend on most?"

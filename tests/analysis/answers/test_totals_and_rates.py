@@ -83,7 +83,7 @@ def test_a_threshold_is_found_for_any_quantity(results, quantity, goal, met):
 def test_plotting_without_a_completed_point_gives_one_message():
     failed, axes = invented(DESIGN, (0, 0, 0), (0, 0, 0), failed=(0, 1), runs=8), Figure().subplots()
     for plot in (failed.plot, failed.plot_survival, lambda axes: failed.plot(axes, plain=True)):
-        with pytest.raises(ceasefire.CeasefireError, match=r"runs failed|no completed runs"):
+        with pytest.raises(ceasefire.CeasefireError, match=r"runs failed|no run was completed"):
             plot(axes)
 
 

@@ -39,7 +39,7 @@ def simulated(function, rows, shared, own, runs=16, seed=1, second_order=False):
 
 def test_ishigamis_indices_are_recovered_from_under_shared_noise():
     values = simulated(ishigami, 8192, shared=100, own=3, runs=4, second_order=True)
-    found = sobol_indices(values, "abc", True, resamples=2, within_rows=True)
+    found = sobol_indices(values, [*"abc"], True, resamples=2, within_rows=True)
     table = found.table.sort_index()
     assert [*table["first"]] == pytest.approx([0.314, 0.442, 0], abs=0.04)
     assert [*table["total"]] == pytest.approx([0.558, 0.442, 0.244], abs=0.04)
@@ -52,7 +52,7 @@ def test_differences_within_rows_are_more_precise_and_their_intervals_cover():
     def totals(within_rows):
         samples = (simulated(linear, 64, shared=6, own=1, seed=seed) for seed in range(100))
         tables = (
-            sobol_indices(each, "abc", resamples=200, within_rows=within_rows).table for each in samples
+            sobol_indices(each, [*"abc"], resamples=200, within_rows=within_rows).table for each in samples
         )
         return np.array([table.loc["a", ["total", "total_low", "total_high"]] for table in tables]).T
 
@@ -117,7 +117,12 @@ def test_replicates_estimate_a_rate_per_year_in_force(name, baseline, expected):
 @pytest.mark.usefixtures("unrendered")
 def test_ukraine_alone_is_run_only_on_request_and_resuming_adds_and_keeps_its_runs(tmp_path):
     def sweep(folder, quantity=None):
-        study = {"sample": {"method": "morris", "size": 2, "keys": KEYS}, "runs": 4, "days": 40}
+        study = {
+            "sample": {"method": "morris", "size": 2, "keys": KEYS},
+            "runs": 4,
+            "days": 40,
+            "frameworks": ["plan"],
+        }
         return ceasefire.sweep(study, quantity=quantity, out=tmp_path / folder, resume=True, workers=1)
 
     def files(folder, pattern):
