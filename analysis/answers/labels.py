@@ -106,9 +106,7 @@ def total_warning(outcome: str) -> str:
     """Return the sentence that must accompany an effect on a total per run; empty for any other outcome."""
     if not TOTALS.fullmatch(outcome):
         return ""
-    return (
-        f"Longer cease-fires hold more, so {outcome_subject(outcome)} can rise while the yearly rate falls."
-    )
+    return f"Longer cease-fires hold more events, so {outcome_subject(outcome)} can rise while the yearly rate falls."
 
 
 def outcome_name(outcome: str) -> str:

@@ -14,6 +14,7 @@ from analysis.answers.answer import Answer
 from analysis.answers.cases import Case, Cases
 from analysis.answers.labels import (
     RELIABILITY,
+    TOTALS,
     ZERO_BASELINE,
     improvement_sign,
     outcome_name,
@@ -132,9 +133,8 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     if len(estimated) == 1:
         return f"{finding}."
     if cases.best is not None:
-        return (
-            f"{finding}, the best setting." if effect.is_substantial and effect.value > 0 else f"{finding}."
-        )
+        is_best = effect.is_substantial and effect.value > 0 and not TOTALS.fullmatch(outcome)
+        return f"{finding}, the best setting." if is_best else f"{finding}."
     rival = cases.rivals[0]
     tie = phrases.tie(cases.lead(point, rival), "this effect", f"the effect {results.wording.at(rival)}")
     war = cases.war_clause()

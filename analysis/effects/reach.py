@@ -45,6 +45,8 @@ ATTACKS = "attacks"
 """Key of major attacks per year in force, which can be analysed like an outcome."""
 REACHED, EVERYWHERE, NOWHERE, TOO_FEW = "reached", "everywhere", "nowhere", "too few runs"
 """Search results: the target is met beyond a threshold, at all values, not even at the last, or runs are too few."""
+NO_BASELINE = "zero baseline"
+"""The search result for an outcome that occurs only under the framework, and so has no relative effect."""
 ALWAYS, NEVER, TWICE, UNCLEAR = "always met", "never met", "crossed twice", "unclear"
 """The results of `find_threshold` besides `REACHED` and `TOO_FEW`."""
 TYPES = tuple(VIOLATORS)
@@ -136,7 +138,7 @@ class TargetValue:
     Parameters
     ----------
     status
-        One of `REACHED`, `EVERYWHERE`, `NOWHERE` and `TOO_FEW`.
+        One of `REACHED`, `EVERYWHERE`, `NOWHERE`, `NO_BASELINE` and `TOO_FEW`.
     value, low, high
         The parameter, with its interval; an end outside the values tested is infinite. nan unless reached.
     rising
@@ -234,6 +236,8 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     found = curve.paired()
     improvement = found.value
     known = np.isfinite(improvement)
+    if len(curve) > 1 and not known.any() and curve.amount.any():
+        return TargetValue(NO_BASELINE)
     if len(curve) < 2 or not known.any():
         return TargetValue(TOO_FEW)
     rising = bool(improvement[known][-1] >= improvement[known][0])

@@ -16,7 +16,7 @@ from analysis.answers.labels import (
 )
 from analysis.answers.phrases import capital
 from analysis.answers.setting_words import is_share, setting_name, tick_words
-from analysis.effects.reach import ATTACKS, EVERYWHERE, NOWHERE, TOO_FEW
+from analysis.effects.reach import ATTACKS, EVERYWHERE, NO_BASELINE, NOWHERE, TOO_FEW
 from analysis.estimation.quantities import COMMITMENTS_KEPT, ENDS
 from environment.formatting import estimated, format_points
 from experiments.settings.labels import label_of
@@ -41,7 +41,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
     subject, by = capital(name), describe_target(float(row["target"]))
     at = f" ({row['at']})" if row["at"] else ""
     status = row["status"]
-    if status == TOO_FEW and math.isnan(row["best"]) and row["runs"] > 1:
+    if status == NO_BASELINE:
         return f"{subject} cannot {change} {by}{at}: these runs have none with monitoring only."
     if status == TOO_FEW:
         return f"These runs are too few to say at which value of {setting_name(parameter)} {name} {changes} {by}{at}."

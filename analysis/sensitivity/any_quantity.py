@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from typing import Literal
 
@@ -45,11 +45,14 @@ class ParameterRanking:
         The table of `sobol_indices` or `screening`; empty if the quantity is "undefined".
     rows
         The number of rows of the sample in which every point has the quantity.
+    pairs
+        The second-order Sobol' indices, if the design has them.
     """
 
     status: Status
     table: pd.DataFrame
     rows: int
+    pairs: pd.DataFrame = field(default_factory=pd.DataFrame)
 
     def estimate(self, key: str, index: str) -> Estimate:
         """Return one index of a parameter with its interval."""
@@ -141,15 +144,16 @@ def rank_parameters(values: Floats, sample: Sample, moved: Sequence[str]) -> Par
         return ParameterRanking("undefined", pd.DataFrame(), rows)
     if sample.method == "sobol":
         sobol = sobol_indices(values[used], keys, sample.second_order, within_rows=True)
-        table = sobol.table
+        table, pairs = sobol.table, sobol.pairs
         has_signal = sobol.exceeds_noise and table["total_low"].iloc[0] > 0
     else:
         table = screening(elementary(values[used], np.array(moved)[used].tolist(), keys, sample.levels), keys)
+        pairs = pd.DataFrame()
         strongest = Estimate(*(table["strength" + end].iloc[0] ** 2 for end in ENDS))
         rivals = 1 if table["rank_high"].iloc[0] == 1 else len(keys)  # the largest of many can be noise
         has_signal = strongest.corrected(rivals).low > 0
     if not np.ptp(by_row[complete], axis=1).any():
-        return ParameterRanking("constant", table, rows)
+        return ParameterRanking("constant", table, rows, pairs)
     if not has_signal or runs < 2 or rows < FEWEST_ROWS[sample.method]:
-        return ParameterRanking("too few runs", table, rows)
-    return ParameterRanking("clear" if table["rank_high"].iloc[0] == 1 else "tied", table, rows)
+        return ParameterRanking("too few runs", table, rows, pairs)
+    return ParameterRanking("clear" if table["rank_high"].iloc[0] == 1 else "tied", table, rows, pairs)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING
@@ -10,7 +11,7 @@ import pandas as pd
 
 from analysis.answers.answer import Answer, assuming, assuming_briefly
 from analysis.answers.labels import framework_subject
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, capital
+from analysis.answers.phrases import capital
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.setting_words import describe_study, setting_label, setting_name, value_words
@@ -31,8 +32,9 @@ if TYPE_CHECKING:
 
 MOST_PARAMETERS, MOST_CASES = 10, 4
 """The parameters that are printed and plotted, and the values of a grid that get a sentence."""
+STACKED_LETTERS = 18
 INDICES = {
-    "sobol": {"total": "total index", "first": "first-order index"},
+    "sobol": {"total": "total index", "first": "first order"},
     "morris": {"strength": "strength", "mu": "mean effect"},
 }
 """The columns that each method reports, with their names. The first ranks the parameters."""
@@ -88,6 +90,9 @@ class SensitivityResults(Result):
                 for index in self._indices:
                     factors = {**case, "parameter": key, "index": index}
                     yield EstimateRow(factors, self._measure.name, ranking.estimate(key, index))
+            for first, second, *share in ranking.pairs.itertuples(index=False):
+                factors = {**case, "parameter": f"{first} with {second}", "index": "second"}
+                yield EstimateRow(factors, self._measure.name, Estimate(*share))
 
     def summary(self) -> pd.DataFrame:
         """Return each parameter's total Sobol' index, or the strength of its elementary effects.
@@ -96,7 +101,7 @@ class SensitivityResults(Result):
         -------
         pandas.DataFrame
             The ``estimate`` and its 95% Monte Carlo interval (``low``, ``high``), by the values of any grid and by
-            parameter. `tidy` also has the first-order index ("first") or the mean effect ("mu").
+            parameter. `tidy` also has the indices of "first" and any "second" order, or the mean effect ("mu").
         """
         rows = self.tidy().set_index([*self._study.parameters, "parameter"])
         return rows.loc[rows["index"] == self._main, ["estimate", "low", "high"]]
@@ -175,7 +180,7 @@ class SensitivityResults(Result):
 
     def paper_table(self) -> Table:
         """Return the indices of every parameter, with a column for each factor of the grid."""
-        return self._table(self._keys)
+        return self._table(self._keys, stacked=True)
 
     @cached_property
     def _keys(self) -> list[str]:
@@ -215,7 +220,7 @@ class SensitivityResults(Result):
             return f"{subject} depends most on {leader}"
         rivals = [setting_name(key) for key in others if ranking.table["rank_low"][key] == 1]
         named = listed(rivals, "or") if 0 < len(rivals) <= 2 else "the next parameters"
-        return f"{subject} depends on {leader}, with {NO_CLEAR_DIFFERENCE} from {named}"
+        return f"{subject} depends on {leader}, whose effect is not clearly larger than that of {named}"
 
     @property
     def _is_rough(self) -> bool:
@@ -245,17 +250,19 @@ class SensitivityResults(Result):
         value, interval = fixed(found.value, self._digits), between(found.low, found.high, self._digits, BARE)
         return f" ({self._indices[self._main]} {value}{self._unit}; 95% interval {interval})"
 
-    def _entry(self, ranking: ParameterRanking, key: str, index: str) -> str:
+    def _entry(self, ranking: ParameterRanking, key: str, index: str, stacked: bool) -> str:
         found = self._shown(ranking.estimate(key, index))
-        return f"{fixed(found.value, self._digits)} {between(found.low, found.high, self._digits, PARENTHESES)}".strip()
+        interval = between(found.low, found.high, self._digits, PARENTHESES)
+        return ("\n" if stacked else " ").join([fixed(found.value, self._digits), interval]).strip()
 
-    def _table(self, keys: Sequence[str]) -> Table:
+    def _table(self, keys: Sequence[str], stacked: bool = False) -> Table:
+        """Return the indices of some parameters. A `stacked` table has narrow cells of several lines."""
         heads = [*map(setting_label, self._study.parameters), "parameter"]
         rows = [
             [
                 *self._labels(case).values(),
-                setting_label(key),
-                *(self._entry(ranking, key, index) for index in self._indices),
+                textwrap.fill(setting_label(key), STACKED_LETTERS) if stacked else setting_label(key),
+                *(self._entry(ranking, key, index, stacked) for index in self._indices),
             ]
             for case, ranking in enumerate(self._rankings)
             for key in keys

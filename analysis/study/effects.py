@@ -239,7 +239,8 @@ class EffectAnalyses(StudyRuns):
         -------
         pandas.DataFrame
             One row per parameter, outcome and incentive to attack. ``status`` is "reached", "everywhere",
-            "nowhere" or "too few runs". If it is "reached", ``value``, ``low`` and ``high`` give the threshold.
+            "nowhere", "zero baseline" or "too few runs". If it is "reached", ``value``, ``low`` and ``high`` give the
+            threshold.
 
         Raises
         ------

@@ -9,7 +9,7 @@ from environment.framework_names import UKRAINE_ACTS
 LEDGER = "ledger"
 TABLES = (
     "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
-    "alternatives", "thresholds", "uncertainty", "harm-endings", "harm-parameters", "ranges",
+    "alternatives", "thresholds", "uncertainty", "harm-endings", "harm-parameters", "ranges", "indices", "quantity",
 )  # fmt: skip
 """Base names of the CSV files that a sweep may write."""
 ASSESSMENT = "assessment.json"
