@@ -6,6 +6,8 @@ import tarfile
 import numpy as np
 import pytest
 
+from analysis.estimation.estimators import level
+from analysis.estimation.quantities import Arm
 from analysis.estimation.vocabulary import Measure, vocabulary
 from analysis.results import Results
 from environment.errors import BadInput
@@ -63,6 +65,11 @@ def test_an_unknown_name_gets_the_nearest_one(typed, meant):
     with pytest.raises(BadInput) as refusal:
         Measure.named(typed)
     assert refusal.value.nearest == meant
+
+
+def test_the_interval_of_the_time_in_force_ends_at_the_horizon():
+    found = level("days_in_force", Arm({"days_survived": np.array([30.0, 30.0, 15.0])}, days=30))
+    assert (found.value, found.high) == (25, 30)
 
 
 def test_a_quantity_whose_baseline_was_not_run_is_refused(results):
