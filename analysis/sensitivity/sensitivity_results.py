@@ -18,7 +18,7 @@ from analysis.answers.setting_words import describe_study, setting_label, settin
 from analysis.answers.without_effect import as_simulated, study_notes
 from analysis.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
-from analysis.formats.tables import Table, text_table
+from analysis.formats.tables import Table, latex_text, text_table
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
 from analysis.sensitivity.drivers import IMPOSSIBLE, WIDEST_INTERVAL
 from analysis.storage.results_folder import ResultsFolder
@@ -156,13 +156,15 @@ class SensitivityResults(Result):
         ]
         return self._chart.plot(ax, self._finding(0), notes)
 
-    def caption(self, *, paired: bool = False) -> str:
+    def caption(self, *, paired: bool = False, latex: bool = False) -> str:
         """Return the caption of ``plot(plain=True)``.
 
         Parameters
         ----------
         paired : bool, default False
             As for `plot`.
+        latex : bool, default False
+            Whether to escape the text for LaTeX.
 
         Returns
         -------
@@ -174,9 +176,10 @@ class SensitivityResults(Result):
             *self._notes("Bars"),
             *self._chart.notes(),
         ]
-        return " ".join(
+        text = " ".join(
             [f"Simulated sensitivity of {self._measure.noun}.", f"{capital(self._finding(0))}.", *notes]
         )
+        return latex_text(text) if latex else text
 
     def paper_table(self) -> Table:
         """Return the indices of every parameter, with a column for each factor of the grid."""
