@@ -244,7 +244,6 @@ def _forest(axes: Axes, rows: pd.DataFrame, labels: list[str], ends: tuple[float
 
 
 HEIGHT = 3.5
-LABEL_WIDTH = 34
 """Characters per line of the legend."""
 LEAST_TOP = 0.02
 """Minimum upper limit of the incidence axis, so that negligible shares do not look large."""
@@ -265,25 +264,29 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
     dict
         ``incidence.svg``, ``incidence.png`` and ``incidence.pdf`` as bytes.
     """
+    names = {label: textwrap.fill(plain(label), CAPTION_WIDTH) for label in arms}
+    legend_height = 0.16 * sum(len(name.splitlines()) for name in names.values())
     with house_style():
-        figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
-        grid = panels(figure, len(CAUSES), len(CAUSES), sharey=True, sharex=True)
+        figure = Figure(figsize=(WIDTH, HEIGHT + legend_height), layout="constrained")
+        rows = figure.add_gridspec(2, 1, height_ratios=(HEIGHT - 1.3, legend_height))
+        grid = rows[0].subgridspec(1, len(CAUSES)).subplots(sharey=True, sharex=True, squeeze=False)[0]
         top = max(
             LEAST_TOP,
             *(float(np.fmax(c.high, c.share).max()) for curves in arms.values() for c in curves.values()),
         )
         for axes, cause in zip(grid, CAUSES, strict=True):
             for (label, curves), (colour, dashes) in zip(arms.items(), arm_lines(arms), strict=True):
-                words = textwrap.fill(plain(label), LABEL_WIDTH)
-                _curve(axes, curves[cause], colour, dashes, words, band=0.18)
+                _curve(axes, curves[cause], colour, dashes, names[label], band=0.18)
             axes.grid(axis="y", alpha=0.25, linewidth=0.6)
             axes.margins(x=0.0)
             axes.set_title(TITLES[cause])
             axes.set_ylim(0.0, min(1.02, top * 1.05))
-        grid[0].set_ylabel("share of cease-fires with this ending")
+        grid[0].set_ylabel("share of cease-fires")
         in_percent(grid[0].yaxis)
         grid[1].set_xlabel("days since the cease-fire took effect")
-        grid[-1].legend(loc="upper left", fontsize=7, frameon=False)
+        strip = figure.add_subplot(rows[1])
+        strip.set_axis_off()
+        strip.legend(*grid[0].get_legend_handles_labels(), loc="center left", fontsize=7, frameon=False)
         return captioned(
             figure, "incidence", ended(arms), incidence_words(arms), plain(caption), CAPTION_WIDTH
         )
