@@ -244,7 +244,6 @@ def _forest(axes: Axes, rows: pd.DataFrame, labels: list[str], ends: tuple[float
 
 
 HEIGHT = 3.5
-"""Characters per line of the legend."""
 LEAST_TOP = 0.02
 """Minimum upper limit of the incidence axis, so that negligible shares do not look large."""
 

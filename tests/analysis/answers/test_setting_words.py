@@ -90,9 +90,16 @@ def test_each_value_has_its_own_clause_without_keys():
 
 
 def test_only_abstract_values_are_compared_with_the_usual_ones():
-    keys = ["payoff.collapse", "payoff.peace_russia", "abrogation.war_value", "arrival_hours"]
-    assert usual_values(keys) == {keys[0]: "default: 20", keys[1]: "calibrated median: 42.3"}
-    assert usual_values(keys, fixed_parameters=True)[keys[1]] == "default: 42.3"
+    settings = {
+        "payoff.collapse": "5..9",
+        "payoff.peace_russia": 126.9,
+        "abrogation.war_value": 5,
+        "arrival_hours": 9,
+    }
+    assert usual_values(settings) == {
+        "payoff.collapse": "default: 20",
+        "payoff.peace_russia": "3 times the calibrated median",
+    }
 
 
 def test_the_switch_for_renewed_war_points_to_the_setting_that_withholds_help():
