@@ -12,11 +12,11 @@ import pandas as pd
 
 from analysis.answers.labels import (
     RELIABILITY,
-    describe_key,
-    format_parameter,
     is_reliability,
+    outcome_name,
     varies_reliability,
 )
+from analysis.answers.setting_words import setting_label
 from analysis.documents.printed_sweep import change_word, strongest_and_weakest, wrapped
 from analysis.effects import study_tables
 from analysis.effects.deterrence import as_improvements
@@ -508,3 +508,13 @@ def _value(key: str, value: object) -> str:
     if is_reliability(key) and isinstance(value, int | float):
         return format_parameter(key, value)
     return cell(value)
+
+
+def describe_key(key: str) -> str:
+    """Return the label of a setting, or the name of an outcome."""
+    return outcome_name(key) if key.startswith("violations_") else setting_label(key)
+
+
+def format_parameter(key: str, value: float, percent: str = ".3g", plain: str = ".3g") -> str:
+    """Format a parameter value: a reliability in per cent with the format `percent`, any other with `plain`."""
+    return f"{100 * value:{percent}}%" if is_reliability(key) else f"{value:{plain}}"

@@ -127,11 +127,6 @@ def outcome_words(outcome: str) -> str:
     return outcome.replace("_", " ")
 
 
-def describe_key(key: str) -> str:
-    """Return the label of a setting, or the name of an outcome."""
-    return outcome_name(key) if key.startswith("violations_") else setting_label(key)
-
-
 def describe_incentive(violator: str, drawn: bool) -> str:
     """Name a type of violator by Russia's incentive to attack; `drawn` if the main arm draws it from the posterior."""
     names = {"hardly": "low", "marginally": "calibrated" if drawn else "medium", "strongly": "high"}
@@ -150,11 +145,6 @@ def is_reliability(key: str) -> bool:
 def varies_reliability(study: Study) -> bool:
     """Return whether a study sweeps only the partners' reliability, over numeric values."""
     return study.varied() == (RELIABILITY,) and RELIABILITY not in study.named
-
-
-def format_parameter(key: str, value: float, percent: str = ".3g", plain: str = ".3g") -> str:
-    """Format a parameter value: a reliability in per cent with the format `percent`, any other with `plain`."""
-    return f"{100 * value:{percent}}%" if is_reliability(key) else f"{value:{plain}}"
 
 
 def framework_title(framework: str, study: Study | None = None) -> str:
