@@ -237,12 +237,11 @@ def _least_height(axes: Axes, labels: Sequence[str]) -> float:
     on_points = [text.get_text() for text in axes.texts if getattr(text, "xycoords", "") == "data"]
     tallest = max((text.count("\n") + 1 for text in on_points), default=0)
     spacing = 0.13 * (tallest + 1) if on_points else 0.19
-    panels = {
-        panel.get_position().y0: len(panel.get_yticks()) for panel in axes.child_axes
-    }  # one for each row
-    return (
-        height_for(labels, spacing) + heading_height(lines - 1) + sum(0.5 + 0.2 * n for n in panels.values())
-    )
+    ticks_by_row = {panel.get_position().y0: len(panel.get_yticks()) for panel in axes.child_axes}
+    panels = sum(0.6 + 0.2 * ticks for ticks in ticks_by_row.values())
+    legend = axes.get_legend()
+    below = 0.6 if legend and legend.get_title().get_text() else 0  # the legend of a factor is below the plot
+    return height_for(labels, spacing) + heading_height(lines - 1) + panels + below
 
 
 def _typeset(text: str) -> str:
