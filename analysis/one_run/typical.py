@@ -22,7 +22,8 @@ from analysis.one_run.history import CeasefireHistory, simulate_comparison, simu
 from analysis.one_run.summary import ending_sentence, story_lines
 from environment.errors import BadInput, CeasefireError
 from environment.formatting import BARE, between, counted, format_percent, format_points
-from experiments.designs.design import run_again
+from environment.spellings import CLASS_REFERENCE
+from experiments.designs.design import replay_in_python, run_again
 from experiments.designs.study import Study
 from experiments.engines import custom_parties
 from experiments.running.warmup import warm
@@ -99,7 +100,12 @@ class TypicalFailure(Result):
         except BadInput as fault:
             raise CeasefireError(f"{refusal}: {fault}") from None
         if custom_parties(scenario.values):  # reading a results folder must not run its author's code
-            raise CeasefireError(f"{refusal} here, because it has a user-defined party; run {self.command}")
+            again = self.command
+            if CLASS_REFERENCE.search(again):
+                again = replay_in_python(
+                    study, *study.settings_at(study.grid()[self._point]), self.replication
+                )
+            raise CeasefireError(f"{refusal} here, because it has a user-defined party; run {again}")
         if not study.fixed_parameters:
             scenario = replication_scenario(scenario, self.seed, self.replication)
         warm()

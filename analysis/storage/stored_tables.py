@@ -57,5 +57,5 @@ def _replay(folder: Path, command: str) -> str:
         study, (start, _, replication) = stored_study(folder), command.rpartition(" --replication ")
         for group in design_of(study).groups:
             if replay(study, group, study.seed or 0) == start:
-                return replay_in_python(study, group, int(replication))
+                return replay_in_python(study, group.framework, group.settings, int(replication))
     return command

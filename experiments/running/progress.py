@@ -149,6 +149,7 @@ class Forecast:
     def __init__(self, left: int) -> None:
         self._left, self._timed = left, 0
         self._begun: float | None = None
+        self._latest = 0.0
 
     def count(self, runs: int) -> None:
         """Count finished runs; the clock starts with the first, when the workers are ready."""
@@ -156,7 +157,11 @@ class Forecast:
         if runs <= 0 or self._left <= 0:
             return
         if self._begun is None:
-            self._begun = time.monotonic()
+            self._begun = self._latest = time.monotonic()
+            return
+        pause, self._latest = time.monotonic() - self._latest, time.monotonic()
+        if runs == 1 and pause >= SOON / 2:  # a user's class has loaded Mesa or compiled a decision
+            self._begun += pause
             return
         self._timed += runs
         if (elapsed := time.monotonic() - self._begun) >= SOON:
