@@ -43,6 +43,7 @@ def state_activities(**settings):
     return found, model
 
 
+@pytest.mark.slow
 def test_every_agent_reports_an_activity_without_affecting_the_run() -> None:
     for model in attack_steps(hours=48):
         assert len({agent.doing().who for agent in model.agents}) == 39
@@ -94,6 +95,7 @@ WITHOUT = {
 """For each reason to decline, the field of a state's record that removes the reason when set to zero."""
 
 
+@pytest.mark.slow
 def test_each_stated_reason_to_decline_lowered_the_probability_of_responding() -> None:
     named = set()
     cases = [
@@ -138,6 +140,7 @@ def test_each_stated_reason_to_decline_lowered_the_probability_of_responding() -
     assert named == set(WITHOUT)
 
 
+@pytest.mark.slow
 def test_activities_distinguish_ordered_unauthorised_and_retaliatory_fire() -> None:
     model, said = (
         CeasefireModel(

@@ -77,6 +77,7 @@ def by_closed_form(
     return a / (a + b)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("reliability", "half_life"), [(0.3, NEVER), (0.7, NEVER), (0.5, 5.0), (0.5, 60.0)])
 def test_simulated_belief_is_the_beta_mean_of_discounted_observations(tmp_path, reliability, half_life):
     given = {"beliefs.strength": 6.0, "beliefs.half_life_days": half_life}
@@ -90,6 +91,7 @@ def test_simulated_belief_is_the_beta_mean_of_discounted_observations(tmp_path, 
         assert russia(run).beliefs.mean(0, hour) == pytest.approx(expected, rel=1e-9)
 
 
+@pytest.mark.slow
 def test_engine_learns_each_tier_from_its_own_deliveries(tmp_path):
     priors, changes = (0.8, 0.5, 0.2), {"beliefs.half_life_days": 40.0, "beliefs.strength": 5.0}
     changes |= tier(2, "persist", 24, ("sanctions",), called=["FRA"], deadline_hours=40)
@@ -105,6 +107,7 @@ def test_engine_learns_each_tier_from_its_own_deliveries(tmp_path):
         )
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("credibility", "mean"), [(2.0, 1.0), (0.0, 0.0)])
 def test_beliefs_of_zero_or_one_are_never_updated(tmp_path, credibility, mean):
     given = {"beliefs.credibility": credibility, "beliefs.strength": 6.0}
@@ -114,6 +117,7 @@ def test_beliefs_of_zero_or_one_are_never_updated(tmp_path, credibility, mean):
     assert russia(run).beliefs.mean(0, run.now / HOUR) == mean
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc", "article-5", "two-sided"])
 @pytest.mark.parametrize("credibility", [0.5, 1.0, 1.4])
 def test_the_prior_mean_is_the_computed_probability_times_credibility(framework, credibility):

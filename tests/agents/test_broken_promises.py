@@ -42,6 +42,7 @@ def test_a_promise_that_some_states_keep_costs_part_of_its_credibility():
     assert 0.0 < lost({"doctrine.major": "support", "framework.tier_3.expected_hours": 120.0} | some) < 1.0
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "settings",
     [
@@ -73,11 +74,13 @@ def test_russia_sees_a_refusal_only_when_its_wait_is_over():
     assert seen == [0.0, 1.0]
 
 
+@pytest.mark.slow
 def test_a_secret_loss_of_will_is_seen_as_a_broken_promise_and_a_public_one_is_not():
     change = FORCE | {"schedule.a.day": 0, "schedule.a.reliability": 0.0}
     assert (lost(change | {"schedule.a.public": 0}), lost(change)) == (1.0, 0.0)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("wait", [0.0, 720.0])
 def test_a_discredited_promise_is_valued_as_one_that_was_never_believed(wait):
     settings = PENALTY | FORCE | {"doctrine.lesser": "support", "beliefs.waits_in_war_hours": wait}

@@ -100,6 +100,7 @@ RULES = st.tuples(st.sampled_from([0.0, 2.0, 6.0]), st.booleans(), st.sampled_fr
 """Solidarity, whether there is a lead, and the quorum."""
 
 
+@pytest.mark.slow
 @given(STATES, st.floats(0.02, 0.98), RULES)
 @settings(max_examples=60, deadline=None)
 def test_strength_equals_brute_force(states, r, rule):
@@ -158,6 +159,7 @@ def test_the_coalition_has_35_states_whose_leaders_decide_first():
     assert [tables.states()[i].iso3 for i in called[:2]] == ["GBR", "FRA"]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc", "article-5", "multi-tier-europe"])
 def test_delivery_probability_starts_at_zero_and_rises_with_reliability(framework):
     asked = [{"reliability": r, "reliability.ukraine": r} for r in (0.0, 0.1, *EVIDENCE, 0.9, 1.0)]

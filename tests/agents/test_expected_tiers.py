@@ -72,12 +72,14 @@ def agreement(simulated, expected):
     return found
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("number", range(3 * len(RESPONDING)))
 def test_each_tier_is_delivered_as_often_as_russia_expects(number):
     scenario = drawn(number)
     assert min(agreement(scenario, scenario)) > LEVEL
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("level", [2, 3, 4])
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc"])
 def test_expected_deliveries_match_the_simulation_for_lesser_violations(framework, level):

@@ -78,6 +78,7 @@ def test_the_response_to_war_comes_as_often_as_russia_expects():
         assert expected > 0.2 and stats.binomtest(came, 2000, expected).pvalue > 1e-5
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("doctrine", ["none", "force"])
 @pytest.mark.parametrize("delays", [SLOW, SIX_DAYS])
 def test_with_a_long_wait_russia_fears_slow_partners_as_much_as_prompt_ones(delays, doctrine):
@@ -98,6 +99,7 @@ def test_partners_who_cannot_be_in_time_lose_no_credit_for_war_by_being_late():
     assert loss(SIX_DAYS) == 0.0 < loss(SLOW) < 0.2 * loss({})
 
 
+@pytest.mark.slow
 def test_a_longer_wait_lets_slow_partners_prevent_renunciations():
     def renounced(wait):
         scenario = resolve(settings=SLOW | {"reliability": 1.0, WAIT: wait})

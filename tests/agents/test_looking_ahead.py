@@ -46,6 +46,7 @@ def test_r37_window_equals_the_discounted_rise_in_the_cost_of_war():
     assert window(ends, 0.0, math.inf, half_life) == 0.0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stance", STANCES)
 def test_expected_responses_to_war_match_the_simulation(stance):
     scenario = resolve("multi-tier", settings={**RENOUNCES, "us.initial_stance": stance})
@@ -58,6 +59,7 @@ def test_expected_responses_to_war_match_the_simulation(stance):
     assert came.mean() == pytest.approx(feared, abs=0.05)
 
 
+@pytest.mark.slow
 def test_allowing_opportunities_during_unauthorised_fire_raises_their_rate():
     flaring = {"background.flare_up_events": 5.0, "scenario.days": 365.0}
 

@@ -26,6 +26,7 @@ class Delegates(State):
         return super().honours(call)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("coalition", [type("Same", (State,), {}), Delegates])
 def test_a_subclass_that_changes_nothing_gives_the_built_in_log(coalition):
     usa = type("SameUSA", (UnitedStates,), {})
@@ -36,6 +37,7 @@ def test_a_subclass_that_changes_nothing_gives_the_built_in_log(coalition):
     assert any(row.event == Event.OPTION_CHOSEN for row in model.log)
 
 
+@pytest.mark.slow
 def test_a_class_decides_for_its_group_and_may_come_from_a_file():
     one = ceasefire.run(coalition=Refuses, **CERTAIN)
     responded = {row.actor - FIRST_STATE for row in one.rows if row.event == Event.RESPONSE_DECIDED and row.x}
@@ -62,6 +64,7 @@ def test_a_partner_of_a_users_class_can_be_changed_and_removed():
     assert first.record["reliability"][1] == 0.25 and not second.takes_part
 
 
+@pytest.mark.slow
 def test_a_constructor_can_set_the_reliability_or_withdraw():
     class Divided(State):
         def __init__(self, model, index):
@@ -103,6 +106,7 @@ def test_a_bad_class_or_answer_gets_one_message(method, body, said):
         CeasefireModel(coalition=type("Bad", (State,), {method: body}), **CERTAIN).run()
 
 
+@pytest.mark.slow
 def test_a_probability_that_no_decision_calls_gives_a_warning(recwarn):
     class Unwilling(State):
         def probability(self, call):
@@ -118,6 +122,7 @@ def test_a_probability_that_no_decision_calls_gives_a_warning(recwarn):
         CeasefireModel(coalition=Unwilling)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("habit", "advice"),
     [

@@ -42,6 +42,7 @@ def test_a_missed_deadline_leaves_a_lower_belief_than_a_kept_one(deadline, kept,
     assert belief_after(deadline, missed) < belief_after(deadline, kept)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("arrives", [10, 40, 60, 110])
 def test_with_the_same_arrivals_a_laxer_deadline_never_leaves_a_higher_belief(arrives):
     beliefs = [belief_after(deadline, arrives) for deadline in (48, 72, 120, 168)]
@@ -99,6 +100,7 @@ def test_shorter_deadlines_deter_more_attacks():
     assert short < plan < lax
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize("reliability", [0.1, 0.41, 0.9])
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_an_automatic_tier_is_at_least_as_likely_to_come_as_one_that_each_state_decides(reliability, stance):
@@ -112,6 +114,7 @@ def test_an_automatic_tier_is_at_least_as_likely_to_come_as_one_that_each_state_
     assert automatic.full[1] > 0.0
 
 
+@pytest.mark.slow
 def test_an_automatic_tier_is_delivered_more_often_in_simulated_cease_fires():
     each, automatic = (outcomes({"framework.tier_2.decision": rule}, 60) for rule in ("each", "automatic"))
     shares = [found["tier_2_delivered"].sum() / found["tier_2_called"].sum() for found in (each, automatic)]

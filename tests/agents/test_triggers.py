@@ -68,6 +68,7 @@ def test_r12_an_ended_violation_counts_only_for_a_tier_that_a_breach_triggers():
     assert is_severe_enough(PERSIST, 3, 3, 3) and not is_severe_enough(PERSIST, 3, 2, 4)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("trigger", "lowest"), EVERY_RULE)
 def test_russia_expects_a_tier_exactly_where_the_engine_calls_it(trigger, lowest):
     settings = second_tier(trigger, lowest)
@@ -135,6 +136,7 @@ def test_two_ways_to_state_one_trigger_give_the_same_log(one, other):
     assert repr(log(one)) == repr(log(other))
 
 
+@pytest.mark.slow
 def test_a_higher_lowest_level_means_fewer_calls():
     def calls(lowest):
         runs = compiled.simulate_many(

@@ -81,6 +81,7 @@ def test_no_response_is_no_effect_in_every_frame(results):
     assert (none[["effect", "all_low", "all_high"]] == 0).all(axis=None) and none["p"].isna().all()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_every_table_has_a_numeric_column_for_each_parameter(results, tmp_path):
     keys = ["reliability", "verification.delay_hours"]
@@ -158,6 +159,7 @@ def test_an_unfinished_sweep_is_refused_with_advice_to_resume(folder, tmp_path):
     assert "--resume" in invoke(str(part)).output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "instead"), [("sobol", "sensitivity.csv"), ("latin-hypercube", "regions.csv")]
 )
@@ -172,6 +174,7 @@ def test_sampled_points_are_refused_with_what_to_read_instead(tmp_path, method, 
     assert instead in done.output and "ceasefire report" in done.output
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", ["ending", "seed", "reliability", "violense"])
 def test_columns_that_are_not_outcomes_are_refused(folder, name):
     done = invoke(str(folder), "--outcome", name)
@@ -229,6 +232,7 @@ def test_failed_runs_are_reported_and_too_many_give_one_error(folder, monkeypatc
     assert done.exit_code == 1 and "40 of" in done.output and "no replication is complete" in done.output
 
 
+@pytest.mark.slow
 def test_no_results_folder_is_written_into(folder, tmp_path):
     other, before = shutil.copytree(folder, tmp_path / "other"), digests(folder)
     for out in (folder, folder / "report", folder / "runs/new/deep", other / "tables"):
@@ -270,6 +274,7 @@ def test_intervals_from_subsamples_cover_the_effect_in_the_full_sample(pairs, si
     assert truth.error < 0.03 and np.mean([each.low <= truth.value <= each.high for each in blocks]) >= least
 
 
+@pytest.mark.slow
 def test_restraint_of_a_point_is_found_from_its_scenario(results, monkeypatch):
     monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no interval is read
     found = results.restraint(point=1, runs=3)

@@ -70,6 +70,7 @@ def test_the_share_deterred_rises_from_zero_and_is_half_at_the_threshold():
     assert f"{threshold:.3f}" in threshold_sentence(scenario, threshold)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guess", [0.0, 0.18, 0.9])
 def test_a_guess_does_not_move_the_threshold(guess):
     scenario = resolve()

@@ -189,6 +189,7 @@ def in_memory(**fields: object) -> Results:
     return results_in_memory(as_study({"frameworks": ["multi-tier"], "runs": 12, **fields}))
 
 
+@pytest.mark.slow
 def test_another_seed_gives_other_numbers_and_a_longer_run_the_same_one_year_survival() -> None:
     usual = holds(in_memory().estimates)[0]
     assert holds(in_memory(seed=2).estimates)[0] != usual

@@ -190,6 +190,7 @@ def test_a_group_or_a_misspelt_state_gets_advice(key, advice):
         resolve(settings={key: 0.1})
 
 
+@pytest.mark.quick_cases(4)
 @pytest.mark.parametrize(
     ("call", "field", "suggestion"),
     [

@@ -26,6 +26,7 @@ def odds():
     return ceasefire.outlook(day=45, major_attacks=0, days=40, runs=RUNS, workers=1)
 
 
+@pytest.mark.slow
 def test_histories_agree_with_the_event_logs_of_uninterrupted_runs(odds):
     logged, own = logged_futures("multi-tier", 45, 40, 1, RUNS), odds.futures["in force"]
     assert logged["major_attacks"].any() and len(logged) < RUNS
@@ -34,6 +35,7 @@ def test_histories_agree_with_the_event_logs_of_uninterrupted_runs(odds):
     assert odds.summary()["runs"].tolist() == [RUNS, len(logged), (logged["major_attacks"] == 0).sum()]
 
 
+@pytest.mark.slow
 def test_risks_that_have_passed_are_not_counted(odds):
     past, whole = (
         over_sets(simulate_many, resolve(days=days), 1, range(RUNS))["war_risk"] for days in (45, 85)

@@ -15,6 +15,7 @@ from experiments.talks.setting import resolve_talks
 from tests.support.command_line import ceasefire, printed
 
 
+@pytest.mark.slow
 def test_a_firm_russia_names_every_red_line_that_a_package_crosses():
     result = evaluate_package({"deployment": "rear", "army": 600}, runs=8)
     text = " ".join(str(result).split())
@@ -23,6 +24,7 @@ def test_a_firm_russia_names_every_red_line_that_a_package_crosses():
     assert "red lines on Western troops" in text
 
 
+@pytest.mark.slow
 def test_concessions_to_one_side_move_the_chances_of_signing_in_opposite_directions():
     flexible = {"talks.red_lines": "cost", "weight.russia.aims": 0}
     for_russia, for_ukraine = (
@@ -63,6 +65,7 @@ def test_a_bad_package_gets_one_message(package, message):
         evaluate_package(package)
 
 
+@pytest.mark.slow
 def test_the_command_prints_the_result_of_the_library_and_writes_its_figure(tmp_path, svg_only):
     result, words = evaluate_package("line=zone", runs=8), ("talks", "--package", "line=zone", "--runs", "8")
     assert str(result) in printed(*words, "--out", str(tmp_path))

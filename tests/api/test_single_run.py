@@ -27,6 +27,7 @@ def collapsed():
     return next(run for run in runs if run.outcomes["ending"] == "collapse")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fixed", [False, True])
 def test_every_entry_point_runs_and_names_the_same_parameter_set(fixed):
     scenario = resolve(settings={"reliability": 0.9}, days=30)

@@ -22,6 +22,7 @@ def agreed():
     return ceasefire.talks(**SETTINGS)
 
 
+@pytest.mark.slow
 def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
     short, rounds, everything = (talks(*words).stdout for words in ([], ["--rounds"], ["--all"]))
     assert short.startswith(f"{agreed}\n") and "round 1" not in short

@@ -55,6 +55,7 @@ def test_the_fair_framework_differs_from_the_plan_only_in_the_tiers_of_the_partn
     assert fair["tier_2.trigger"].value == "expanded"
 
 
+@pytest.mark.quick_cases(4)
 @pytest.mark.parametrize(
     "words",
     [
@@ -79,6 +80,7 @@ def test_the_list_of_frameworks_and_python_objects_have_the_caveat():
     assert [has_caveat(each) for each in (*shown, texts_of(figure))] == [True] * 6
 
 
+@pytest.mark.slow
 def test_the_web_app_and_the_dashboard_have_the_caveat(monkeypatch):
     monkeypatch.setattr(answers, "QUICK", 4)
     asked = {"framework": NAME, "settings": {"scenario.days": 10}}

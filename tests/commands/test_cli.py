@@ -59,6 +59,7 @@ def test_sweep_leaves_a_folder_with_other_files_untouched(tmp_path):
     assert [p.name for p in tmp_path.iterdir()] == ["thesis.txt"]
 
 
+@pytest.mark.slow
 def test_run_writes_json_and_an_event_log(tmp_path):
     log = tmp_path / "events.jsonl"
     done = in_a_process("run", "--scenario", "certain", "--days", "30", "--format", "json", "--log", str(log))

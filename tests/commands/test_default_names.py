@@ -51,6 +51,7 @@ def test_a_failed_write_under_a_default_name_leaves_no_file(monkeypatch):
     assert not list(Path().iterdir())
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("option", "first", "second"),
     [("--tidy", "tidy.csv", "tidy-2.csv"), ("--memo", "memo.docx", "memo-2.docx")],
@@ -61,6 +62,7 @@ def test_a_second_extract_leaves_the_first_alone(option, first, second, stored_s
     assert Path(first).read_bytes() == b"edited"
 
 
+@pytest.mark.slow
 def test_a_tidy_table_has_the_format_of_its_suffix(stored_sweep):
     for name in ("table.XLSX", "table.dta", "table.txt"):
         printed("report", str(stored_sweep), "--tidy", name)
@@ -110,6 +112,7 @@ ROUTES = {
 }
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("route", ROUTES)
 def test_a_default_folder_is_claimed_before_it_is_locked_and_goes_if_it_stays_empty(route, monkeypatch):
     def refuse(folder):

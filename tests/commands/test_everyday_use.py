@@ -126,6 +126,7 @@ def test_estimates_under_their_earlier_names_take_the_confidence_third():
         assert estimate(treated, control).low < estimate(treated, control, 0.5).low
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "sched_setaffinity"), reason="processes are bound to processors on Linux")
 def test_a_process_bound_to_one_processor_has_one_worker():
     one = str(min(os.sched_getaffinity(0)))

@@ -32,6 +32,7 @@ def choices(path: Path) -> list[str]:
     return json.loads(path.read_text("utf-8"))["choices"]
 
 
+@pytest.mark.slow
 def test_the_united_states_starts_at_a_crisis_and_ends_with_a_debrief(tmp_path: Path) -> None:
     done = play(
         tmp_path, "9\n\nattack\n Support \n" + "1\n" * 15, "--seat", "US", "--runs", "5", "--log", "log.jsonl"
@@ -120,6 +121,7 @@ def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Pa
     assert "The game is saved" in done.stdout and len(choices(tmp_path / "game-russia-1.json")) == 2
 
 
+@pytest.mark.slow
 def test_the_exercise_is_resumed_at_any_point_and_ends_with_lessons(tmp_path: Path) -> None:
     seed = precomputed.stakes()[0]
     replies = Exercise().part(f"2/talks/flexible/{seed}")["rounds"][1]["replies"]

@@ -86,6 +86,7 @@ def test_tables_show_commitments_kept_and_the_risk_of_war(tmp_path):
             )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_a_report_needs_no_extra_and_has_each_number_under_its_heading(
     stored_sweep, stored, tmp_path, monkeypatch

@@ -49,6 +49,7 @@ def test_ctrl_c_is_noticed_when_a_library_raises_its_own_error():
         raise RuntimeError("own")
 
 
+@pytest.mark.slow
 def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd):
     class Callback:
         def __del__(self) -> None:

@@ -46,6 +46,7 @@ def talks(*words: str, cwd: Path = ROOT) -> Result:
     return ceasefire("talks", *(word for pair in SMALL for word in ("--set", pair)), *words, cwd=cwd)
 
 
+@pytest.mark.slow
 def test_a_negotiation_is_printed_with_its_zone_and_solutions():
     done = talks("--seed", "1", "--rounds")
     assert done.exit_code == 0, done.stderr
@@ -273,6 +274,7 @@ def test_a_study_that_cannot_be_run_is_refused(change, words, said, tmp_path):
     assert not (tmp_path / "out").exists()
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize("name", ["commitment", "red-lines", "term", "conditionality", "two-sided"])
 def test_the_built_in_studies_of_talks_resolve(name):
     study = load_study(name)

@@ -104,6 +104,7 @@ REDUCED = (
 BY_NAME = {fault.name: fault for fault in FAULTS}
 
 
+@pytest.mark.quick_cases(10)
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_each_planted_fault_matches_exactly_one_place_in_the_source(fault):
     compile(faults.with_fault(fault), fault.place, "exec")

@@ -55,6 +55,7 @@ AROUND = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("key", "others"), [*((key, {}) for key in CHANGES), (next(iter(CHANGES)), AROUND)])
 def test_an_assignment_gives_the_log_and_beliefs_of_the_scheduled_setting(key, others):
     value, assign = CHANGES[key]
@@ -90,6 +91,7 @@ class Election(CeasefireModel):
             self.reliability = 0.9
 
 
+@pytest.mark.slow
 def test_an_event_a_step_and_a_copy_make_the_same_change():
     original, by_event, by_step = new(), new(), new(kind=Election, hours_per_step=24)
 

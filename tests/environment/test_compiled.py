@@ -58,6 +58,7 @@ def test_half_a_century_is_the_same_in_both_engines():
     assert model.run() == engine.run(scenario, 1, 1)[1]
 
 
+@pytest.mark.slow
 def test_a_scripted_violation_ends_the_ongoing_violation_in_its_sector():
     """Otherwise the collapse clock of the replaced violation would keep running."""
     settings = {"script.level": 3, "script.window_hours": 2000, "opportunities.russia_per_day": 0.2}
@@ -79,6 +80,7 @@ def test_a_scripted_violation_ends_the_ongoing_violation_in_its_sector():
     assert found, "in none of the runs did the script meet a violation"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("command", [["run"], ["sweep", "reliability"], ["compare", "multi-tier"]])
 def test_the_compiled_engine_rejects_a_python_agent_and_names_the_setting(command, tmp_path):
     out = [] if command == ["run"] else ["--out", str(tmp_path / "out")]
@@ -125,6 +127,7 @@ def output_of(folder: Path, code: str) -> str:
     return python("-c", code, cwd=folder, PYTHONPATH=str(folder)).stdout.strip()
 
 
+@pytest.mark.slow
 def test_editing_a_source_of_the_loop_changes_the_cache_folder(tmp_path):
     folder = copied(tmp_path)
     where = "from environment.compiler.kernel import loop_store; print(loop_store().folder)"

@@ -172,6 +172,7 @@ MOTIVATED = {"ladder__expanded_attack__loss": 1.2, "choice__precision_russia": 1
              "framework__deployment__half_life_days": 0.0}  # fmt: skip
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("key", "less", "more"),
     [

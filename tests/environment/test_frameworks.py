@@ -244,6 +244,7 @@ def test_setting_every_value_to_itself_as_text_changes_nothing(name):
 NUMERIC = [key for key, leaf in schema().items() if leaf.kind in (int, float) and not key.startswith("tier_")]
 
 
+@pytest.mark.slow
 @settings(max_examples=100, deadline=None)
 @given(st.data())
 def test_an_override_accepts_a_number_only_within_its_range(data):
@@ -414,6 +415,7 @@ def test_a_measure_outside_its_own_range_is_refused():
     assert caught.value.errors()[0]["ctx"]["allowed"] == "a number from low = 7 to high = 15"
 
 
+@pytest.mark.slow
 def test_oversized_unreadable_and_misnamed_files_are_rejected(tmp_path):
     def fault_of(name: str, content: bytes) -> BadInput:
         (tmp_path / name).write_bytes(content)
@@ -477,6 +479,7 @@ def mutated(text: str, chance: random.Random) -> str:
     return "\n".join(lines)
 
 
+@pytest.mark.slow
 def test_mutated_files_give_a_framework_or_one_message_and_nothing_else():
     chance, good, bad = random.Random(20260203), 0, 0
     for turn in range(300):
@@ -500,6 +503,7 @@ JSON = st.recursive(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(st.sampled_from(sorted(schema())), JSON)
 def test_any_value_under_any_key_gives_a_framework_or_one_message(key, value):

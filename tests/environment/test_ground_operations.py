@@ -27,6 +27,7 @@ def test_r03_an_incursion_gains_value_after_a_day_and_loses_it_when_partners_arr
     assert [row.time for row in changes] == hours(24, 34) and [row.x for row in changes] == [1.5, 1.0]
 
 
+@pytest.mark.slow
 def test_the_value_of_an_attack_changes_once_and_keeps_its_mean():
     """The standard error of the mean of 300 factors is 0.027."""
     scenario = resolve("multi-tier", "certain", {"scenario.days": 14})
@@ -80,6 +81,7 @@ def test_russia_knows_when_its_fire_would_not_count_yet():
     assert ignored[3] > counted[3]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("evident", [0, 1])
 def test_russia_expects_the_simulated_wait_for_an_attack_to_be_confirmed(evident):
     """The standard error of the mean of 400 waits is under one hour."""

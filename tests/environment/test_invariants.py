@@ -278,6 +278,7 @@ def _audit_response(row, tiers, armed, ledger, background, lapsed):
         armed[key] = "cancelled"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_log_follows_the_protocol_and_matches_the_outcomes(seed):
     run = random_run(seed)
@@ -301,6 +302,7 @@ def test_the_random_scenarios_reach_every_part_of_the_protocol():
     assert seen >= set(Event) - rare - talks - scheduled
 
 
+@pytest.mark.slow
 def test_a_response_that_arrives_while_a_resumed_breach_is_verified_names_its_evidence():
     run = play(
         begins(0),
@@ -420,6 +422,7 @@ def violence_of(run: FinishedRun) -> float:
     return math.fsum(total)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_tiers_need_their_triggers_and_violence_matches_the_log(seed):
     run = random_run(seed, background=False)
@@ -503,6 +506,7 @@ def _flip(run: CeasefireModel) -> None:
     hidden["v_source"][confirmed[: len(hidden["v_source"])]] = UNAUTHORISED
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize("framework", [f for f in FRAMEWORKS if f not in ("none", "observe-only")])
 def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     acts = [begins(0, 4), begins(5, 3, 2), escalates(30), ceases(90), begins(100, 5), begins(110, 2, 4)]
@@ -513,6 +517,7 @@ def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     assert responses[0] == responses[1]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "seed", [1, 2, 3, 4, 6, 8, 9, 10, 12, 13, 14]
 )  # in 5, 7 and 11 nothing is ever confirmed
@@ -581,6 +586,7 @@ VARIANTS: list[tuple[str, dict[str, Any]]] = [
 ]
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize("seed", [1, 2])
 @pytest.mark.parametrize(("framework", "changes"), VARIANTS, ids=str)
 def test_zero_reliability_equals_monitoring_only_except_that_tiers_are_called(framework, changes, seed):
@@ -615,6 +621,7 @@ ANSWERS = {Event.RESPONSE_DECIDED, Event.OPTION_CHOSEN, Event.SELF_DEFENCE}
 DECISIONS = {Event.OPPORTUNITY, Event.REVIEW, Event.REPLY, Event.STRATEGIC_REVIEW}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(1, 9))
 @pytest.mark.parametrize(("key", "side"), [("rules.ukraine", UKRAINE), ("rules.russia", RUSSIA)])
 def test_logs_under_two_decision_rules_first_differ_at_a_decision_of_that_party(key, side, seed):
@@ -636,6 +643,7 @@ def test_logs_at_two_reliabilities_first_differ_at_a_decision(seed):
     assert all(row.event in DECISIONS | ANSWERS for row in difference)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("changed", [{"framework.tier_3.called": ["usa"]}, {"reliability.tier_3": 0.0}])
 def test_a_tier_that_is_never_reached_changes_nothing(changed):
     given = BUSY | {
@@ -672,6 +680,7 @@ def test_a_case_in_another_sector_does_not_change_who_responds_or_when():
     assert 5 < sum(row.x for row in alone.find(Event.RESPONSE_DECIDED, tier=2)) < 30
 
 
+@pytest.mark.slow
 def test_a_case_in_another_sector_does_not_change_the_violators_reviews():
     answers: set[int] = set()
     chance = {"rules.russia": "quantal", "choice.precision_russia": 0.0, "scenario.days": 10}
@@ -753,6 +762,7 @@ def test_opportunities_at_a_lower_rate_are_a_subset_of_those_at_a_higher_rate():
     assert few < many
 
 
+@pytest.mark.slow
 def test_runs_are_reproducible_and_replications_differ():
     first, again, other = (simulate("two-sided", BUSY, seed=9, replication=k) for k in (0, 0, 1))
     assert first.text == again.text and first.outcomes == again.outcomes

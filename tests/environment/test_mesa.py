@@ -141,6 +141,7 @@ def test_outcomes_of_an_unfinished_run_are_marked_ongoing(whole: CeasefireModel)
     assert whole.outcomes()["ending"] != "ongoing"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "copied", [copy.deepcopy, lambda model: pickle.loads(pickle.dumps(model))], ids=["deepcopy", "pickle"]
 )

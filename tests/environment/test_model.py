@@ -133,6 +133,7 @@ def test_a_file_that_is_not_there_or_cannot_be_imported_is_bad_input(tmp_path, t
     assert caught.value.field == "rules.ukraine"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("answers", "error", "said"),
     [
@@ -156,11 +157,13 @@ def test_an_interruption_reaches_the_caller_through_the_loop(own):
         own(order="interrupt()").run()
 
 
+@pytest.mark.slow
 def test_a_custom_agent_can_run_a_nested_simulation(own, whole):
     run = run_to_end(own("Imagines"))
     assert run.rows == whole and run.find(Event.OPPORTUNITY)
 
 
+@pytest.mark.slow
 def test_docstring_examples_of_the_model_run():
     result = doctest.testmod(model_module)
     assert result.attempted > 10 and not result.failed

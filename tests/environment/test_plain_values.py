@@ -95,6 +95,7 @@ def test_a_row_and_paths_resolve_to_the_same_scenario():
     assert {type(value) for value in scenario.settings.values()} <= {int, float}
 
 
+@pytest.mark.slow
 def test_every_entry_point_gives_the_run_of_the_built_in_values():
     expected = ceasefire.run("article-5", settings=SETTINGS, days=5, seed=3, replication=2)
     numbers = {"days": np.array(5), "seed": np.float64(3), "replication": np.int8(2)}
@@ -108,6 +109,7 @@ def test_every_entry_point_gives_the_run_of_the_built_in_values():
         assert model.run() == expected.outcomes
 
 
+@pytest.mark.slow
 def test_a_mesa_scenario_is_read_as_keywords_or_refused_with_advice():
     scenario = MesaScenario(rng=7, reliability=0.9, days=1)
     with pytest.raises(BadInput, match=r"CeasefireModel\(scenario=scenario\)"):
@@ -162,6 +164,7 @@ def test_a_sweep_takes_its_arguments_from_a_row(monkeypatch, tmp_path):
     assert results.study.settings["verification.delay_hours"] == 6
 
 
+@pytest.mark.slow
 def test_compare_events_takes_timestamps_rows_and_numpy_counts():
     days = pd.date_range("2021-01-01", periods=120)
     events = pd.DataFrame({"date": days, "count": [20] * 90 + [3] * 30})

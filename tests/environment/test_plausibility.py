@@ -38,6 +38,7 @@ def contradictions(check, all_logs):
     return [event for log in all_logs for event in check(log)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_event_logs_pass_every_plausibility_check(case):
     assert sum(len(attacks(log)) for log in logs(case)) >= 20
@@ -46,6 +47,7 @@ def test_event_logs_pass_every_plausibility_check(case):
     } == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("setting", "value", "name"),
     [

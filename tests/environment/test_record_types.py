@@ -19,6 +19,7 @@ def test_generated_record_types_match_the_layout() -> None:
     assert record_types.FILE.read_text("utf-8") == record_types.source(), f"run {record_types.COMMAND}"
 
 
+@pytest.mark.slow
 def test_every_argument_of_a_compiled_function_has_a_specific_type() -> None:
     """An unannotated ``self`` would accept any field, because agents define ``__getattr__``."""
     annotations = {

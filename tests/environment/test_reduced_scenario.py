@@ -88,6 +88,7 @@ def test_a_duration_of_whole_ticks_stays_as_it_is():
     assert int(lasting(0.0, DAY)) == DAY
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.floats(0.0, 5.0), st.floats(0.01, 2.0))
 def test_stochastic_rounding_preserves_the_mean(value, grain):
@@ -248,6 +249,7 @@ def _slow_states(given: Scenario) -> tuple[set[float], set[float]]:
     return readiness, fatigue
 
 
+@pytest.mark.slow
 def test_readiness_and_fatigue_stay_on_their_grids():
     grains = {"readiness__grain": 0.25, "cohesion__fatigue_grain": 0.25, "cohesion__fatigue_highest": 0.5}
     grains["cohesion__fatigue_per_delivery"] = 0.25  # so that deliveries reach the ceiling
@@ -256,6 +258,7 @@ def test_readiness_and_fatigue_stay_on_their_grids():
     assert fatigue == {0.0, 0.25, 0.5}
 
 
+@pytest.mark.slow
 def test_without_grids_readiness_is_continuous_and_shared_fatigue_is_zero():
     readiness, fatigue = _slow_states(
         scenario("multi-tier", readiness__grain=0.0, cohesion__fatigue_grain=0.0)

@@ -32,11 +32,13 @@ def assert_reuse_changes_no_record(scenario: Scenario, sets: int) -> None:
         )
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", frameworks.shipped())
 def test_reuse_changes_no_record(framework):
     assert_reuse_changes_no_record(resolve(framework), 4)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "settings", [{"rules.russia": "types"}, {"rules.ukraine": "persist"}, {"violator": "strongly"}]
 )

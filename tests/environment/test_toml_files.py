@@ -175,6 +175,7 @@ def test_the_error_for_an_invalid_name_gives_the_allowed_characters(text, fault,
     assert fault in str(caught.value)
 
 
+@pytest.mark.slow
 def test_the_limits_lie_above_what_a_large_study_needs():
     numbers = ", ".join(f"{k / 100_000:.5f}" for k in range(100_000))
     assert (
@@ -464,6 +465,7 @@ def test_mutated_studies_and_scenarios_give_a_value_or_one_message(tmp_path):
     assert time.process_time() - begun < 60
 
 
+@pytest.mark.slow
 @SHORT
 @given(NESTED)
 def test_a_value_that_is_written_reads_back(value):

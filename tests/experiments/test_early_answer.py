@@ -55,6 +55,7 @@ def pool(monkeypatch):
     return pool
 
 
+@pytest.mark.slow
 def test_early_outputs_equal_those_written_at_the_end(pool, tmp_path):
     own = []
 

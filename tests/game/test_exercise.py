@@ -43,6 +43,7 @@ def test_six_stored_stakes_allow_a_few_deals_each_and_no_draft_suits_more_than_t
     assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) in (2, 3)
 
 
+@pytest.mark.slow
 def test_stored_branches_equal_those_of_a_game(stored):
     chance, decided = random.Random(1), 0
     for seed in precomputed.stakes():
@@ -124,6 +125,7 @@ def has_decisive_order(facts, play):
     return "survived" in endings and len(endings) > 1
 
 
+@pytest.mark.slow
 def test_each_draft_has_six_cease_fires_of_which_three_are_picked_for_a_decisive_order(stored):
     facts, by_chance = stored.facts, []
     for seed in precomputed.stakes():

@@ -83,6 +83,7 @@ def replay_drawn(numbers: range) -> set[tuple[str, str]]:
     return met
 
 
+@pytest.mark.slow
 def test_built_in_choices_give_the_ordinary_log_in_drawn_scenarios() -> None:
     assert len(replay_drawn(range(1, 30, 5))) >= 4
 
@@ -105,6 +106,7 @@ def test_built_in_choices_give_the_ordinary_log_for_every_kind_of_choice() -> No
     assert {option for _, option in met} >= wanted | {"comply", "keep", "expanded_attack"}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seat", ["russia", "ukraine", "coalition", "usa", "Poland"])
 def test_a_crisis_with_standing_orders_and_what_ifs_is_the_ordinary_run_of_its_replication(seat: str) -> None:
     settings = BUSY | {"state.FRA.withdrawal_day": 9, "schedule.x.day": 15, "schedule.x.reliability": 0.9}
@@ -264,6 +266,7 @@ def test_decisions_are_plain_data_without_a_score_or_the_built_in_reasons() -> N
         game.delegate()
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seat", ["russia", "ukraine", "coalition"])
 def test_standing_orders_leave_five_to_fifteen_decisions_in_a_typical_year(seat: str) -> None:
     counts = [len(delegated(Game(seat, seed=seed, standing_orders=True)).choices) for seed in range(1, 6)]
@@ -375,6 +378,7 @@ def test_a_record_includes_the_files_that_it_was_played_with(tmp_path: Path) -> 
     assert tmp_path.name not in saved and delegated(Game.load(json.loads(saved))).rows == delegated(game).rows
 
 
+@pytest.mark.quick_cases(8)
 @pytest.mark.parametrize(
     ("change", "message"),
     [

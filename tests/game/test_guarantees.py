@@ -73,6 +73,7 @@ def test_europe_objects_only_if_it_prefers_no_troops_or_support(issue, option, o
     assert (reply.europe.objection, reply.agreed, len(reply.verdicts)) == (objection, not objection, 2)
 
 
+@pytest.mark.slow
 def test_signing_uses_the_agreed_guarantee_and_refuses_another():
     talks = TalksGame(8)
     assert talks.propose(*TREATY).europe is None

@@ -31,6 +31,7 @@ def pursued(game, first):
     return game
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(1, 7))
 def test_the_player_takes_every_review_of_their_major_attack(seed):
     game = pursued(Game("russia", seed=seed, **SHORT), "expanded_attack")
@@ -40,6 +41,7 @@ def test_the_player_takes_every_review_of_their_major_attack(seed):
     assert [seen["hours"] for seen in asked if seen["level"] == 5] == pytest.approx(reviews, abs=0.01)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("seat", "option"), [("russia", "deep_strike"), ("russia", "local_incursion"), ("ukraine", "retaliate")]
 )
@@ -57,6 +59,7 @@ def test_a_lesser_violation_goes_on_as_ordered_and_is_reviewed_at_growing_interv
     assert 3 <= len(ages) <= 8
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("protected", [0, 200])
 def test_the_debrief_values_a_major_attack_as_ordered(protected):
     """An attack that cannot be halted in time ends every continuation, unless it is called off."""
@@ -89,6 +92,7 @@ def test_a_side_that_always_complies_orders_no_violation(seat):
     assert count == 0 and "your forces began no violation." in told
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("order", "options"),
     [("decline", {"decline"}), ("support", {"support"}), ("force", {"support", "force"})],
@@ -106,6 +110,7 @@ def test_partners_answer_routine_calls_as_ordered(order, options):
     assert "calls were answered for you" in " ".join(str(game.debrief(2, [])).split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("seat", "order"), [("russia", "comply"), ("coalition", "decline")])
 def test_continuations_follow_the_standing_order(seat, order):
     def first_option(standing):

@@ -31,6 +31,7 @@ def agreed_talks():
     pytest.fail("no seed allows a deal without troops")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("firm", [False, True])
 def test_the_stakes_are_those_of_the_simulated_delegations(firm):
     simulated = (
@@ -41,6 +42,7 @@ def test_the_stakes_are_those_of_the_simulated_delegations(firm):
     assert rounds_of(3, firm, SEMANTICS)[0][1] == pytest.approx(simulated, abs=0.001)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("firm", [False, True])
 def test_an_objection_is_close_exactly_if_a_change_on_that_issue_wins_the_signature(firm):
     stakes, seen = [rounds_of(seed, firm, SEMANTICS)[0][1] for seed in (1, 2, 3, 4)], set()
@@ -77,6 +79,7 @@ def test_rounds_cost_ground_and_run_out_but_a_mistake_costs_none():
         talks.sign()
 
 
+@pytest.mark.slow
 def test_a_treaty_without_troops_rules_out_early_force():
     talks = agreed_talks()
     with pytest.raises(BadInput, match="no Western troops"):
@@ -87,6 +90,7 @@ def test_a_treaty_without_troops_rules_out_early_force():
     assert table.loc[("support", "support"), "cost"] > table.loc[("decline", "decline"), "cost"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("doctrine", [Doctrine("decline", "decline"), Doctrine("support", "force")])
 def test_a_game_that_keeps_its_word_is_a_run_behind_the_estimates(doctrine):
     talks = agreed_talks()

@@ -73,6 +73,7 @@ def test_a_stored_combination_equals_a_fresh_comparison(key, tmp_path, monkeypat
         )
 
 
+@pytest.mark.slow
 def test_regenerating_stores_paired_changes_and_its_key(tmp_path, monkeypatch):
     monkeypatch.setattr(ask_estimates, "all_questions", lambda: {"plan": {}, "kept": questions()["kept"]})
     ask_estimates.renew(tmp_path / "own.json", runs=8)

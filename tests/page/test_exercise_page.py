@@ -127,6 +127,7 @@ def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> Non
     check_accessibility(page)
 
 
+@pytest.mark.slow
 def test_only_new_estimates_wait_in_the_queue(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(precomputed, "stored_facts", lambda model_version: {})
     monkeypatch.setattr("page.exercise.Exercise", partial(Exercise, runs=8))

@@ -69,6 +69,7 @@ def test_moments_of_one_run_do_not_count_as_independent():
     assert narrow == pytest.approx(0.5 / 39**0.5, rel=0.02) and wide > 3 * narrow
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("runs", "phrases"),
     [
@@ -149,6 +150,7 @@ def test_the_title_of_the_scatter_plot_follows_survival_and_risk():
     assert "4 times the plan’s risk" in title(war=[0.04] * 5)
 
 
+@pytest.mark.slow
 def test_the_scatter_plot_agrees_with_the_blocks_and_its_labels_do_not_overlap(answers):
     for name, key in (("multi-tier", USUAL), ("multi-tier-europe", "open 0.41 without")):
         shares = answers["grid"]["positions"][key]["shares"]["plan"]
@@ -187,6 +189,7 @@ def test_both_sides_accept_a_proposal_only_when_the_talks_end_in_agreement(repli
     assert "red lines rule out" in note and "talks.red_lines" not in note
 
 
+@pytest.mark.slow
 def test_the_page_links_to_the_dashboard_or_says_how_to_start_it():
     assert '<a href="../">Mesa dashboard' in served_page(dashboard=True)
     assert "ceasefire app --dashboard" in served_page()

@@ -28,6 +28,7 @@ def test_the_monitoring_only_request_resolves_to_the_baseline_scenario() -> None
         assert alone(asked).resolved.digest() == without_response(asked.resolved).digest()
 
 
+@pytest.mark.slow
 def test_a_comparison_reports_the_first_differing_event() -> None:
     usual = CeasefireRequest.parse({"settings": {"scenario.days": 90.0}}).as_json()
     found = analysts.compare({"a": None, "b": usual, "runs": 60})
@@ -38,6 +39,7 @@ def test_a_comparison_reports_the_first_differing_event() -> None:
     assert again["apart"] == 0 and again["example"] is None and again["parting"] is None
 
 
+@pytest.mark.slow
 def test_a_framework_of_ones_own_is_checked_and_compared() -> None:
     text = analysts.framework_text({"framework": "multi-tier"})["text"]
     assert analysts.check_framework({"text": text})["clauses"]
@@ -49,6 +51,7 @@ def test_a_framework_of_ones_own_is_checked_and_compared() -> None:
     assert analysts.compare({"b": own, "runs": 10})["runs"] == 10
 
 
+@pytest.mark.slow
 def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
     root, name = stored_sweep.parent, stored_sweep.name
     assert name in folders.folders(root)
@@ -103,6 +106,7 @@ def test_a_stored_row_replays_with_its_folders_kind_of_run(tmp_path: Path, fixed
     assert story["parameter_set"] == row.get("parameter_set")
 
 
+@pytest.mark.slow
 def test_two_settings_have_the_numbers_of_compare() -> None:
     settings = {"violator": "strongly", "scenario.days": 90.0}
     found = analysts.compare({"b": {"settings": settings, "seed": 2}, "runs": 12})["rows"][0]
@@ -111,6 +115,7 @@ def test_two_settings_have_the_numbers_of_compare() -> None:
     assert [found["a"].split()[0], found["b"].split()[0]] == [monitors[1], plan[1]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fixed", [False, True])
 def test_seed_and_replication_identify_the_cease_fire_of_run(fixed: bool) -> None:
     asked = {"seed": 4, "settings": {"violator": "strongly"}, "fixed_parameters": fixed}
@@ -122,6 +127,7 @@ def test_seed_and_replication_identify_the_cease_fire_of_run(fixed: bool) -> Non
     assert story["parameter_set"] == (None if fixed else set_index(4, k))
 
 
+@pytest.mark.slow
 def test_a_rerun_that_is_watched_ends_as_the_explanation_says() -> None:
     settings = {"violator": "strongly", "scenario.days": 90}
     asked = {

@@ -129,6 +129,7 @@ def test_only_the_european_framework_is_called_without_the_united_states(stored:
     assert "nobody replaces it" in answers["us"]["text"]
 
 
+@pytest.mark.slow
 def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("page.answers.QUICK", 8)
     settings = {"violator": "strongly", "reliability": 0.9, "scenario.days": 120}
@@ -141,6 +142,7 @@ def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatc
     assert "calibrated" in found["text"] and "last 120 days" in found["text"]
 
 
+@pytest.mark.slow
 def test_an_answer_names_its_framework_scenario_and_settings(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("page.answers.QUICK", 4)
     month = {"scenario.days": 30}
@@ -157,6 +159,7 @@ def test_an_answer_names_its_framework_scenario_and_settings(monkeypatch: pytest
     assert "your own framework “my-multi-tier”" in text and "tier_3.deadline_hours is 144" in text
 
 
+@pytest.mark.slow
 def test_unreliable_partners_leave_ukraine_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("page.answers.QUICK", 8)
     found = quick_answer({"settings": {"reliability": 0}})

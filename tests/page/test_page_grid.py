@@ -59,6 +59,7 @@ def test_the_page_names_the_command_of_each_position(positions):
         assert typed == {key: str(value) for key, value in request.settings.items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [USUAL, "strongly 0.9 without"])
 def test_a_square_ends_as_stored_when_it_is_watched(positions, name):
     """This also fails if the squares were precomputed with another model."""
@@ -126,6 +127,7 @@ def test_the_html_contains_the_numbers_and_squares(positions):
     assert "Financial Times" in page and "Paris Declaration: Robust" in unescape(page)
 
 
+@pytest.mark.slow
 def test_text_in_the_data_stays_text():
     page = single_file(stored(pattern="answers") | {"runs": ["</script><b>"]})
     assert "</script><b>" not in page

@@ -37,6 +37,7 @@ def test_the_description_lists_exactly_the_rules_of_the_code() -> None:
     assert set(re.findall(r"\bR\d\d\b", text("ODD.md"))) == set(rules())
 
 
+@pytest.mark.quick_cases(3)
 @pytest.mark.parametrize("row", SUBMODELS, ids=lambda row: row[0])
 def test_a_rule_is_listed_with_its_functions_files_and_tests(row: list[str]) -> None:
     rule_id, _, formula, functions, files, tests = row

@@ -60,6 +60,7 @@ def test_the_search_finds_formatters_and_leaves_sentences(body, is_found):
     assert formatters(f"def text(share) -> str:\n    return {body}") == ["text"] * is_found
 
 
+@pytest.mark.quick_cases(3)
 @pytest.mark.parametrize("folder", [name for name in FOLDERS if name != "compat"])
 def test_no_other_module_defines_a_number_formatter(folder):
     sources = {

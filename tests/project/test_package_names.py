@@ -30,6 +30,7 @@ def imported(source: bytes) -> list[str]:
     return [node.module or "" for node in found if isinstance(node, ast.ImportFrom)]
 
 
+@pytest.mark.slow
 def test_a_wheel_imports_our_modules_from_the_package_alone() -> None:
     count = 0
     for path in SOURCES:

@@ -75,6 +75,7 @@ def import_graph() -> nx.DiGraph:
     return graph
 
 
+@pytest.mark.slow
 def test_imports_run_one_way() -> None:
     graph = import_graph()
     assert next(nx.simple_cycles(graph), None) is None
@@ -98,6 +99,7 @@ def test_imports_run_one_way() -> None:
     assert [edge for edge, one, other in layers if other in order[order.index(one) + 1 :]] == []
 
 
+@pytest.mark.slow
 def test_nothing_in_or_below_the_analysis_names_the_solvers_or_publishing_in_a_string() -> None:
     """`load_module` takes a string, which the order of imports would not reveal."""
     found = [
@@ -196,6 +198,7 @@ def random_uses(tree: ast.Module) -> list[str]:
     return found
 
 
+@pytest.mark.slow
 def test_randomness_comes_from_addressed_draws_alone() -> None:
     assert [
         (name, use) for name in names_in("environment", "agents") for use in random_uses(parsed(name))
@@ -261,10 +264,12 @@ def default_text_uses(tree: ast.Module, line_ends: bool = True) -> list[str]:
     return found
 
 
+@pytest.mark.slow
 def test_only_one_module_depends_on_the_operating_system() -> None:
     assert {name for name in PRODUCT if platform_uses(parsed(name))} == {"environment/platforms.py"}
 
 
+@pytest.mark.slow
 def test_text_has_the_same_encoding_and_line_ends_on_every_system() -> None:
     assert [(name, use) for name in PRODUCT for use in default_text_uses(parsed(name))] == []
 
@@ -351,6 +356,7 @@ def test_test_modules_can_be_imported_on_windows() -> None:
             assert posix_only.isdisjoint(imports(ast.Module(list(top), []))), name
 
 
+@pytest.mark.slow
 def test_the_compiled_engine_loads_no_mesa() -> None:
     loaded = "import sys, experiments.compiled; print([name for name in ('mesa', 'pandas') if name in sys.modules])"
     assert python("-c", loaded).stdout == "[]\n"
@@ -558,6 +564,7 @@ def test_files_left_out_of_the_loops_digest_hold_nothing_compiled() -> None:
         assert not [module for module in imports(parsed(name)) if module.endswith(("kernel", "compiling"))]
 
 
+@pytest.mark.slow
 def test_the_compiled_loop_does_not_depend_on_the_talks() -> None:
     """The loop's digest excludes the talks, so a dependency on them could leave stale compiled code."""
     from environment.sources import APART, UNCOMPILED, loop_sources

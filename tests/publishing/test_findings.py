@@ -78,6 +78,7 @@ def test_every_finding_begins_with_one_sentence_without_a_bracket_whatever_the_n
             assert re.fullmatch(r"[^.#([]+\.", case.say), case.say
 
 
+@pytest.mark.slow
 def test_findings_and_figures_without_results_are_left_out():
     text = page("frameworks", "reliability")
     assert "What wears the partners down" not in text and "Ukraine prefers" not in text
@@ -89,6 +90,7 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "![" not in page() and "](findings/headline.png)" in page(headline="findings/headline.png")
 
 
+@pytest.mark.slow
 def test_the_released_picture_of_parameter_sets_gives_the_range_of_survival():
     shares = [(0.2, 0.4, 0.6), (0.9, 0.95, 0.85), (0.5, 0.7, 0.6)]
     versions = [dict(zip(("monitors", "acts", "plan"), each, strict=True)) for each in shares]
@@ -97,6 +99,7 @@ def test_the_released_picture_of_parameter_sets_gives_the_range_of_survival():
         assert picture.info["Description"] == "monitoring only: 20 to 90; the plan: 60 to 85"
 
 
+@pytest.mark.slow
 def test_the_web_app_embeds_the_csv_files_as_downloads(tmp_path, monkeypatch):
     (tmp_path / "findings").mkdir()
     (tmp_path / "findings" / "talks.csv").write_bytes(b"a,b\n1,2\n")
@@ -209,6 +212,7 @@ def results(tmp_path, monkeypatch):
     return PaperResults(load_plan(), tmp_path)
 
 
+@pytest.mark.slow
 def test_stored_results_are_not_simulated_again(results, tmp_path, monkeypatch):
     def left() -> list[str]:
         return [step.command for step in remaining_steps(results, None)]
@@ -245,6 +249,7 @@ def test_the_default_results_folder_changes_with_the_model(monkeypatch):
     assert len({before, changed, basis(load_plan())}) == 3
 
 
+@pytest.mark.slow
 def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(results, monkeypatch):
     claim_folder(results, "backing")
     results.folder("backing").mkdir()
@@ -269,6 +274,7 @@ def test_new_estimators_keep_the_runs_of_a_sweep_but_not_a_finished_table(result
         claim_folder(results, "learning")
 
 
+@pytest.mark.slow
 def test_a_folder_of_unknown_origin_gets_no_key(results):
     results.folder("signs").mkdir()
     claim_folder(results, "signs")

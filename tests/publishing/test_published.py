@@ -49,6 +49,7 @@ def test_no_published_result_is_outdated():
     assert (done.exit_code, done.stdout) == (0, "All published results are current.\n")
 
 
+@pytest.mark.slow
 def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper, tmp_path):
     readme = (ROOT / "README.md").read_text("utf-8")
     emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", readme)
@@ -66,6 +67,7 @@ def _files(folder: Path) -> list[Path]:
     return [path.relative_to(folder) for path in folder.rglob("*.*") if not path.name.startswith(".")]
 
 
+@pytest.mark.slow
 def test_the_estimates_support_every_claim_and_have_the_numbers_of_all_its_cases(paper):
     assert {each.verdict for each in paper.verdicts.values()} == {HOLDS}
     assert {
@@ -73,6 +75,7 @@ def test_the_estimates_support_every_claim_and_have_the_numbers_of_all_its_cases
     } <= paper.numbers.keys()
 
 
+@pytest.mark.slow
 def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
     linked = re.findall(r"\]\(findings/([^)]+\.csv)\)", (ROOT / "docs" / "findings.md").read_text("utf-8"))
     assert {*linked} == {path.name for path in committed.FOLDER.glob("*.csv")}
@@ -85,11 +88,13 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
     assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_500_000
 
 
+@pytest.mark.slow
 def test_an_estimate_that_was_not_committed_is_an_error(paper):
     with pytest.raises(NotCommitted, match=r"doubts lack .* `ceasefire findings --all`"):
         paper.studies["doubts"].table.row("cost", 0)
 
 
+@pytest.mark.slow
 def test_a_table_that_was_edited_is_outdated_but_other_line_ends_do_not_matter(copied):
     file = copied.file("fatigue")
     file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))

@@ -87,6 +87,7 @@ def test_number_formats_of_the_printed_answer():
     assert "<summary>One" in table and r"x\|y" in table
 
 
+@pytest.mark.slow
 def test_tables_of_a_study_equal_those_of_its_results(stored_sweep):
     results, tables = Results(stored_sweep), import_module("analysis.effects.study_tables")
     study, runs = results.study, results.runs

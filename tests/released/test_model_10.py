@@ -43,6 +43,7 @@ def test_every_later_parameter_has_a_value_for_version_10():
     assert model_record.current_defaults().keys() - ten.defaults.keys() == ten.later.keys()
 
 
+@pytest.mark.slow
 def test_the_probe_has_its_digest():
     assert probe.outcomes_digest(probe.probe_outcomes(10), 10) == "921255ce9ab1b3ca"
 

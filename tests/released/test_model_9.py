@@ -42,10 +42,12 @@ def test_every_later_parameter_has_a_value_for_version_9():
     assert later == nine.later.keys(), "list them under [later] in experiments/model_versions/9.toml"
 
 
+@pytest.mark.slow
 def test_the_probe_has_its_digest():
     assert probe.outcomes_digest(probe.probe_outcomes(9), 9) == "dd1df1f1058efdaf"
 
 
+@pytest.mark.slow
 def test_the_event_logs_match_the_golden_transcripts():
     golden = EXPECTED["golden"]
     with tarfile.open(FOLDER / "golden.tar.xz") as archive:
@@ -109,6 +111,7 @@ def test_a_new_game_with_the_option_is_saved_as_a_game_of_that_model():
     assert Game.load(record).rows == game.rows
 
 
+@pytest.mark.slow
 def test_a_server_replies_to_drafts_with_the_gains_of_the_version_that_is_asked_for():
     """``gains.json`` has the gains of Russia and Ukraine with seed 26, whose current gains are precomputed."""
     expected, parts = json.loads((FOLDER / "gains.json").read_text("utf-8")), Parts()

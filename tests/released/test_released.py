@@ -201,6 +201,7 @@ def test_a_command_ends_with_the_exit_code_of_what_stopped_it(
     assert ceasefire("verify", ".").exit_code == code
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("version", RELEASES)
 def test_keys_of_a_scenario_still_take_their_values(version: str) -> None:
     keys = released(version)["scenario_keys"]
@@ -213,6 +214,7 @@ def test_keys_of_the_talks_still_take_their_values(version: str) -> None:
     assert refusals(keys, lambda key, value: talks.values({key: value})) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", RELEASES)
 def test_keys_of_a_framework_still_take_their_values(version: str) -> None:
     def use(key: str, given: list[Any]) -> None:
@@ -510,6 +512,7 @@ def lost_outputs(
         )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("version", RELEASES)
 def test_output_keeps_its_keys_columns_and_exit_codes(
@@ -588,6 +591,7 @@ def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path)
         assert re.search(version_pattern(stored), found), found[:500]
 
 
+@pytest.mark.slow
 def test_a_stored_what_if_with_a_range_opens_whole(tmp_path: Path) -> None:
     """The numbers are those that release 0.5.0 printed."""
     with tarfile.open(HERE / "0.5.0" / "what-if.tar.xz") as archive:
@@ -611,6 +615,7 @@ def test_version_7_results_keep_their_posterior_means_and_partners_contribution(
     assert [*effects["ukraine_acts"].round(3)] == [0.323] * 3
 
 
+@pytest.mark.slow
 def test_stored_results_keep_the_meaning_that_reliability_had_in_their_version(stored: Path) -> None:
     version = int(stored.name.removeprefix("semantics-"))
     assert ("Ukraine included" in printed("effects", str(stored))) == (version < 6)
@@ -619,6 +624,7 @@ def test_stored_results_keep_the_meaning_that_reliability_had_in_their_version(s
             Results(stored).restraint()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_trace_of_stored_results_gives_commands_only_for_the_version_that_reproduces_them(
     stored: Path, monkeypatch: pytest.MonkeyPatch
@@ -639,6 +645,7 @@ def test_trace_of_stored_results_gives_commands_only_for_the_version_that_reprod
     assert ("ceasefire run --framework" in page, "ceasefire sweep " in page) == (current, current)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("stored", ["semantics-7"], indirect=True)
 def test_posterior_means_of_version_7_are_reported_as_other_runs_and_traced(
@@ -658,6 +665,7 @@ def test_posterior_means_of_version_7_are_reported_as_other_runs_and_traced(
         assert ("= 0.01\n" in traced and "runs/" not in traced) == (file == "likely.json")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(
     "stored", [each for each in STORED if each != f"semantics-{SEMANTICS}"], indirect=True

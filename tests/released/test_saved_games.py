@@ -44,6 +44,7 @@ def cases(kind, quick=()):
     ]
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize(("path", "expected"), cases("games", QUICK))
 def test_a_saved_game_replays_and_continues_as_in_its_release(path, expected):
     game = Game.load(path)
@@ -61,6 +62,7 @@ def exercise_of(model_version):
     return Exercise(runs=DEBRIEF_RUNS, model_version=model_version)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("path", "expected"), cases("exercises", {"exercise-precomputed-firm"}))
 def test_a_saved_exercise_continues_from_any_stage_to_the_numbers_of_its_release(path, expected):
     stages = [path.with_stem(f"{path.stem}-{stage}") for stage in ("unsigned", "signed", "finished")]
@@ -79,6 +81,7 @@ def test_every_released_model_version_keeps_its_package_values():
             assert guarantees.values_file(version).is_file(), "store them: python -m game.guarantees"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["russia-attacks-unfinished", "coalition-framework-finished"])
 def test_a_saved_game_survives_new_parameters_and_being_saved_again(name, monkeypatch):
     path = FOLDERS[0] / f"{name}.json"

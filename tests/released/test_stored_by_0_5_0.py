@@ -35,6 +35,7 @@ def state_of(game):
     return found | {name: game.outcomes[name] for name in OUTCOMES}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", ["coalition-finished.json", "russia-unfinished.json"])
 def test_a_game_replays_and_continues(name):
     game = Game.load(FOLDER / name)

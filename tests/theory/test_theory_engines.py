@@ -77,6 +77,7 @@ def test_the_engine_matches_the_closed_form_with_enough_power(oracle):
     check(oracle, oracle.quick, oracle.sees)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("oracle", EXACT, ids=names)
 def test_a_planted_two_percent_error_in_a_threshold_is_detected(oracle):
     check_planted(oracle, oracle.quick, ERROR)
@@ -94,6 +95,7 @@ def test_a_planted_two_percent_error_is_detected_at_full_size(oracle):
     check_planted(oracle, oracle.full, ERROR)
 
 
+@pytest.mark.quick_cases(3)
 @pytest.mark.parametrize("oracle", ORACLES, ids=names)
 def test_both_engines_give_identical_logs_in_the_simplified_scenarios(oracle):
     for world in oracle.worlds:
@@ -168,6 +170,7 @@ def test_a_violator_can_stop_just_before_a_certain_response():
     assert columns["tier_1_called"].sum() == 0
 
 
+@pytest.mark.slow
 def test_war_in_a_race_starts_when_the_response_arrives():
     """T17: the event log must show an arrival after 72 hours, during the attack."""
     world = next(o for o in RACES if o.name == "T17-72h").worlds[0]

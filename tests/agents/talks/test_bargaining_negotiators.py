@@ -66,6 +66,7 @@ def make(name: str, packages: int) -> Negotiator:
 whole = st.integers(-3, 6).map(float)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", sorted(STRATEGIES))
 @given(st.data())
 def test_no_negotiator_offers_or_accepts_a_vetoed_or_losing_package(name, data):
@@ -158,6 +159,7 @@ def subgame(own: Floats, other: Floats, deltas: tuple[float, float], turns: int,
     return min(agreed, key=lambda i: (-gains[0][i], -gains[1][i], i), default=-1)
 
 
+@pytest.mark.slow
 @given(st.data(), st.integers(1, 7))
 def test_best_response_matches_a_recursive_solution(data, turns):
     size = data.draw(st.integers(2, 9))
@@ -248,6 +250,7 @@ def test_a_party_objects_to_the_issue_whose_change_would_help_it_most():
     assert objection(gains, int(gains.argmax()), choices) == -1
 
 
+@pytest.mark.slow
 @given(
     st.integers(0, 255), st.sets(st.integers(0, 255), max_size=40), st.sets(st.integers(-1, 3), max_size=3)
 )

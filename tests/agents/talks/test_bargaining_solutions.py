@@ -58,6 +58,7 @@ def test_solutions_match_brute_force(name, gains):
     assert expected < 0 or s.distances(gains, expected)[name] == s.distances(gains, expected)["pareto"] == 0.0
 
 
+@pytest.mark.slow
 @given(PROBLEMS)
 def test_pareto_front_matches_brute_force(gains):
     rows = exact(gains)
@@ -80,6 +81,7 @@ def test_an_advantage_that_a_sum_rounds_away_still_dominates():
     assert s.pareto_front(gains).tolist() == [1]
 
 
+@pytest.mark.slow
 @given(PROBLEMS)
 def test_the_zone_is_where_nobody_loses(gains):
     expected = [all(g >= 0 for g in row) for row in gains.tolist()]

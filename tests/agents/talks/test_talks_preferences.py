@@ -205,6 +205,7 @@ def drawn_with(seed: int, replication: int, settings: dict[str, Any] | None = No
     return drawn(values(given), frozenset(given), lambda *at: uniforms(seed, 0, replication, *at))
 
 
+@pytest.mark.slow
 def test_drawn_values_lie_in_their_ranges_and_follow_their_distribution_independently():
     """A mean is held to four standard errors, a distribution to p > 1e-4 (fixed seed)."""
     found = [drawn_with(11, replication) for replication in range(400)]

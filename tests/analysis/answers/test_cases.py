@@ -67,6 +67,7 @@ def test_a_recorded_call_keeps_any_number_of_frameworks():
     assert "costs('ad-hoc', 'mine.toml', runs=80)" in again.command and [*again.files] == ["mine.toml"]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("count", [2, 3])
 @pytest.mark.parametrize(
     ("saved", "lost", "clear", "level"),

@@ -27,6 +27,7 @@ def test_commitment_counts_match_the_event_log():
     assert (outcomes["commitments_kept"], outcomes["commitments_called"]) == (sum(answers), len(answers))
 
 
+@pytest.mark.slow
 def test_partners_respond_less_often_without_a_prior_commitment():
     assert kept("ad-hoc") < 0.7 * kept("multi-tier")
     assert kept("ad-hoc", **{"response.unpromised": 0.0}) > 0.8 * kept("multi-tier")

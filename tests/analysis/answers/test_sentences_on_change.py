@@ -14,6 +14,7 @@ from tests.support.invented_results import exact_sweep
 from tests.support.stated_numbers import percentages
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("shown", [[96, 98], [99.6, 99.8], [97.12, 97.08]])
 def test_a_sweep_shows_the_decimals_in_which_survival_differs(shown):
     results = exact_sweep(*(percent / 100 for percent in shown))

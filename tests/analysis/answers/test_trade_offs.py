@@ -32,6 +32,7 @@ def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
     assert two_years.wording.subject(2) in risks
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bad_faith", [0, 0.3])
 def test_charts_say_when_good_faith_is_assumed(bad_faith):
     results = simulated(frameworks=["plan"], settings={"bad_faith": bad_faith}, runs=8, days=30)
@@ -74,6 +75,7 @@ def test_two_factors_give_a_table_and_their_main_effects():
     assert f"(-{loss:.0f}" in answer.paragraph.split()
 
 
+@pytest.mark.slow
 def test_runs_have_the_values_that_were_simulated():
     results = simulated(
         parameters={"reliability": ["0.1..0.3", "0.6..0.9"]},

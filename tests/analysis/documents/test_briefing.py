@@ -577,6 +577,7 @@ def test_errors_of_shares_are_clustered_by_block():
     assert math.isnan(few.low)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", frameworks.shipped())
 def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     again = f"`python -m analysis.documents.briefing.shipped {name}` simulates it again"
@@ -649,6 +650,7 @@ def test_precomputed_briefings_are_small():
     assert sum(path.stat().st_size for path in files) < 300_000
 
 
+@pytest.mark.slow
 def test_a_precomputed_briefing_survives_a_round_trip():
     assert shipped.text_of(shipped.load("none")) == (shipped.FOLDER / "none.json").read_text("utf-8")
 

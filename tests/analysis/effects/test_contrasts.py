@@ -140,6 +140,7 @@ def test_estimates_keep_their_pairing():
     assert (ours.value, ours.low) == pytest.approx((effect.value, effect.low))
 
 
+@pytest.mark.slow
 def test_intervals_of_the_parts_of_the_effect_have_nominal_coverage():
     random, inside, trials = np.random.default_rng(4), 0, 800
     for _ in range(trials):
@@ -220,6 +221,7 @@ def grid(random: np.random.Generator, size: int, shares: Any) -> Panel:
     return panel_of(treated, np.tile(control[:, None], np.size(shares)), values)
 
 
+@pytest.mark.slow
 def test_the_homogeneity_test_has_its_nominal_level_and_detects_a_difference():
     random = np.random.default_rng(8)
     level = [homogeneity_test(grid(random, 60, np.full((3, 2), 0.5)), "violence").p for _ in range(300)]

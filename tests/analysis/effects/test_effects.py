@@ -88,6 +88,7 @@ def test_the_effect_is_nan_without_a_positive_baseline():
     assert single.value == 0.5 and math.isnan(single.low)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("trials", "size", "seed", "least", "most"),
     [

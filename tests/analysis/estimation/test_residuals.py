@@ -60,6 +60,7 @@ def assert_means_of_zero(runs: pd.DataFrame) -> None:
         assert abs(values.sum()) <= LARGEST * np.sqrt(variance) + LARGEST**2 / 3, name
 
 
+@pytest.mark.slow
 def test_residuals_average_to_zero_where_endings_are_frequent():
     runs = runs_of("article-5", 600, TEMPTED)
     assert (runs["ending"] == "direct_war").sum() > 10 and (runs["violations_5"] > 0).sum() > 300
@@ -88,6 +89,7 @@ LATE_ATTACKS = {**TEMPTED, "endings.collapse_hours": 700.0, "war.per_exchange": 
 """Attacks take a month to succeed, so many that begin in the first year fall due after it."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("framework", "settings"),
     [("article-5", TEMPTED), ("forward-tripwire", LATE_ATTACKS), ("two-sided", LATE_ATTACKS), ("none", {})],
@@ -133,6 +135,7 @@ def test_adjusted_outcomes_subtract_their_residual_columns():
     ]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("settings", "violence", "attacks"), [({"opportunities.opening": 0.0}, 10.0, 3.0), ({}, 5.0, 1.5)]
 )
@@ -236,6 +239,7 @@ def test_intervals_keep_their_coverage_when_a_sweep_stops_by_precision(populatio
     assert LEAST <= inside / TRIALS <= MOST
 
 
+@pytest.mark.slow
 def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome():
     random, found = np.random.default_rng(2), []
     for _ in range(300):

@@ -56,6 +56,7 @@ def fake_engine(effect: float, often: float = 1.0, noise: float = 1.0) -> Any:
     return run
 
 
+@pytest.mark.slow
 def test_every_prediction_is_runnable_and_has_a_reason_and_source():
     assert len(signs()) >= 66
     for sign in signs():
@@ -84,6 +85,7 @@ def test_the_verdict_matches_the_planted_effect(engine, expected, verdict):
     assert table["verdict"].tolist() == [verdict] * 3
 
 
+@pytest.mark.slow
 def test_false_alarms_are_rare_without_any_effect(monkeypatch):
     many = read_signs({f"row-{k}": ROW for k in range(30)}, "test")
     arms = {
@@ -141,6 +143,7 @@ def test_only_a_clear_effect_stops_a_test_early():
     )
 
 
+@pytest.mark.slow
 def test_interim_analyses_keep_the_overall_significance_level():
     sizes, random = looks(800), np.random.default_rng(1)
     ends = [[gap[:size] for size in sizes] for gap in random.standard_normal((1000, 800))]
@@ -148,6 +151,7 @@ def test_interim_analyses_keep_the_overall_significance_level():
     assert 150 < sum(any(corrected_p(gap, 1, sizes) < 0.2 for gap in each) for each in ends) < 230
 
 
+@pytest.mark.slow
 def test_sequential_batches_give_the_same_differences_as_one_batch(monkeypatch):
     rows = {name: ROW | {"outcome": name, "expected": "none"} for name in OUTCOMES}
     chosen = [
@@ -178,6 +182,7 @@ def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path
     assert (row["name"], row["change"], row["pairs"]) == ("mine", "verification.delay_hours 24 to 6", 4)
 
 
+@pytest.mark.slow
 def test_the_built_in_predictions_are_the_default(monkeypatch):
     assert load_signs(str(FILE)) == signs()
     monkeypatch.setattr("api.validate.signs", lambda: signs()[:1])

@@ -124,6 +124,7 @@ SAVED: dict[str, Callable[[], bytes | str]] = {
 }
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("how", SAVED)
 def test_an_export_is_read_the_same_however_it_was_saved(how, tmp_path):
     found = read(SAVED[how](), tmp_path)
@@ -215,6 +216,7 @@ def test_a_frame_keeps_its_fractions_gaps_and_local_days():
     assert (found.violations, found.first) == (9, date(2025, 5, 23))
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize(
     "more",
     [
@@ -254,6 +256,7 @@ def test_numeric_attributes_of_single_events_are_not_counts(more):
     assert given(pd.DataFrame({"date": DAYS.repeat(2), **more})).violations == 80
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize(
     "day", ["0025-06-01", "01 June 0025", "1970-06-01", "2015-06-01", "2052-06-01", "9999-06-01"]
 )
@@ -264,6 +267,7 @@ def test_a_wrong_year_is_left_out_with_a_note(day, tmp_path):
     assert found.notes == [f"left out 1 row whose year seems wrong ('{day}')"]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("name", "encoding"), [("Нові Млини", "cp1251"), ("Нові Млини", "utf-8"), ("São Brção", "cp1252")]
 )
@@ -410,6 +414,7 @@ def test_survival_is_estimated_from_similar_simulated_cease_fires():
     assert (few.alike, few.held) == (0, []) and FEWEST_SIMILAR == 20
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")
 def test_the_command_answers_first_and_writes_the_figure(tmp_path):
     file, out = tmp_path / "events.csv", tmp_path / "out"
@@ -438,6 +443,7 @@ def test_the_command_answers_first_and_writes_the_figure(tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_the_library_takes_a_framework_object_and_keywords_and_plots_its_result():
     sizes = {"runs": 50, "draws": 0}
     found = compare_events(EXPORT, START, None, frameworks.load("multi-tier"), reliability=0.9, **sizes)

@@ -51,6 +51,7 @@ def test_the_scale_of_a_prior_is_labelled_at_the_labelled_values():
         assert labels == pytest.approx(prior.value(axes.get_xticks())) and 0.25 < axes.get_xticks()[1] < 0.75
 
 
+@pytest.mark.slow
 def test_the_web_apps_scatter_plot_places_its_dots_on_its_labelled_scales():
     chart = explainer.frameworks_chart(stored(pattern="answers")["answers"]["frameworks"])
     for layout in chart["layouts"].values():

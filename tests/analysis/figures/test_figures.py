@@ -42,6 +42,7 @@ def digest() -> str:
     return hashlib.sha256(b"".join(files.values())).hexdigest()
 
 
+@pytest.mark.slow
 def test_user_rcparams_do_not_affect_a_figure_and_are_restored():
     usual = digest()
     theirs = {"text.usetex": True, "font.family": "serif", "font.size": 20, "savefig.bbox": "tight"}
@@ -60,6 +61,7 @@ def test_a_missing_backend_and_a_matplotlibrc_do_not_affect_a_figure(tmp_path):
     assert there.stdout.split() == [digest()]
 
 
+@pytest.mark.slow
 def test_every_file_has_a_title_and_a_description():
     with house_style():
         figure = Figure()
@@ -145,6 +147,7 @@ def test_a_sweep_of_two_numeric_parameters_stores_a_survival_map(stored_grid, mo
     assert title.startswith("Of 100 cease-fires") and "with Ukraine alone" in seen
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")
 def test_a_gap_in_a_map_stays_a_gap():
     rows = effect_rows("r;delay", GRID[:-1], [0.5] * 8)
@@ -171,6 +174,7 @@ def test_every_contour_line_has_its_value():
         assert f"<!-- {level:.0%} -->" in svg
 
 
+@pytest.mark.quick_cases(4)
 @pytest.mark.parametrize(
     ("low", "high", "levels"),
     [

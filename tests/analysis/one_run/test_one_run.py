@@ -88,6 +88,7 @@ def test_the_summary_counts_the_states_that_respond():
     assert "1 of 2 coalition states responds; 20% of the strength called arrives, 30% is required." in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("framework", ["multi-tier", "observe-only", "article-5", "two-sided"])
 def test_a_summary_begins_with_the_ending_and_fits_on_a_screen(framework):
     scenario = resolve(framework, settings={"violator": "strongly"})
@@ -109,6 +110,7 @@ def test_the_major_attacks_in_a_history_match_the_outcome_count():
     assert told == counted != [0, 0, 0]
 
 
+@pytest.mark.slow
 def test_a_history_has_the_grown_and_called_off_attacks_and_the_choices_that_the_run_counts():
     scenario, seen = resolve("multi-tier", settings={"violator": "strongly"}), Counter()
     for k in range(12):
@@ -366,6 +368,7 @@ def replications(scenario, *endings):
     return (k for k, ending in enumerate(found) if ending in endings)
 
 
+@pytest.mark.slow
 def test_each_rerun_is_a_clause_without_padding():
     result = single_run(replication=188)
     lines = summary_lines(result.history, result.comparison, result.explanation)
@@ -377,6 +380,7 @@ def test_each_rerun_is_a_clause_without_padding():
     )
 
 
+@pytest.mark.slow
 def test_reruns_change_one_thing_on_the_same_random_numbers():
     scenario = resolve("multi-tier")
     k = next(replications(scenario, "collapse", "abrogation", "direct_war"))
@@ -388,6 +392,7 @@ def test_reruns_change_one_thing_on_the_same_random_numbers():
         assert rerun.fate
 
 
+@pytest.mark.slow
 def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     settings = {"violator": "strongly", "scenario.days": 60}
     alone, plan = (resolve(name, settings=settings) for name in ("observe-only", "multi-tier"))

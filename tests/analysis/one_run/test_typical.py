@@ -20,6 +20,7 @@ def results():
     return results_in_memory(study)
 
 
+@pytest.mark.slow
 def test_it_has_the_commonest_ending_and_its_median_duration(results):
     failure = results.typical("failure", point=1)
     failed = results.runs.query("framework == 'snapback' and ending != 'survived'")
@@ -49,6 +50,7 @@ def test_local_action_does_not_follow_a_violation_that_is_over():
     )
 
 
+@pytest.mark.slow
 def test_a_slow_inquiry_into_an_earlier_breach_is_not_said_to_concern_the_attack():
     reason = ceasefire.run(replication=360, days=600).explanation.reason
     assert "182 hours to verify the earlier breach" in reason

@@ -25,6 +25,7 @@ from tests.support.stated_numbers import counts
 SMALL = {"sample": {"method": "assumptions", "size": 20}, "runs": 4, "seed": 1}
 
 
+@pytest.mark.slow
 def test_every_parameter_with_a_range_varies_and_the_calibrated_ones_follow_the_posterior() -> None:
     assert {*load_study("all-assumptions").sample.keys} == {*sampling.uncertain()} - {*priors.keys()}
     points = pd.DataFrame(parse_study(SMALL, "test").rows())
@@ -69,6 +70,7 @@ def synthetic(harmful: float, sets: int = 300, each: int = 40) -> tuple[Uncertai
     return Uncertainty(results.wording, parameters, 90.0), np.where(harmed, -0.3, gain)
 
 
+@pytest.mark.slow
 def test_the_spread_the_harm_and_its_cause_are_recovered() -> None:
     found, truth = synthetic(0.1)
     rows = found.summary()
@@ -88,12 +90,14 @@ def test_the_spread_the_harm_and_its_cause_are_recovered() -> None:
     assert "fear" in cause and len([*harm_tables(found)]) == 2
 
 
+@pytest.mark.slow
 def test_no_harm_is_reported_where_there_is_none() -> None:
     found, _ = synthetic(0.0)
     assert found.summary().loc["harm", "mean"] < 0.005 and found.endings.empty
     assert len(found.answer().sentences) == 2
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("sets", "each"), [(5, 4), (30, 1)])
 def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) -> None:
     found, _ = synthetic(0.1, sets, each)

@@ -117,6 +117,7 @@ def test_the_picture_is_the_same_every_time(table):
     assert first == second and {Path(name).suffix for name in first} >= {".svg", ".png"}
 
 
+@pytest.mark.slow
 def test_the_built_in_study_resolves_and_every_assumption_changes_the_scenario():
     study = load_study("alternatives")
     assert named_pair(study) == ("assumption", "case") and named_pair(load_study("reliability")) is None

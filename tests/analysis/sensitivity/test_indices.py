@@ -72,6 +72,7 @@ def test_noise_dilutes_plain_indices_but_not_corrected_ones():
     assert column(ours, "variance")[0] == pytest.approx(VARIANCE, rel=0.03)
 
 
+@pytest.mark.slow
 def test_common_random_numbers_do_not_bias_the_indices():
     """Errors of a row correlated by .8: the plain numerators take their covariance for signal."""
     rng = np.random.default_rng(6)
@@ -147,6 +148,7 @@ def test_screening_without_noise_equals_that_of_salib():
     assert found["strength"].iloc[0] == pytest.approx(3)
 
 
+@pytest.mark.slow
 def test_screening_distinguishes_noise_from_effects():
     """N(0, 4) on each of 5 replications: mu* of what does nothing is near its noise floor, its strength near 0."""
     rng = np.random.default_rng(2)

@@ -213,6 +213,7 @@ def test_the_spread_over_draws_excludes_monte_carlo_error():
     assert none.deviation < 0.02
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("noise", [0.5, 0.75, 0.95])
 def test_a_band_that_includes_zero_is_rarely_reported_above_it(noise):
     """True effects N(.5, .35) fall below 0 in 8% of draws: a band of 95% that lies above 0 is an error."""

@@ -72,6 +72,7 @@ def test_incidence_with_censoring_agrees_with_a_calculation_by_hand():
     assert shares == pytest.approx({"collapse": 1 / 5 + 4 / 15, "abrogation": 0, "direct_war": 4 / 15})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("size", "trials", "seed", "within"),
     [(120, 300, 4, 0.035), pytest.param(300, 3000, 5, 0.015, marks=pytest.mark.verification)],
@@ -163,6 +164,7 @@ def test_clustered_errors_match_statsmodels():
     assert ours * math.sqrt(89 / 90) == pytest.approx(robust.bse, rel=1e-6)
 
 
+@pytest.mark.slow
 def test_pairing_narrows_the_interval_and_stratifying_would_change_the_estimand():
     random = np.random.default_rng(10)
     apart, together = (hazard_ratios(arms(600, 0.5, random, s), ["a", "b"]).iloc[0] for s in (0.0, 0.98))
@@ -246,6 +248,7 @@ def test_the_interval_of_the_weibull_shape_has_nominal_coverage(shape):
     assert found.error == pytest.approx(found.value * 0.075, rel=0.4)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("shape", "size"), [(0.3, 12), (1.0, 60), (1.7, 200), (8.0, 5)])
 @pytest.mark.parametrize("horizon", [HORIZON, math.inf])
 def test_the_weibull_fit_equals_scipy_exactly(shape, size, horizon):

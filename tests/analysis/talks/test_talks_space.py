@@ -86,6 +86,7 @@ def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path):
     assert refused.exit_code == 2 and "--out" in refused.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")
 def test_refused_packages_are_not_plotted_and_an_empty_zone_can_be_plotted():
     gains, nothing = np.array([[0.5, 0.5], [REFUSED, 1.0], [0.2, -0.1]]), np.zeros(3, np.bool_)

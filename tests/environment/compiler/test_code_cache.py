@@ -17,6 +17,7 @@ from experiments.settings.scenario import resolve
 from tests.support.command_line import python
 
 
+@pytest.mark.slow
 def test_the_cache_folder_survives_a_reload_of_numba_settings():
     """Numba reloads its configuration when a variable changes, which discards settings made in code."""
     python(
@@ -41,6 +42,7 @@ print(sum(exponential.stats.cache_hits.values()), exponential.stats.cache_path, 
 """
 
 
+@pytest.mark.slow
 def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path):
     kept = {VARIABLE: str(tmp_path / "kept"), "PYTHONPATH": ""}
     hits, before, _ = python("-c", CALLED, **kept).stdout.split()
@@ -55,12 +57,14 @@ def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path):
     assert (hits, after) == ("1", before)
 
 
+@pytest.mark.slow
 def test_numbas_own_settings_do_not_move_compiled_code():
     done = python("-c", CALLED, NUMBA_CACHE_LOCATOR_CLASSES="InTreeCacheLocator", NUMBA_CACHE_DIR="elsewhere")
     _, used, folder = done.stdout.split()
     assert used.startswith(folder), done.stderr
 
 
+@pytest.mark.slow
 def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_path):
     blocked = tmp_path / "a file"
     blocked.touch()
@@ -123,12 +127,14 @@ def test_the_first_use_as_a_library_compiles_with_progress(begin, monkeypatch):
     assert called
 
 
+@pytest.mark.slow
 def test_numba_switched_off_for_everything_runs_the_model_as_ordinary_python():
     code = f"import os; os.environ.pop('CEASEFIRE_PLAIN', None); {FIRST_RUN.strip().replace(chr(10), '; ')}"
     done = python("-c", code, NUMBA_DISABLE_JIT="1")
     assert (done.stdout.split(), done.stderr) == (["True", "False"], "")
 
 
+@pytest.mark.slow
 def test_the_first_run_uses_plain_python_while_the_model_compiles(tmp_path):
     before = {"CEASEFIRE_PLAIN": "0", VARIABLE: str(tmp_path)}
     assert python("-c", FIRST_RUN, **before).stdout.split() == ["False", "True"], "the user has decided"
@@ -180,6 +186,7 @@ print(*seen)
 """
 
 
+@pytest.mark.slow
 def test_workers_wait_for_the_process_that_compiles(tmp_path):
     done = python("-c", WAITS, **{VARIABLE: str(tmp_path)})
     assert done.stdout.split() == ["compiled", "ready", "CeasefireError"], done.stderr
@@ -230,6 +237,7 @@ print(*sorted(path.name for path in copies.rglob("*") if path.is_file()))
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("file", "is_silent"), [("warm", True), ("half", False)])
 def test_a_read_only_cache_is_used_and_mentioned_only_if_incomplete(file, is_silent, tmp_path):
     done = python("-c", READ_ONLY, file, **{VARIABLE: str(tmp_path)})

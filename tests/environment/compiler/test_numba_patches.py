@@ -47,6 +47,7 @@ def test_background_fire_and_weekly_shocks_are_vectorised():
     assert "divpd" in instructions(days._own_shocks, state, 0)
 
 
+@pytest.mark.slow
 def test_vectorised_fire_counts_match_the_poisson_rule_or_fall_back_to_it():
     together, state = (
         numba.njit(lambda state: days.sample_fire_counts(state)),
@@ -99,6 +100,7 @@ def test_the_installed_numba_can_be_patched():
     )
 
 
+@pytest.mark.slow
 def test_an_incompatible_numba_compiles_without_the_patches():
     python("-c", WITHOUT)
 
@@ -120,6 +122,7 @@ assert entrance(3.0) == 7.0
 """
 
 
+@pytest.mark.slow
 def test_a_freshly_compiled_inner_function_can_call_python():
     python("-c", ASKS)
 

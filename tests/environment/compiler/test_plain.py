@@ -22,6 +22,7 @@ assert "numba" not in sys.modules
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "frameworks", ["['observe-only']", pytest.param("test_golden.shipped()", marks=pytest.mark.long)]
 )
@@ -64,6 +65,7 @@ def compare_with_compiled(numbers: Sequence[int], *options: str) -> dict[str, li
     return found
 
 
+@pytest.mark.slow
 def test_plain_runs_are_byte_identical_to_compiled_ones_and_stay_within_their_arrays():
     """Plain Python raises an error at an out-of-bounds index, which compiled code would silently use."""
     compare_with_compiled(range(8))

@@ -293,6 +293,7 @@ def broker(gains, rng, count, doubt):
     return lambda model: USMediator(model, Fixed(gains), prior)
 
 
+@pytest.mark.slow
 def test_a_mediator_that_learns_comes_to_an_agreement():
     rng, rounds = np.random.default_rng(12), []
     for case in range(10):
@@ -307,6 +308,7 @@ def test_a_mediator_that_learns_comes_to_an_agreement():
     assert len(rounds) >= 8 and np.mean(rounds) > 1
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("protocol", ["mediated", "alternating"])
 @pytest.mark.parametrize("strategy", sorted(STRATEGIES))
 def test_every_pair_of_strategies_terminates_reproducibly(protocol, strategy):

@@ -67,6 +67,7 @@ def test_a_whole_number_takes_each_of_its_values_equally_often():
     assert counts[2:].tolist() == [100] * 7
 
 
+@pytest.mark.slow
 def test_a_sampled_study_is_stored_and_read_back_with_its_ranges_and_the_digest_of_its_points():
     study = study_of({"method": "sobol", "size": 4, "keys": "evidence"})
     assert study.sample is not None

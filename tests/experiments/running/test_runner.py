@@ -147,6 +147,7 @@ def alone():
     return run(Scenario(), workers=1)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("workers", [2, 3, 7])
 def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(alone, workers):
     for order, engine in (
@@ -165,6 +166,7 @@ def test_run_shard_is_repeatable_and_writes_no_files(tmp_path, alone, engine):
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("how", "said"),
     [
@@ -184,6 +186,7 @@ def test_a_run_that_raises_or_crashes_fails_alone_with_any_engine(how, said):
             assert bad["error"] == said and "Traceback" in bad["trace"] and "_misbehave" in bad["trace"]
 
 
+@pytest.mark.quick_cases(1)
 @ENGINES
 def test_a_run_that_hangs_times_out_alone(engine):
     began = time.monotonic()
@@ -199,6 +202,7 @@ def test_a_run_that_exceeds_the_memory_limit_fails_alone(engine):
     assert bad["error"] == f"MemoryError: the run needs more memory than {RUN_MEMORY // 2**20} MiB"
 
 
+@pytest.mark.slow
 def test_several_crashing_runs_in_one_shard_fail_individually():
     rows = flat(run(Scenario(), behave_badly))
     assert [row["replication"] for row in rows if row["status"] == "failed"] == [1, 4, 7, 10, 13, 16]
@@ -273,6 +277,7 @@ def test_workers_that_cannot_start_end_the_sweep(tmp_path, monkeypatch, line, sa
         run(Scenario(), f"{name}:simulate")
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(os.name != "posix", reason="signals to a process group")
 def test_an_interrupt_stops_all_workers_and_is_reraised(tmp_path):
     (tmp_path / "slow.py").write_text(
@@ -355,6 +360,7 @@ def ends_after_interrupt(folder: Path, steps: int) -> bool:
     return not caller.is_alive()
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
 def test_a_sweep_ends_wherever_an_interrupt_strikes(tmp_path):
     make_subfolders(tmp_path)

@@ -77,6 +77,7 @@ def test_an_answer_names_the_framework_to_which_arrival_does_not_apply():
     assert study_notes(comparison(("plan", "snapback"), {"arrival_hours": 72})) == []
 
 
+@pytest.mark.slow
 def test_an_answer_with_bad_faith_does_not_claim_good_faith():
     notes = (
         results_in_memory(ceasefire.Study(parameters={"bad_faith": [0.3]}, runs=4, days=10)).answer().notes

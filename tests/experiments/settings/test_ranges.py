@@ -37,6 +37,7 @@ def test_draws_are_balanced_and_depend_on_the_setting_but_not_on_its_spelling():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "ranges",
     [
@@ -90,6 +91,7 @@ def test_a_scenario_file_may_have_ranges_which_settings_replace(tmp_path):
     assert not resolve_with_ranges(scenario=file, settings={"reliability": 0.3}).ranges
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize(
     ("key", "text", "message"),
     [

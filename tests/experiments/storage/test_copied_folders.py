@@ -109,6 +109,7 @@ def follow(advice: str, folder: Path, backup: Path | None = None) -> None:
     shutil.copy(backup / restore[1], folder / restore[1])
 
 
+@pytest.mark.slow
 @needs_git
 @pytest.mark.parametrize("name", RELEASED)
 def test_released_folders_open_after_git_and_a_file_manager(name, tmp_path):
@@ -136,6 +137,7 @@ def test_a_cloned_report_is_verified_traced_and_rebuilt_to_the_same_bytes(tmp_pa
     assert digests(clone / "report") == digests(folder / "report")
 
 
+@pytest.mark.slow
 @needs_git
 def test_a_cloned_folder_resumes_without_simulating_or_quarantining(tmp_path, monkeypatch):
     clone = through_git(toy_sweep(tmp_path / "out"))
@@ -149,6 +151,7 @@ def test_a_cloned_folder_resumes_without_simulating_or_quarantining(tmp_path, mo
     assert report.complete and not report.faults and not (clone / "quarantine").exists()
 
 
+@pytest.mark.slow
 @needs_git
 def test_cloned_parts_with_system_files_are_joined(tmp_path, capsys):
     for part in (1, 2):
@@ -197,6 +200,7 @@ def test_files_can_be_stored_after_the_empty_temporary_folder_was_dropped(tmp_pa
     printed("verify", str(folder))
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", ["effect.csv", "headline.csv", "likely.json"])
 @pytest.mark.parametrize("change", [save_in_a_spreadsheet, Path.unlink])
 def test_a_changed_derived_file_is_reported_but_does_not_block_the_runs(tmp_path, name, change, capsys):
@@ -256,6 +260,7 @@ def test_converted_line_ends_in_a_run_file_are_damage(tmp_path, name):
         Results(tmp_path / "semantics-7")
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "pattern", ["runs/000003-*", "effect.csv", "study.toml", "provenance.json", "ledger"]
 )

@@ -89,6 +89,7 @@ GROWN = {
 }
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("small", "large"), GROWN.values(), ids=GROWN)
 def test_an_extended_sweep_equals_one_that_was_run_at_once(small, large, tmp_path):
     whole = run(tmp_path / "whole", large)
@@ -103,6 +104,7 @@ def test_an_extended_sweep_equals_one_that_was_run_at_once(small, large, tmp_pat
     assert all(random.Random(f"9/{k}").random() < 0.15 for _, k in first & set(simulated)), "only failed runs"
 
 
+@pytest.mark.slow
 def test_growing_can_be_killed_after_any_shard(tmp_path, in_this_process):
     large = study(20, (0.2, 0.5, 0.8))
     whole = bytes_of(run(tmp_path / "whole", large))
@@ -117,6 +119,7 @@ def test_growing_can_be_killed_after_any_shard(tmp_path, in_this_process):
         assert bytes_of(folder) == whole
 
 
+@pytest.mark.slow
 def test_growing_can_be_killed_between_any_two_changes_of_the_folder(tmp_path, monkeypatch):
     large = study(12, (0.2, 0.5, 0.8))
     whole = bytes_of(run(tmp_path / "whole", large))
@@ -156,6 +159,7 @@ def test_a_damaged_run_that_was_set_aside_is_simulated_again(tmp_path, in_this_p
     assert bytes_of(folder) == whole
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("asked", "field"),
     [

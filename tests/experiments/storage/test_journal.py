@@ -110,6 +110,7 @@ def test_ceasefires_without_a_response_are_simulated_once_for_all_reliabilities(
         assert len(done) == times
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize(
     ("name", "file", "code", "again"),
     [("term", "effect.csv", 0, False), ("term", "effect.csv", -9, True), ("term", "effect.csv", 1, True),

@@ -45,6 +45,7 @@ def sources(folder):
     return [each["rules"] for each in read_provenance(folder)["sources"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("runs", [40, 50])
 def test_an_edit_that_changes_no_run_resumes_to_the_same_bytes(tmp_path, source, runs):
     whole, folder = sweep(tmp_path / "whole", runs=runs), sweep(tmp_path / "cut")
@@ -75,6 +76,7 @@ def test_recheck_compares_every_run(tmp_path, monkeypatch):
         sweep(tmp_path, resume=True, recheck=True)
 
 
+@pytest.mark.slow
 def test_merging_parts_simulates_only_the_missing_runs(tmp_path):
     whole, folder = sweep(tmp_path / "whole"), tmp_path / "array"
     parts = [sweep(folder, part=(number, 4)) for number in (1, 2, 3, 4)]
@@ -84,6 +86,7 @@ def test_merging_parts_simulates_only_the_missing_runs(tmp_path):
     assert len(simulated) == 40 and not (folder / "parts").exists() and not inspect_folder(folder).faults
 
 
+@pytest.mark.slow
 def test_parts_from_two_code_versions_are_merged(tmp_path, source):
     sweep(tmp_path / "array", part=(1, 2))
     source.append("second")

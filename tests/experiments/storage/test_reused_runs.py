@@ -70,6 +70,7 @@ def what_if(folder, on_answer=lambda answer: None, resume=False):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "simulated"),
     [
@@ -97,6 +98,7 @@ def test_only_affected_runs_are_simulated_and_the_files_are_the_same(pool, tmp_p
     assert checksums(reused) == checksums(run_sweep(after, tmp_path / "afresh", progress=False))
 
 
+@pytest.mark.slow
 def test_damaged_runs_and_those_of_other_source_code_are_not_reused(pool, tmp_path, monkeypatch):
     study = override(STUDY, "test", violators=())
     source = run_sweep(study, tmp_path / "before", progress=False)

@@ -58,12 +58,14 @@ def test_pandas_reads_every_column_of_the_runs_folder(tmp_path):
     pd.testing.assert_frame_equal(direct[loaded.columns], loaded, check_dtype=False)
 
 
+@pytest.mark.slow
 def test_both_formats_load_as_the_same_table(tmp_path):
     old, new = sweep_in_format_1(tmp_path / "old"), sweep(tmp_path / "new")
     assert len(schemas(old)) == 2
     pd.testing.assert_frame_equal(load(old), load(new))
 
 
+@pytest.mark.slow
 def test_a_shard_whose_runs_all_failed_has_the_same_schema(tmp_path, monkeypatch):
     sound = sweep(tmp_path / "sound")
     monkeypatch.setattr("experiments.compiled.results", lambda *_: 1 / 0)
@@ -77,6 +79,7 @@ def test_the_declared_outcomes_cover_four_tiers_against_both_sides():
     assert (declared["remembered_kept_4_ukraine"], declared["ending"]) == (float, str)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("seed", "stored"), [(2**63 - 1, pa.int64()), (2**63, pa.uint64())])
 def test_the_seed_is_stored_signed_where_it_fits(tmp_path, seed, stored):
     folder = sweep(tmp_path / "new", seed=seed)
@@ -84,6 +87,7 @@ def test_the_seed_is_stored_signed_where_it_fits(tmp_path, seed, stored):
     assert set(load(folder)["seed"]) == {seed}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lost", ["runs/000001-*", "runs/*", "provenance.json"])
 def test_a_folder_in_format_1_resumes_in_format_1(tmp_path, lost):
     folder = sweep_in_format_1(tmp_path / "old")
@@ -95,6 +99,7 @@ def test_a_folder_in_format_1_resumes_in_format_1(tmp_path, lost):
     assert not inspect_folder(folder).faults
 
 
+@pytest.mark.slow
 def test_parts_in_format_1_are_joined_into_the_current_format(tmp_path):
     sweep_in_format_1(tmp_path / "whole", part=(1, 2))
     sweep(tmp_path / "whole", resume=True)

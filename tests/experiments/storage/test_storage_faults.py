@@ -508,6 +508,7 @@ def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path, env):
         printed("verify", words[-1])
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(os.name != "posix", reason="permissions of Linux and macOS")
 def test_an_unwritable_folder_gives_a_one_line_error(tmp_path, env):
     with mounted(tmp_path / "disk", "1m") as remount:

@@ -60,6 +60,7 @@ def test_a_results_folder_has_the_documented_files(folder):
     assert {"versions", "git", "rules", "seed", "machine", "scenarios"} <= set(provenance)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_runs_and_effects_are_the_same_bytes_for_any_number_of_workers(folder, tmp_path):
     one, three = (sweep(tmp_path / str(workers), workers=workers) for workers in (1, 3))
@@ -235,6 +236,7 @@ def test_an_outcome_named_like_a_column_is_refused(tmp_path):
         sweep(tmp_path / "out", simulate=clash, workers=1)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
     study, table, failed = write_outputs(copy)
@@ -246,6 +248,7 @@ def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
     assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "effect.svg").is_file()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")
 def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_path):
     stances = ["firm;late", "loose"]
@@ -262,6 +265,7 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
     assert source.find(stored[["parameter", "value"]].to_dict("records")) == "0.5;firm;late"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_frameworks_are_compared_side_by_side(tmp_path):
     study = compare_study(["multi-tier", "article-5"], {"reliability": 0.5})

@@ -32,6 +32,7 @@ def test_cease_fires_last_as_often_in_the_talks_as_in_a_comparison():
     assert np.mean(years >= 1) == pytest.approx(compared.mean(), abs=0.05)
 
 
+@pytest.mark.slow
 def test_an_agreed_cease_fire_has_a_parameter_set():
     setting = resolve_talks(settings=FLEXIBLE | {"talks.truces": 1})
     truces = [

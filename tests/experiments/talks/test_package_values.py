@@ -174,6 +174,7 @@ def test_trust_scales_the_reliability_of_partners_but_not_of_ukraine():
 PLAN = code_of({"guarantee": "multi-tier", "term": "15"})
 
 
+@pytest.mark.slow
 def test_trust_is_recovered_from_the_believed_delivery_probability():
     """Recovery is exact at grid points and approximate between them."""
     worth = PackageValues(setting_of(reliability=0.5), Reliable())
@@ -192,6 +193,7 @@ def test_trust_is_recovered_from_the_believed_delivery_probability():
     assert found == sorted(found) and found[-1] <= 2.0
 
 
+@pytest.mark.slow
 def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
     sure = PackageValues(setting_of(reliability=1.0), Reliable())
     assert promised_mean(sure.scenario(PLAN, 1.0)) == pytest.approx(1.0)
@@ -200,6 +202,7 @@ def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
     assert sure.trust_of(MONITORS, 0.0) == 1.0
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_a_known_us_stance_does_not_change_trust(stance):
     """Without observations, trust is 1 under any initial stance."""
@@ -388,6 +391,7 @@ def test_an_unwritable_cache_does_not_change_results(counted, own_cache):
     assert np.array_equal(fetched(), first) and len(counted) == 2
 
 
+@pytest.mark.slow
 def test_a_negotiated_guarantee_needs_about_130_scenarios():
     simulate = Reliable()
     worth = PackageValues(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)

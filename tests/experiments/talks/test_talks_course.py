@@ -285,6 +285,7 @@ def test_observed_responses_decay_and_carry_over_to_the_next_cease_fire():
     assert checked >= 5 and longer >= 2
 
 
+@pytest.mark.slow
 def test_trust_follows_from_the_memory_when_new_talks_are_considered():
     """Also after talks that failed, when more has faded; it is the factor under which promises are as believed."""
     settings = REMEMBERING | {"talks.breakdown_per_year": 12.0}  # some talks must fail after a truce
@@ -458,6 +459,7 @@ def test_the_first_cease_fire_equals_a_standalone_run():
         assert first.outcomes == outcomes and first.days == outcomes["days_survived"]
 
 
+@pytest.mark.slow
 def test_a_comprehensive_settlement_delays_the_cease_fire():
     table = {"talks.on_the_table": "sequence", "table.sequence": "comprehensive", "table.line": "current"}
     settings = SHORT | table | {"forecast.shift": 0.0, "abrogation.peace_russia": 40.0}
@@ -474,6 +476,7 @@ def test_courses_at_different_points_of_a_design_share_their_draws():
     assert simulate_run(BRITTLE, 6, 0).values != drawn != simulate_run(BRITTLE, 7, 1).values
 
 
+@pytest.mark.slow
 def test_without_uncertainty_a_course_has_the_likeliest_values():
     settings = BRITTLE | {"talks.uncertainty": "none"}
     assert simulate_run(settings, 1, 2, False).values == setting_of(settings).values

@@ -60,6 +60,7 @@ def test_by_default_the_plan_is_given_and_troops_are_negotiated():
     assert setting.space.size == 3**6 * 2**2
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "multi-tier-europe", "collective-defence", "article-5"])
 def test_with_troops_the_cease_fire_is_the_given_framework_and_without_them_it_is_not(framework):
     setting = resolve_talks(settings={"talks.given_framework": framework, "talks.given_term": 50})

@@ -34,6 +34,7 @@ def unexplained(talks):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["mediated", "alternating"])
 def test_every_refusal_names_an_issue(protocol):
     assert unexplained(negotiation(0, protocol=protocol))
@@ -42,6 +43,7 @@ def test_every_refusal_names_an_issue(protocol):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("treatment", ["russia", "absolute"])
 def test_a_red_line_is_stated_once_and_never_crossed_again(treatment):
     stated, text = [], None
@@ -55,6 +57,7 @@ def test_a_red_line_is_stated_once_and_never_crossed_again(treatment):
     assert stated and len(set(stated)) == len(stated)
 
 
+@pytest.mark.slow
 def test_a_stated_red_line_is_told_in_its_own_words():
     talks = negotiation()
     first = events(talks, "red_line_stated")[0]
@@ -62,10 +65,12 @@ def test_a_stated_red_line_is_told_in_its_own_words():
     assert f"Russia states a red line: {LINES[first['red_line']].said}" in story
 
 
+@pytest.mark.slow
 def test_red_lines_that_are_only_costs_rule_nothing_out():
     assert not events(negotiation(red_lines="cost"), "red_line_stated")
 
 
+@pytest.mark.slow
 def test_only_the_final_text_may_repeat_one_of_its_session():
     sessions = []
     for event in events(negotiation(meetings=1), "session_opens", "text_tabled")[:-1]:
@@ -77,6 +82,7 @@ def test_only_the_final_text_may_repeat_one_of_its_session():
     assert len(sessions[0]) == 4
 
 
+@pytest.mark.slow
 def test_a_declined_text_does_not_return_while_it_has_no_chance():
     def early(switch):
         return [tuple(e["package"].values()) for e in events(negotiation(switch), "text_tabled")[:8]]

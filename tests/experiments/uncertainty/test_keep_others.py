@@ -61,6 +61,7 @@ def percentiles(key):
     return np.quantile([draw[key] for draw in ordered_draws()], [0.05, 0.95]).tolist()
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("route", ROUTES)
 def test_each_calibrated_parameter_leaves_the_others_as_they_were_drawn(route):
     for key in DRAWN:
@@ -84,6 +85,7 @@ def test_the_other_incentives_of_a_comparison_change_only_the_cost_of_an_attack(
         assert calibrated(drawn(group.scenario)) == DRAWN | {LOSS: loss}
 
 
+@pytest.mark.quick_cases(3)
 @pytest.mark.parametrize("route", ROUTES)
 def test_fire_beside_an_attack_scales_the_cost_of_each_set_unless_the_cost_is_set(route):
     scaled = DRAWN[LOSS] * APART["marginally"] / VIOLATORS["marginally"]

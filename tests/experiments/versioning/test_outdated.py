@@ -44,6 +44,7 @@ def test_the_model_behaves_as_recorded_for_its_version(outcomes, monkeypatch):
     assert model_version.changed_behaviour() == ""
 
 
+@pytest.mark.slow
 def test_the_probe_has_every_ending_and_talks_that_agree_and_fail(outcomes):
     """Only version 9's probe, which runs on the same engine, has a cease-fire that ends in direct war."""
     assert {ending for scenario in outcomes for ending in scenario["ending"]} >= {
@@ -134,6 +135,7 @@ def test_talks_are_described_with_their_issues_but_without_the_labels(tmp_path, 
         assert (describe(setting) == before) == is_same
 
 
+@pytest.mark.slow
 def test_a_study_is_described_without_its_wording():
     study = load_study("first-month")
     assert describe_study(override(study, "test", title="Other", question="Why?")) == describe_study(study)

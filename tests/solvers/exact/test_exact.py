@@ -128,6 +128,7 @@ def test_states_and_transitions_can_be_read():
     assert {"stop", "go on", "climb"} <= set(moves["answer"].dropna())
 
 
+@pytest.mark.slow
 def test_slow_transitions_are_stochastic_matrices_that_preserve_means():
     world = reduced("multi-tier", {"readiness.grain": 0.25, "cohesion.fatigue_grain": 0.25}).world
     slow = slow_states(world, 4)
@@ -379,6 +380,7 @@ def test_a_missing_or_invalid_policy_file_is_refused(tmp_path):
             compose(resolve("multi-tier", "reduced", {"rules.russia": str(path)}), keep_log=False)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_the_reduced_scenario_keeps_the_response_probabilities_under_every_us_stance(stance):
     """States that decide together need a reliability that is adjusted to the US stance."""
@@ -430,6 +432,7 @@ def test_a_frozen_parameter_may_be_set_to_its_frozen_value():
     assert reduced("multi-tier", given).values == reduced("multi-tier").values
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("reliability", "defends"), [(0.95, True), (0.5, False), (0.0, False)])
 def test_self_defence_meets_a_major_attack_before_any_case_only_if_it_is_certain(reliability, defends):
     world = reduced("multi-tier", {"reliability.ukraine": reliability}).world
@@ -455,6 +458,7 @@ def test_the_core_approximation_is_within_one_percent_of_the_full_problem():
     assert core.joint.size * 10 < whole.joint.size
 
 
+@pytest.mark.slow
 def test_many_tiers_delivered_at_once_are_all_counted():
     tiers = {f"framework.tier_{k}.{key}": value for k in (2, 3) for key, value in (
         ("trigger", "breach"), ("opens_hours", 0.0)

@@ -97,6 +97,7 @@ def openings(case, odds, stakes):
     return action_values(flat, reply)[next(s for s in flat.sets if s.name == "opportunity").span]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("framework", FRAMEWORKS)
 @pytest.mark.parametrize(
     ("odds", "better"),
@@ -237,6 +238,7 @@ def test_an_honoured_ad_hoc_response_can_arrive_too_late():
     assert case_parameters(scenario()).arrives == (1.0, 1.0, 1.0)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "forward-tripwire"])
 def test_the_best_announced_strategy_beats_the_promise_and_beats_having_no_commitment(framework):
     found = solved(framework)
@@ -270,6 +272,7 @@ def test_a_promise_becomes_credible_at_the_audience_cost_that_pays_for_it():
     assert credible_from(case, stakes_with(direct_war=1e5), 2) is None
 
 
+@pytest.mark.slow
 def test_the_exact_commitment_is_at_least_as_good_as_a_grid_search():
     """At an opportunity that even the whole plan does not deter, a finer announcement is worth more."""
     stakes = stakes_with(opportunity=1.9)
@@ -312,6 +315,7 @@ def test_a_promise_kept_against_expectation_tells_russia_which_plan_it_faces():
     assert found["perfectly"]["coalition"] == pytest.approx(found["tremble"] * attacked)
 
 
+@pytest.mark.slow
 def test_a_certain_prior_gives_the_perfect_information_equilibrium():
     case, stakes = case_parameters(scenario(), levels=(5,)), clear()
     for belief in (0.0, 1.0):
@@ -320,6 +324,7 @@ def test_a_certain_prior_gives_the_perfect_information_equilibrium():
         assert (doubt["russia"], doubt["coalition"]) == pytest.approx(sure, abs=0.15)
 
 
+@pytest.mark.slow
 def test_violations_fall_with_the_belief_that_the_coalition_is_resolute():
     case, stakes = case_parameters(scenario(), levels=(5,)), shipped_stakes()
     violates = [in_doubt(case, belief, stakes)["violates"] for belief in (0.0, 0.02, 0.9, 1.0)]
@@ -327,12 +332,14 @@ def test_violations_fall_with_the_belief_that_the_coalition_is_resolute():
     assert all(b <= a + 1e-6 for a, b in itertools.pairwise(violates))
 
 
+@pytest.mark.slow
 def test_the_reported_precision_is_the_one_reached():
     case = case_parameters(scenario("article-5"), levels=(5,))
     assert in_doubt(case, 0.5, shipped_stakes(), 1.0)["precision"] == 1.0
     assert 5.0 < in_doubt(case, 0.5, shipped_stakes(), 1e6)["precision"] < 1e6
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", FRAMEWORKS)
 def test_the_solution_is_json_compatible_and_described_in_sentences(framework):
     found = solved(framework)

@@ -214,6 +214,7 @@ def test_bagwell_s_leader_commits_to_s_and_gains_more_by_mixing():
     assert mixed.row == pytest.approx([0.5, 0.5]) and mixed.payoffs == pytest.approx((5.5, 2.5))
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(4))
 def test_no_other_commitment_beats_the_optimal_one(seed):
     """In trees with chance and several information sets, against random announced strategies and its equilibria."""
@@ -262,6 +263,7 @@ def test_logit_leads_to_the_risk_dominant_equilibrium():
     assert found.behaviour[flat.sets[0].span] == pytest.approx([1.0, 0.0], abs=1e-6)
 
 
+@pytest.mark.slow
 def test_an_unreachable_precision_is_refused():
     with pytest.raises(BadInput, match="could not be followed further"):
         logit_equilibrium(flatten(trees.chain_store(3, 0.1, 0.5)), 1e5)

@@ -60,6 +60,7 @@ HARD = {"0": 0.7, "1": 0.15, "2": 0.15}
 """Odds of the signals if nobody attacks, if the first does, and if the second does, who is hard to attribute."""
 
 
+@pytest.mark.slow
 def test_fewer_false_alarms_strengthen_deterrence():
     """Baliga, Bueno de Mesquita and Wolitzky 2020: the fewer, the fewer attacks."""
     rates = []
@@ -69,6 +70,7 @@ def test_fewer_false_alarms_strengthen_deterrence():
     assert all(later < earlier - 1e-3 for earlier, later in itertools.pairwise(rates)), rates
 
 
+@pytest.mark.slow
 def test_detecting_more_attacks_strengthens_deterrence_only_if_they_are_attributed_rightly():
     """Misattributed attacks make the signal that points to the first attacker less informative."""
     seen = (HARD, {"0": 0.3, "1": 0.55, "2": 0.15}, {"0": 0.3, "1": 0.15, "2": 0.55})
