@@ -73,6 +73,10 @@ def _is_built_in(file: str) -> bool:
     return is_ours(file) or Path(file).is_relative_to(sys.modules["mesa"].__path__[0])
 
 
+def _is_built_in_class(kind: type) -> bool:
+    return _is_built_in(getattr(sys.modules.get(kind.__module__), "__file__", None) or kind.__module__)
+
+
 def is_own_method(owner: object, frame: FrameType) -> bool:
     """Return whether a frame runs code from the body of an object's class or of one of its base classes."""
     module, name = frame.f_globals.get("__name__"), frame.f_code.co_qualname
@@ -84,7 +88,7 @@ def is_own_method(owner: object, frame: FrameType) -> bool:
 def declared_values(kind: type) -> Iterator[tuple[str, Any]]:
     """Yield the numbers and texts that the user's part of a class assigns in its body, with their names."""
     for base in kind.__mro__[:-1]:
-        if not _is_built_in(getattr(sys.modules.get(base.__module__), "__file__", None) or base.__module__):
+        if not _is_built_in_class(base):
             for name, value in vars(base).items():
                 if not name.startswith("_") and isinstance(value, int | float | str):
                     yield name, value
@@ -96,6 +100,12 @@ def check_agent_assignment(agent: Any, name: str, value: object, caller: FrameTy
     The warning does not depend on the caller. Storing does, because a class may read such an attribute itself: it keeps
     those that it declares, or first sets in a method other than ``step``.
     """
+    if (
+        caller.f_code.co_name == "__init__"
+        and _is_built_in_class(type(agent))
+        and is_ours(caller.f_code.co_filename)
+    ):
+        return True  # saves time in every run
     if not _is_field(agent, name):
         warn_of_agent_attribute(agent, name, value)
         return True
