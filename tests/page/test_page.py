@@ -45,7 +45,7 @@ def test_the_headline_equals_compare(opened: Page, default_comparison: Results) 
     assert f"With the plan, {numbers(opened)[2]} of 100" in opened.inner_text("#answer-title")
     gain, interval = rows[2][2].removeprefix("+").split(" (")
     assert f"{gain} more (90% interval {interval}" in opened.inner_text("#answer")
-    assert rows[2][3] in opened.inner_text("#frameworks")
+    assert rows[2][-1] in opened.inner_text("#frameworks")
 
 
 def test_assumptions_change_each_section_or_it_says_otherwise(opened: Page) -> None:

@@ -103,7 +103,7 @@ def test_the_headline_is_what_compare_prints(stored: dict[str, Any], default_com
         f"{said[arm]}% ({answer['likely'][arm]})" for arm in ("monitors", "acts", "plan")
     ]
     assert plan[2].endswith(f"({answer['likely']['added']})") and answer["likely"]["added"] in said["added"]
-    assert plan[3] == said["war"] and said["war"] in answer["text"]
+    assert plan[-1] == said["war"] and said["war"] in answer["text"]
 
 
 def test_questions_and_positions_with_the_same_settings_agree(stored: dict[str, Any]) -> None:
