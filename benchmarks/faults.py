@@ -215,7 +215,14 @@ def _enter(tree: Path, scratch: Path, plain: bool) -> None:
 
 def is_compiled(file: str) -> bool:
     """Return whether editing a file would recompile the model. Faults in such files run as plain Python."""
-    return file.startswith(("agents/", "environment/")) and "/talks/" not in file
+    return str(ROOT / file) in _compiled_files()
+
+
+@cache
+def _compiled_files() -> list[str]:
+    """Ask another process, because the trials would inherit modules of this checkout that are imported here."""
+    program = "from environment.sources import loop_sources; print(*loop_sources(), sep='\\n')"
+    return subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, encoding="utf-8").splitlines()
 
 
 def suspects(fault: Fault, node: ast.expr | ast.stmt, tree: Path, reach: list[dict[str, Any]]) -> list[str]:
