@@ -70,7 +70,8 @@ THRESHOLDS = (
           "at <= world.horizon"),
     Fault("escalation above the top", "agents.weighing:weigh_review",
           "level < plan.top", "level <= plan.top"),
-    Fault("backing of nought backs", "agents.coalition:backing_effect", "call.backing <= 0.0", "call.backing < 0.0"),
+    Fault("backing of nought backs", "agents.united_states:backing_effect",
+          "call.backing <= 0.0", "call.backing < 0.0"),
     Fault("no escalation to the top", "environment.events.violations:on_review",
           "state.v_level[slot] >= 5", "state.v_level[slot] >= 4"),
 )
