@@ -1,4 +1,16 @@
-"""The decision-making agents: Russia, Ukraine, the responding states and the negotiators."""
+"""The parties, and what each of them decides.
+
+Read in this order:
+
+1. `russia`: whether to violate the cease-fire, to escalate, or to renounce it.
+2. `ukraine`: the same decisions, and whether to retaliate.
+3. `leadership`: the decision process that both share. Its calculations are in `reasoning`.
+4. `coalition`: whether a state that is asked to respond declines, gives support or uses force.
+5. `united_states`: how the United States differs from the other states.
+
+`party` has the base classes, `cast` lists the parties of every run, and `doing` describes an agent's activity in words.
+`talks` has the negotiators of a treaty. `environment.events` decides when each party is asked.
+"""
 
 from packaging_support.names import FormerNames, install
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from environment.registry import CAST, register_parties
+from environment.engine.registry import CAST, register_parties
 from packaging_support.names import load_module
 
 __all__ = ["CAST", "PARTIES"]

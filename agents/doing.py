@@ -8,14 +8,14 @@ from __future__ import annotations
 from bisect import bisect_left
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from environment import tables
-from environment.agenda import EventKind
-from environment.choice_words import CHOICES, reason_phrases
-from environment.compiled_scenario import MAX_TIERS, SIDES
+from environment.data import tables
+from environment.engine.agenda import EventKind
+from environment.engine.compiled_scenario import MAX_TIERS, SIDES
+from environment.engine.questions import overrides_decisions
+from environment.engine.registry import CAST
 from environment.errors import BadInput
 from environment.log import FIRST_STATE, OPTIONS, Event, Row, record
-from environment.questions import overrides_decisions
-from environment.registry import CAST
+from environment.narration.choice_words import CHOICES, reason_phrases
 from environment.rules.draws import DAY, HOUR
 from environment.state import ORDERED, RETALIATION
 

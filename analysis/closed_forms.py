@@ -24,14 +24,14 @@ from typing import TYPE_CHECKING, Any, cast
 from scipy.optimize import brentq
 from scipy.special import ndtr
 
-from agents.beliefs import OWN, Beliefs
-from agents.choice import by_gravity, promptness
-from agents.ladder import due_on_clock
 from agents.leadership import Leadership
-from agents.reliability import full_probabilities
-from analysis.answers.labels import RELIABILITY, varies_reliability
-from environment.assignments import Assignments
-from environment.compiled_scenario import MAX_TIERS, RUSSIA, World
+from agents.reasoning.beliefs import OWN, Beliefs
+from agents.reasoning.choice import by_gravity, promptness
+from agents.reasoning.ladder import due_on_clock
+from agents.reasoning.reliability import full_probabilities
+from analysis.wording.labels import RELIABILITY, varies_reliability
+from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
+from environment.mesa_support.assignments import Assignments
 from environment.parameters import patched
 from environment.parties import Situation
 from environment.rules.draws import HOUR

@@ -24,8 +24,8 @@ from analysis.storage.results_folder import open_unchecked, run_columns
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
-from environment.framework_names import PLAN
-from environment.plain_values import plain_arguments, whole_number
+from environment.frameworks.names import PLAN
+from environment.support.plain_values import plain_arguments, whole_number
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.designs.toml_text import study_toml
 from experiments.engines import DEFAULT_ENGINE, custom_parties, engine_path, engine_rules_digest

@@ -5,7 +5,7 @@ from __future__ import annotations
 import importlib.util
 
 from environment.errors import CeasefireError
-from environment.extras import how_to_install
+from environment.support.extras import how_to_install
 
 
 def check_installed(what: str, extra: str, *libraries: str, command: str = "") -> None:

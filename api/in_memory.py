@@ -6,7 +6,7 @@ from collections.abc import MutableMapping
 
 from analysis.results import Results
 from analysis.storage.results_folder import ukraine_alone_frame
-from environment.framework_names import UKRAINE_ACTS
+from environment.frameworks.names import UKRAINE_ACTS
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.running.in_memory import group_records, provenance_of, simulate_groups
 from experiments.sweep import design_of

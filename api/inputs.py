@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from environment.errors import BadInput
-from environment.frameworks import Framework
-from environment.plain_values import plain
+from environment.frameworks.framework import Framework
+from environment.support.plain_values import plain
 from experiments.settings.combining import call_settings, refuse_two_names
 from experiments.settings.plain_names import DAYS, stored_framework, stored_settings, stored_value
 

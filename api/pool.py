@@ -9,8 +9,8 @@ from functools import partial
 from multiprocessing import get_context
 from typing import Any
 
-from environment.plain_values import whole_number
-from environment.platforms import interrupts_blocked, pool_size, processors
+from environment.support.plain_values import whole_number
+from environment.support.platforms import interrupts_blocked, pool_size, processors
 from experiments.running.workers import end_with_parent, without_script
 
 type Map = Callable[[Callable[[Any], Any], Sequence[Any]], Iterable[Any]]

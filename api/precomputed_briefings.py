@@ -12,8 +12,8 @@ from analysis.documents.briefing.measurements import Selection, scenario_of
 from analysis.results import Results
 from analysis.storage.results_folder import ukraine_alone_frame
 from api.briefings import loopholes
-from environment import frameworks
-from environment.framework_names import UKRAINE_ACTS
+from environment.frameworks import framework as frameworks
+from environment.frameworks.names import UKRAINE_ACTS
 from experiments.designs.design import FULL, Design, Group
 from experiments.designs.study import Study
 from experiments.running.in_memory import group_records, simulate_groups

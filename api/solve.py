@@ -12,8 +12,8 @@ from analysis.answers.call import records_call
 from api.errors import names_arguments
 from api.inputs import FrameworkLike, framework_source, merged_settings
 from environment.errors import BadInput
-from environment.framework_names import PLAN
-from environment.plain_values import plain_arguments, whole_number
+from environment.frameworks.names import PLAN
+from environment.support.plain_values import plain_arguments, whole_number
 from experiments.running.warmup import warm
 from experiments.settings.reduced import reduced, unreduced
 from experiments.settings.scenario import Scenario
@@ -85,8 +85,8 @@ def solve(
     True
     """
     # The solver needs Numba, so it is not imported with the other public names.
-    from analysis.answers.setting_words import describe_setup
     from analysis.answers.without_effect import announce_unused_settings
+    from analysis.wording.setting_words import describe_setup
     from solvers.exact.pipeline import simulated_check, solve_framework, with_game
     from solvers.exact.result import SolveResult
 

@@ -16,8 +16,8 @@ from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
 from api.running import check_outcomes, results_folder
 from environment.errors import BadInput, nearest
-from environment.framework_names import PLAN
-from environment.plain_values import plain_arguments, whole_number
+from environment.frameworks.names import PLAN
+from environment.support.plain_values import plain_arguments, whole_number
 from experiments.running.progress import bar
 from experiments.running.warmup import warm
 from experiments.settings.combining import refuse_two_names

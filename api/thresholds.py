@@ -10,9 +10,9 @@ from api.errors import names_arguments
 from api.studies import WHERE, study_from_fields
 from api.sweeps import sweep
 from environment.errors import BadInput
-from environment.framework_names import PLAN
-from environment.frameworks import Framework
-from environment.plain_values import plain_arguments
+from environment.frameworks.framework import Framework
+from environment.frameworks.names import PLAN
+from environment.support.plain_values import plain_arguments
 from experiments.designs.study_model import HEADLINE_RUNS, Study
 from experiments.designs.targets import values_to_try
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pickle
 import time
 
-from environment.framework_names import PLAN
+from environment.frameworks.names import PLAN
 from experiments.designs.design import Shard
 
 PROBED, PROBE_RUNS = 6, 20

@@ -27,7 +27,7 @@ import platformdirs
 import psutil
 
 from benchmarks.common import Figures, finish, say_machine
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 
 ROUNDS, RUNS = 3, 100
 TURNS = 10

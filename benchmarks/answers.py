@@ -16,7 +16,7 @@ from pathlib import Path
 from benchmarks.against import TURNS, Checkout, checked_out, in_turn, print_ratio, usual_cache
 from benchmarks.common import Figures, finish, say_machine
 from benchmarks.library import command
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 
 ROUNDS = 3
 RUN = "run"

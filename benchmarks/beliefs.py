@@ -18,7 +18,7 @@ from api.outlook import outlook
 from api.running import Execution, Sweep, configured
 from api.sweeps import comparison
 from benchmarks.common import Figures, finish, say_machine
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.rules.draws import DAY
 from environment.state import ATTACK

@@ -28,7 +28,7 @@ from analysis.evidence.measures import Tally
 from analysis.evidence.outlook import HORIZONS
 from analysis.evidence.simulated_events import Batch, SimulatedCeasefire, simulate
 from benchmarks.common import Figures, finish, say_machine, timed
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from experiments.running.warmup import warm
 from experiments.uncertainty.posterior import draws
 from experiments.versioning.identity import SEMANTICS

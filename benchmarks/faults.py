@@ -221,7 +221,7 @@ def is_compiled(file: str) -> bool:
 @cache
 def _compiled_files() -> list[str]:
     """Ask another process, because the trials would inherit modules of this checkout that are imported here."""
-    program = "from environment.sources import loop_sources; print(*loop_sources(), sep='\\n')"
+    program = "from environment.engine.sources import loop_sources; print(*loop_sources(), sep='\\n')"
     return subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, encoding="utf-8").splitlines()
 
 

@@ -16,12 +16,12 @@ import numpy as np
 from agents.russia import Russia
 from analysis.estimation.estimates import Paired
 from benchmarks.common import Figures, finish, say_machine
-from environment import questions
-from environment.compiled_scenario import RUSSIA
-from environment.formatting import estimated
+from environment.engine import questions
+from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.rules.draws import DAY
 from environment.state import ATTACK
+from environment.support.formatting import estimated
 from experiments.compiled import run_to_array
 from experiments.direct_runs.payoffs import Floats, built_in_rates, payoffs
 from experiments.settings.scenario import Scenario, resolve, without_partners, without_response

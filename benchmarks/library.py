@@ -17,7 +17,7 @@ from pathlib import Path
 
 from benchmarks.against import Checkout, Watched, checked_out, in_turn, print_ratio, usual_cache, watch
 from benchmarks.common import Figures, finish, say_machine
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 
 ROUNDS, SETS = 3, 100
 OWN_SETTINGS = ("compare", "multi-tier", "--set", "verification.delay_hours=22.5")

@@ -19,7 +19,7 @@ from numpy.typing import NDArray
 
 from benchmarks.common import Figures, finish, say_machine
 from benchmarks.pairing_variance import ceiling, pairing, shares_of_variance
-from environment.frameworks import shipped
+from environment.frameworks.framework import shipped
 from environment.log import Event
 from environment.rules.draws import DAY
 from experiments import compiled as engine

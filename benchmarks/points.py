@@ -9,7 +9,7 @@ from pathlib import Path
 
 from benchmarks.against import Watched, usual_cache, watch
 from benchmarks.common import Figures, finish, say_machine
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 
 DELAYS, RELIABILITIES = (10, 100), 100
 """The number of verification delays in the small and the large study, and of reliabilities in both."""

@@ -21,11 +21,11 @@ from typing import Any
 import numba
 import numpy as np
 
-from agents.ladder import PLAN
+from agents.reasoning.ladder import PLAN
 from benchmarks import units
 from benchmarks.common import Figures, alternate, finish, middle, say_machine
 from environment import loop
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from experiments import compiled as engine
 from experiments.settings.scenario import resolve
 

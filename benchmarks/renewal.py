@@ -17,7 +17,7 @@ from unittest.mock import patch
 
 from benchmarks.against import checked_out, python, usual_cache
 from benchmarks.common import Figures, finish, say_machine
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 
 RESULTS = ("commands", "studies", "validation", "signs", "commitment", "drivers")
 PACKAGE = ("draws", "briefings", "page", "packages")

@@ -29,7 +29,8 @@ import pandas as pd
 from analysis.documents.briefing import cases, shipped
 from analysis.documents.paper.plan import load_plan
 from analysis.evidence import patterns, signs
-from environment import frameworks, loop
+from environment.frameworks import framework as frameworks
+from environment import loop
 from experiments import compiled, sampling
 from experiments.design import build_design
 from experiments.scenario import Scenario, resolve, without_response
@@ -38,7 +39,7 @@ from experiments.sweep import design_of
 from experiments.talks import engine
 from experiments.talks.setting import resolve_talks
 from experiments.talks.worth import Worth
-from page import answers
+from page.article import answers
 from page.request import CeasefireRequest
 
 SAMPLE, YEARS = 40, 16
@@ -285,7 +286,7 @@ def page() -> Cost:
             Work(arm, answers.RUNS) for each in (*asked, *tempted) for arm in (each, without_response(each))
         ]
         return sampled([*todo, *_drawn(asked[1:], vars(likely)["FEWER"]).values()])
-    from page import grid
+    from page.article import grid
 
     placed, stored = [each.resolved for each in grid.positions().values()], _drawn(likely.cases().values(), 1)
     todo = [

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from benchmarks.against import Checkout, checked_out, in_turn, python, usual_cache
 from benchmarks.common import Figures, finish, say_machine
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 from game.records import VERSION
 
 ROUNDS = 5

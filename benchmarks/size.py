@@ -17,9 +17,10 @@ from typing import Any
 
 from benchmarks.common import Figures, finish, say_machine
 from benchmarks.engines import BLOCKS, SEED, rates
-from environment import loop, tables
-from environment.compiler.kernel import ROOT
-from environment.tables import Sector, State
+from environment import loop
+from environment.data import tables
+from environment.data.tables import Sector, State
+from environment.engine.compiler.kernel import ROOT
 from experiments import compiled as engine
 from experiments.settings.scenario import resolve
 

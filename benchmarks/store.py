@@ -19,10 +19,10 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from analysis.storage.conclusion import conclude
+from analysis.conclusions.grid import conclude
 from benchmarks.common import Figures, Took, finish, say_machine
 from benchmarks.workers import Piece, WarmPool, halves, warm_pool
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import Study, parse_study
 from experiments.settings.scenario import Scenario
 from experiments.sweep import design_of, run_sweep

@@ -18,7 +18,7 @@ from commands.output import print_json
 from commands.report import announce_missing_pdf
 from commands.workers import announce
 from environment.errors import BadInput
-from environment.framework_names import PLAN
+from environment.frameworks.names import PLAN
 from experiments.running.warmup import warm
 from experiments.sweep import design_of
 

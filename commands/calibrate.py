@@ -7,7 +7,7 @@ from functools import partial
 from commands.options import check_installed
 from commands.output import Output
 from commands.workers import shared
-from environment.formatting import for_terminal
+from environment.support.formatting import for_terminal
 
 
 def calibrate_command(

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput
-from environment.formatting import aligned, counted, filled
-from environment.platforms import shell_join
+from environment.support.formatting import aligned, counted, filled
+from environment.support.platforms import shell_join
 from experiments.versioning.identity import SEMANTICS
 from game import crises
 from game.core import Game

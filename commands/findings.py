@@ -21,8 +21,8 @@ from commands.step_folders import claim_folder, key_of_runs
 from commands.stopping import FAILED, stoppable
 from commands.workers import announce
 from environment.errors import BadInput, CeasefireError
-from environment.extras import how_to_install
-from environment.user_files import check_suffix, output_file, write_file, write_files
+from environment.support.extras import how_to_install
+from environment.support.user_files import check_suffix, output_file, write_file, write_files
 from experiments.running.progress import say
 from experiments.running.warmup import warm
 from experiments.sweep import design_of

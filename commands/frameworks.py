@@ -6,11 +6,9 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from environment import tables
+from environment.data import tables
 from environment.errors import BadInput, ManyFaults
-from environment.formatting import filled, for_terminal
-from environment.framework_text import describe
-from environment.frameworks import (
+from environment.frameworks.framework import (
     Framework,
     caveats,
     from_text,
@@ -21,8 +19,10 @@ from environment.frameworks import (
     shipped,
     short_title,
 )
-from environment.sourced import table_of
-from environment.toml_files import is_toml
+from environment.frameworks.sourced import table_of
+from environment.frameworks.text import describe
+from environment.support.formatting import filled, for_terminal
+from environment.support.toml_files import is_toml
 from experiments.designs.study import name_of
 from experiments.designs.toml_text import toml_value
 from experiments.settings.clauses import announce_adjustments, with_clauses

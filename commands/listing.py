@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from commands.output import print_json
-from environment import frameworks
-from environment.platforms import text_width
-from environment.toml_files import read_toml
+from environment.frameworks import framework as frameworks
+from environment.support.platforms import text_width
+from environment.support.toml_files import read_toml
 from experiments.designs import study
 from experiments.settings import scenario
 

@@ -12,7 +12,7 @@ from typing import Any
 import click
 from click import Choice, FloatRange, IntRange, option
 
-from environment.platforms import shell_join
+from environment.support.platforms import shell_join
 
 SECTIONS = (
     "reach", "headline", "contrasts", "differences", "pairs", "parts", "same", "along", "interactions", "precision",
@@ -105,7 +105,7 @@ def check_out(
         If the path is a file, is not writable or lies inside a results folder, or if one of `names` is an input.
     """
     from environment.errors import BadInput
-    from environment.user_files import note_input, output_folder
+    from environment.support.user_files import note_input, output_folder
     from experiments.storage.folder import is_ours
     from experiments.storage.layout import LEDGER
 
@@ -137,7 +137,7 @@ def figure_names(*stems: str) -> list[str]:
 def check_installed(what: str, extra: str, *libraries: str) -> None:
     """Raise an error with installation advice if the running command lacks an optional library."""
     from api import extras
-    from environment.extras import as_typed
+    from environment.support.extras import as_typed
 
     extras.check_installed(what, extra, *libraries, command=as_typed())
 

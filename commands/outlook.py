@@ -9,7 +9,7 @@ from api.outlook import outlook
 from commands.options import figure_names
 from commands.output import Output
 from commands.stopping import stoppable
-from environment.formatting import for_terminal
+from environment.support.formatting import for_terminal
 
 
 def outlook_command(out: str | None, form: str, **arguments: Any) -> None:

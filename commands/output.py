@@ -7,8 +7,8 @@ from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 
 from commands.options import check_out
-from environment.platforms import prints_unicode
-from environment.user_files import write_files
+from environment.support.platforms import prints_unicode
+from environment.support.user_files import write_files
 
 
 class Output:

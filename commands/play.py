@@ -13,10 +13,10 @@ import click
 from click.core import ParameterSource
 
 from environment.errors import BadInput
-from environment.formatting import listed
 from environment.log import write
-from environment.platforms import shell_join
-from environment.user_files import claim_file, note_input, output_file, same_file
+from environment.support.formatting import listed
+from environment.support.platforms import shell_join
+from environment.support.user_files import claim_file, note_input, output_file, same_file
 from game import orders, records, wording
 from game.core import Game
 from game.decision import Decision, wrapped

@@ -13,7 +13,7 @@ from api.prediction import BATCHES_AT_ONCE, observe_file, simulate_prediction
 from commands.options import check_out
 from commands.workers import shared
 from environment.errors import BadInput
-from environment.user_files import user_path, write_files
+from environment.support.user_files import user_path, write_files
 
 PAGE_FILE = "prediction.md"
 

@@ -14,14 +14,15 @@ from api.sweeps import sweep
 from commands.paper import make_results, unmade
 from commands.step_folders import key_of_runs, record_key
 from commands.workers import format_duration, slowness
-from environment import frameworks
 from environment.errors import CeasefireError
+from environment.frameworks import framework as frameworks
 from experiments.running.workers import processors
 from experiments.talks import shipped as package_values
 from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import current_key
 from game.exercise import precomputed as exercise
-from page import answers, ask_estimates
+from page.article import answers
+from page.ask import estimates as ask_estimates
 from publishing.paper.committed import CommittedEstimates
 from publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 
@@ -102,9 +103,9 @@ def remaining_steps(
         command = f"python -m analysis.documents.briefing.shipped {' '.join(outdated)}"
         yield Step(command, 50 * len(outdated), partial(precomputed_briefings.main, *outdated))
     if answers.stale():
-        yield Step("python -m page.answers", 240, answers.renew)
+        yield Step("python -m page.article.answers", 240, answers.renew)
     if ask_estimates.why_outdated():
-        yield Step("python -m page.ask_estimates", 2700, ask_estimates.renew)
+        yield Step("python -m page.ask.estimates", 2700, ask_estimates.renew)
     if exercise.why_outdated():
         yield Step("python -m game.exercise.precomputed", 900, exercise.renew)
     for name in unmade(results):

@@ -6,17 +6,17 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from analysis.answers.labels import describe_value
 from analysis.estimation.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from analysis.one_run.summary import describe_parameters, outcome_lines
+from analysis.wording.labels import describe_value
 from api.single import run
 from commands.options import offered
-from environment.formatting import aligned, for_terminal
-from environment.frameworks import caveats, short_title
+from environment.frameworks.framework import caveats, short_title
 from environment.log import write
+from environment.narration.sentences import story
 from environment.outcomes import Outcome
 from environment.parameters import schema
-from environment.sentences import story
+from environment.support.formatting import aligned, for_terminal
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
 from experiments.settings.plain_names import plain_framework, plain_specs

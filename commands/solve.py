@@ -8,8 +8,8 @@ from api.solve import solve
 from commands.options import figure_names, table_names
 from commands.output import Output, print_json
 from commands.stopping import stoppable
-from environment import frameworks
-from environment.framework_names import PLAN
+from environment.frameworks import framework as frameworks
+from environment.frameworks.names import PLAN
 from experiments.settings.plain_names import stored_framework
 from solvers.exact.result import write_comparison, write_framework
 from solvers.exact.solution_text import SolvedFramework, as_text

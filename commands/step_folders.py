@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput
-from environment.platforms import move
-from environment.user_files import write_files
+from environment.support.platforms import move
+from environment.support.user_files import write_files
 from experiments.running.progress import say
 from publishing.paper.plan import STUDIES, PaperResults
 from publishing.paper.step_keys import step_key

@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from commands.options import expand_home, parse_settings
-from environment.formatting import for_terminal
-from environment.platforms import shell_join, tolerant_output, wait_for_parent
+from environment.support.formatting import for_terminal
+from environment.support.platforms import shell_join, tolerant_output, wait_for_parent
 
 if TYPE_CHECKING:
     from socket import socket
@@ -38,8 +38,8 @@ SWEEP_GRACE = 20.0
 
 def _check_files(options: Mapping[str, Any]) -> None:
     """Check the output files and parse the TOML files among the options, to reject bad ones before slow imports."""
-    from environment.toml_files import is_toml, read_toml
-    from environment.user_files import check_suffix, output_file
+    from environment.support.toml_files import is_toml, read_toml
+    from environment.support.user_files import check_suffix, output_file
     from experiments.designs.study_toml import read_study_toml
 
     if options.get("log_file"):
@@ -131,7 +131,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
     @tolerant_output()
     def run(*args: Any, **kwargs: Any) -> None:
         from environment.errors import CeasefireError
-        from environment.user_files import tracking_files
+        from environment.support.user_files import tracking_files
 
         if os.environ.get(PART, "").isdigit():
             threading.Thread(target=_end_with, args=(int(os.environ[PART]),), daemon=True).start()

@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from analysis.conclusions.sample import Concluded
 from analysis.documents.printed_details import detail_tables, harm_tables
 from analysis.documents.printed_sweep import effect_table
 from analysis.formats.tables import json_rows
-from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 from commands.output import print_json
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from environment.formatting import for_terminal
+from environment.support.formatting import for_terminal
 from packaging_support.deferred import deferred
 
 DEFERRED_MODULES = (
@@ -26,7 +26,7 @@ with deferred(*DEFERRED_MODULES):
     from commands.output import Output, print_json
     from commands.stopping import resumable, stoppable
     from environment.errors import BadInput
-    from environment.frameworks import caveats
+    from environment.frameworks.framework import caveats
     from environment.log import write
     from environment.talks.parameters import schema
     from experiments.designs.study import Study
@@ -108,7 +108,7 @@ def _print_package(
 
 
 def _figure_files(result: Negotiation) -> dict[str, bytes]:
-    from analysis.figures.talks_space import draw_talks_space, talks_space
+    from analysis.talks.space_chart import draw_talks_space, talks_space
 
     caption = " ".join(
         [f"First talks of {result.identity}. {about(result.setting)}.", *assumption_notes(result.setting)]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from commands.output import print_json
 from environment.errors import CeasefireError
-from environment.formatting import for_terminal
+from environment.support.formatting import for_terminal
 from experiments.storage.folder import read_provenance
 from experiments.versioning.identity import describe_model_version
 

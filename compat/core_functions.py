@@ -11,7 +11,7 @@ from agents.leadership import Leadership
 from agents.russia import Russia
 from agents.ukraine import Ukraine
 from environment import loop
-from environment.compiled_scenario import World
+from environment.engine.compiled_scenario import World
 from environment.events.changes import NO_CHANGES
 from environment.parties import CALLED, CAME, COMING, WILL_NOT
 from environment.state import DELIVERED, WAITING

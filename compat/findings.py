@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pandas as pd
 
-from analysis.answers.labels import describe_incentive
 from analysis.estimation.quantities import ENDS, YEAR, describe_period
 from analysis.formats.point_columns import Row, places
 from analysis.formats.tables import Columns, Table, text_table
-from environment.formatting import between, estimated, fixed, short
+from analysis.wording.labels import describe_incentive
+from environment.support.formatting import between, estimated, fixed, short
 from publishing.paper.plan import (
     DRIVERS,
     OTHERS,

@@ -14,8 +14,8 @@ from analysis.estimation.quantities import Arm
 from analysis.storage.likely import ArmDraws, Gain
 from compat import posterior
 from compat.posterior import PosteriorDraws
-from environment import frameworks
-from environment.framework_names import PLAN
+from environment.frameworks import framework as frameworks
+from environment.frameworks.names import PLAN
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.designs.study import DEFAULT_SEED, FRAMEWORK_SETTINGS, load_study

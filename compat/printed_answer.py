@@ -10,13 +10,6 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.labels import (
-    RELIABILITY,
-    is_reliability,
-    outcome_name,
-    varies_reliability,
-)
-from analysis.answers.setting_words import setting_label
 from analysis.documents.printed_sweep import change_word, strongest_and_weakest, wrapped
 from analysis.effects import study_tables
 from analysis.effects.deterrence import as_improvements
@@ -39,6 +32,8 @@ from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_
 from analysis.formats.table_files import cell
 from analysis.formats.tables import text_table
 from analysis.storage.likely import Gain
+from analysis.wording.labels import RELIABILITY, is_reliability, outcome_name, varies_reliability
+from analysis.wording.setting_words import setting_label
 from compat.likely import EUROPE
 from compat.posterior import ACTS, ADDED, ALONE, GAINED
 from compat.shown import (
@@ -59,7 +54,7 @@ from compat.shown import (
     signed,
     whole_sentence,
 )
-from environment.framework_names import PLAN
+from environment.frameworks.names import PLAN
 from environment.parameters import PARTNERS, defaults
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.settings.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, partner_tiers

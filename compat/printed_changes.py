@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from analysis.answers.setting_words import setting_label
 from analysis.documents.printed_sweep import wrapped
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.estimation.quantities import HOLDS
@@ -15,10 +14,11 @@ from analysis.formats.released_keys import LEVELS
 from analysis.formats.table_files import cell
 from analysis.formats.tables import text_table
 from analysis.storage.likely import ArmDraws, Gain
+from analysis.wording.setting_words import setting_label
 from compat.posterior import ADDED, PosteriorEstimate
 from compat.printed_answer import Summary
 from compat.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from environment.parameters import expanded, schema
 from experiments.settings.scenario import Scenario
 from experiments.settings.violators import describe_violator

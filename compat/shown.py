@@ -10,7 +10,7 @@ from analysis.effects.reach import ATTACKS
 from analysis.estimation.quantities import HOLDS, QUANTITIES, format_quantity
 from analysis.storage.likely import Gain
 from compat.posterior import ADDED, ALONE, GAINED, PosteriorDraws, PosteriorEstimate
-from environment.formatting import between, fixed
+from environment.support.formatting import between, fixed
 from experiments.settings.scenario import Scenario, ukraine_acts_first
 
 NOT_KNOWN = "-"

@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.conclusions.grid import Draft
 from analysis.effects.study_tables import differences_view
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, EstimateTable
 from analysis.results import Results
-from analysis.storage.conclusion import Draft
 from analysis.storage.likely import stored_difference
 from analysis.storage.results_folder import ukraine_alone_frame
-from environment.framework_names import UKRAINE_ACTS
+from environment.frameworks.names import UKRAINE_ACTS
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.settings.scenario import Scenario, has_same_baselines
@@ -63,7 +63,7 @@ class StudyTables:
 
 
 class Estimates(Draft, StudyTables):
-    """The tables and figures of the stored runs of a sweep; use `analysis.storage.conclusion.Draft` instead."""
+    """The tables and figures of the stored runs of a sweep; use `analysis.conclusions.grid.Draft` instead."""
 
     def __init__(
         self,

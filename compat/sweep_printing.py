@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
+from analysis.conclusions.grid import ALTERNATIVES, Draft, write_outputs
 from analysis.effects.deterrence import replications_text
-from analysis.storage.conclusion import ALTERNATIVES, Draft, write_outputs
 from commands.sweep_results import alternatives_text, precision_sentence
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ class Conclusion:
             print(self._early.results)
 
     def finish(self, folder: Path) -> tuple[Study, pd.DataFrame, int]:
-        """Write all files; returns what `analysis.storage.conclusion.write_outputs` does."""
+        """Write all files; returns what `analysis.conclusions.grid.write_outputs` does."""
         if self._early is None:
             self.begin(folder, None)
         return write_outputs(folder, self.closed_form, early=self._early)

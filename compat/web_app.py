@@ -1,4 +1,4 @@
-"""Released functions of `page.answers`, `page.grid` and `page.first_section` that the web app no longer uses."""
+"""Released functions of `page.article` that the web app no longer uses."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from analysis.estimation.quantities import (
 from analysis.storage.likely import Gain
 from compat.likely import RUNS, Simulator, three_arms
 from compat.posterior import ACTS, ADDED, ALONE, GAINED, PosteriorEstimate
-from environment.formatting import format_points
+from environment.support.formatting import format_points
 from experiments.compiled import simulate_many
 from experiments.designs.study import DEFAULT_SEED
 from experiments.settings.scenario import Scenario, partner_tiers
 from experiments.uncertainty.parameter_sets import BLOCK
+from page.article.first_section import DAYS, Stored, headline
+from page.article.grid import picture_data, position_data, simulate_versions
 from page.estimates import Known, as_json, yearly_violations
-from page.first_section import DAYS, Stored, headline
-from page.grid import picture_data, position_data, simulate_versions
 from page.request import CeasefireRequest
 
 ARMS = {"plan": "", "acts": ACTS, "monitors": ALONE}
@@ -125,12 +125,12 @@ def lasting(year: PosteriorEstimate, days: Floats, day: float) -> tuple[float, F
 
 
 def position(request: CeasefireRequest, simulator: Simulator, known: Known) -> dict[str, Any]:
-    """Return `page.grid.position_data` over as many parameter sets as `simulator` has."""
+    """Return `page.article.grid.position_data` over as many parameter sets as `simulator` has."""
     return position_data(request, simulator.size * BLOCK, known)
 
 
 def grid(simulator: Simulator, runs: int, known: Known | None = None) -> dict[str, Any]:
-    """Return `page.grid.picture_data`, which needs no simulator."""
+    """Return `page.article.grid.picture_data`, which needs no simulator."""
     return picture_data(runs, known)
 
 
@@ -161,7 +161,7 @@ def squares(position: Stored, day: int = 365) -> list[Square]:
 
 
 def scene(position: Stored, day: int = 365) -> dict[str, Any]:
-    """Return `page.first_section.headline` together with the number of squares of each kind."""
+    """Return `page.article.first_section.headline` together with the number of squares of each kind."""
     shown = squares(position, day)
     counts = {kind: sum(square.kind == kind for square in shown) for kind in KINDS}
     return headline(position, day) | counts | {"dotted": sum(square.dotted for square in shown)}

@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator
 from enum import IntEnum, IntFlag, auto
 from typing import Any, NamedTuple
 
-from environment import tables
-from environment.compiled_scenario import CLAUSES
+from environment.data import tables
+from environment.engine.compiled_scenario import CLAUSES
 from environment.talks.packages import issues, package_words, red_lines
 
 HOUR_MS = 3_600_000

@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, nearest
-from environment.measures import MEASURE_FIELDS, load_measures, measure_bounds
-from environment.spellings import class_name
+from environment.frameworks.measures import MEASURE_FIELDS, load_measures, measure_bounds
+from environment.support.spellings import class_name
 
 DATA = Path(__file__).parent / "data"
 type Value = int | float | str | bool

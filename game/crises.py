@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from agents.doctrine import expected_answer
-from environment import tables
-from environment.compiled_scenario import RUSSIA
+from agents.reasoning.doctrine import expected_answer
+from environment.data import tables
+from environment.engine.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from environment.log import Event
 from environment.parties import DECLINE, FORCE

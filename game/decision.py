@@ -9,8 +9,8 @@ from typing import Any
 
 from numpy.typing import NDArray
 
-from environment.compiled_scenario import World
-from environment.formatting import filled
+from environment.engine.compiled_scenario import World
+from environment.support.formatting import filled
 from game import wording
 from game.news import RECENT_HOURS, delegated, known_events, news_lines, when
 from game.seats import Question

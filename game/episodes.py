@@ -11,7 +11,7 @@ import numpy as np
 
 from api.errors import names_arguments
 from environment.errors import BadInput, CeasefireError
-from environment.plain_values import plain_arguments
+from environment.support.plain_values import plain_arguments
 from game.core import Game
 from game.setup import make_setup
 

@@ -14,18 +14,18 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy import special
 
-from agents.choice import subjective
+from agents.reasoning.choice import subjective
 from agents.russia import Russia
-from environment.agenda import Entry, EventKind
-from environment.compiled_scenario import MAX_TIERS, RUSSIA, UKRAINE
-from environment.layout import ENTRY
+from environment.engine.agenda import Entry, EventKind
+from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, UKRAINE
+from environment.engine.layout import ENTRY
+from environment.engine.run_draws import SIDE_ACTOR
 from environment.log import FIRST_STATE, Event
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR
 from environment.rules.incidents import RECOMMITMENT_MAJORANT_PER_YEAR, RUSSIA_MAJORANT, UKRAINE_MAJORANT
 from environment.rules.monitoring import detection_wait, verification_delay
 from environment.rules.slow import restraint
-from environment.run_draws import SIDE_ACTOR
 from environment.state import ATTACK, BY_UKRAINE, FALSE, FREE, ORDERED, RETALIATION, VERIFYING
 from game.seated_run import LEADERS, SeatedRun
 from game.seats import SIDES, Question, members
@@ -64,7 +64,7 @@ RETIMED = (
 )
 """Classes of events whose time is random. Deadlines, reviews and the collapse clock are known in advance."""
 CLASS_SHIFT, SEQUENCE_BITS = 57, 34
-"""Layout of an event's key (`environment.agenda.order_of`)."""
+"""Layout of an event's key (`environment.engine.agenda.order_of`)."""
 VOID = 63 << CLASS_SHIFT
 """Bits that give an event a class which the loop ignores."""
 FRESH = 1 << 20

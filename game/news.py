@@ -14,13 +14,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from environment import tables
-from environment.choice_words import CHOICES
-from environment.formatting import listed, who
+from environment.data import tables
 from environment.log import FIRST_STATE, STANCES, Event, Reason, Row, actor_name
+from environment.narration.choice_words import CHOICES
 from environment.parties import DECLINE, FORCE, SUPPORT
 from environment.rules.draws import HOUR
 from environment.state import UNAUTHORISED
+from environment.support.formatting import listed, who
 from game.seats import NAMED, OPTIONS, SIDES, Question, members
 
 LEVELS = (

@@ -11,10 +11,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from environment.errors import BadInput, nearest
-from environment.formatting import listed
 from environment.parties import CALLED, CAME
 from environment.rules.draws import DAY
 from environment.state import ATTACK
+from environment.support.formatting import listed
 from game.seats import OPTIONS, SIDES, Question, canonical_seat
 
 INCURSION, STRIKES = 4, 3

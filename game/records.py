@@ -8,14 +8,14 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from environment import frameworks
 from environment.errors import BadInput
-from environment.formatting import listed
+from environment.frameworks import framework as frameworks
 from environment.outcomes import Outcome
-from environment.plain_values import plain_settings
 from environment.rules.draws import HOUR
-from environment.spellings import same_value
-from environment.user_files import check_suffix, user_path, write_file
+from environment.support.formatting import listed
+from environment.support.plain_values import plain_settings
+from environment.support.spellings import same_value
+from environment.support.user_files import check_suffix, user_path, write_file
 from experiments.settings import scenario as scenarios
 from experiments.settings.table import key_of
 from experiments.versioning.identity import SELECTABLE, SEMANTICS

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from agents.talks.preferences import Floats
 from agents.talks.verdicts import Verdict, verdict
-from environment.formatting import listed
+from environment.support.formatting import listed
 from environment.talks.packages import PRINCIPALS
 from game.decision import wrapped
 from game.guarantees import DRAFT_ISSUES, Draft, europe_verdict, side_verdict, wanted_change

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from environment import tables
-from environment.compiled_scenario import RUSSIA, UKRAINE, World
+from environment.data import tables
+from environment.engine.compiled_scenario import RUSSIA, UKRAINE, World
 from environment.errors import BadInput, nearest
 from environment.parameters import level_names
 from environment.rules.draws import HOUR

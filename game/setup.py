@@ -6,12 +6,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from agents.policy import SUFFIX
-from environment import frameworks
+from agents.reasoning.policy import SUFFIX
 from environment.errors import BadInput
-from environment.framework_names import PLAN
-from environment.plain_values import plain_settings
-from environment.spellings import class_name
+from environment.frameworks import framework as frameworks
+from environment.frameworks.names import PLAN
+from environment.support.plain_values import plain_settings
+from environment.support.spellings import class_name
 from experiments.settings import scenario as scenarios
 from experiments.settings.clauses import announce_adjustments
 from experiments.settings.combining import call_settings

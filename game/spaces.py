@@ -10,10 +10,10 @@ import numpy as np
 from gymnasium import spaces
 from numpy.typing import NDArray
 
-from environment import tables
-from environment.compiled_scenario import MAX_TIERS
+from environment.data import tables
+from environment.engine.compiled_scenario import MAX_TIERS
 from environment.errors import BadInput
-from environment.framework_parts import ENTRY_DAYS
+from environment.frameworks.parts import ENTRY_DAYS
 from environment.parameters import schema
 from environment.parties import AT_START, CALLED
 from environment.state import ATTACK

@@ -11,8 +11,8 @@ import numpy as np
 from agents.talks.preferences import Floats
 from api.errors import names_arguments
 from environment.errors import BadInput
-from environment.formatting import listed
-from environment.plain_values import whole_number
+from environment.support.formatting import listed
+from environment.support.plain_values import whole_number
 from environment.talks.front import WEEK, Front
 from experiments.running.warmup import warm_at_first_use
 from experiments.talks.one_package import drawn_preferences, draws_of

@@ -25,7 +25,7 @@ from analysis.estimation.quantities import (
 )
 from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
-from environment.formatting import listed
+from environment.support.formatting import listed
 from environment.talks.packages import Space, code_of
 from experiments.designs.study import DEFAULT_SEED
 from experiments.settings.scenario import Scenario

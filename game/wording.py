@@ -6,13 +6,13 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from analysis.one_run.summary import describe_parameters
-from environment import tables
-from environment.compiled_scenario import QUORUM, RUSSIA, SIDES, World
-from environment.formatting import listed, who
-from environment.frameworks import load_measures, short_title
+from environment.data import tables
+from environment.engine.compiled_scenario import QUORUM, RUSSIA, SIDES, World
+from environment.frameworks.framework import load_measures, short_title
 from environment.log import STANCES
 from environment.parties import AT_START, CALLED, CAME, COMING, WILL_NOT
 from environment.state import ATTACK
+from environment.support.formatting import listed, who
 from experiments.settings.scenario import Scenario
 from game.news import LEVELS
 from game.orders import MODEL

@@ -13,18 +13,19 @@ from typing import Any
 
 import jinja2
 
-from environment import frameworks, tables
-from environment.framework_names import PLAN
+from environment.data import tables
+from environment.frameworks import framework as frameworks
+from environment.frameworks.names import PLAN
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from packaging_support.names import VERSION
-from page import explainer
-from page.ask_controls import CONTROLS, HINTS, PRESETS
-from page.ask_screen import screen_data
-from page.design_form import design_form
-from page.first_section import ARM_LABELS, DAYS, USUAL, headline, verdict
-from page.map import front_line as front_line
-from page.speed import contributions, speed_chart
+from page.article import explainer
+from page.article.first_section import ARM_LABELS, DAYS, USUAL, headline, verdict
+from page.article.speed import contributions, speed_chart
+from page.ask.controls import CONTROLS, HINTS, PRESETS
+from page.ask.screen import screen_data
+from page.replay.map import front_line as front_line
 from page.theme import style_sheet
+from page.tools.design_form import design_form
 
 SITE = Path(__file__).with_name("site")
 DATA = SITE / "data"
@@ -38,7 +39,7 @@ READINGS = ("fearon1995", "fortna2003", "powell2006", "raiffa1982", "schelling19
 """The entries that the teacher's guide recommends."""
 RELEASE = f"Ceasefire {VERSION}, model version {SEMANTICS}"
 TEMPLATES = jinja2.Environment(
-    loader=jinja2.FileSystemLoader(SITE.parent),
+    loader=jinja2.FileSystemLoader(SITE.with_name("templates")),
     autoescape=True,
     undefined=jinja2.StrictUndefined,
     trim_blocks=True,

@@ -21,9 +21,9 @@ from analysis.estimation.estimators import difference
 from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, Arm
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
-from environment.formatting import format_points
-from environment.framework_names import PLAN
-from environment.frameworks import caveats, shipped
+from environment.frameworks.framework import caveats, shipped
+from environment.frameworks.names import PLAN
+from environment.support.formatting import format_points
 from experiments.designs.study import DEFAULT_SEED, override
 from experiments.sweep import COMPARE_RUNS
 from experiments.uncertainty.parameter_sets import COLUMN

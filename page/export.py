@@ -14,17 +14,17 @@ from matplotlib.patches import Rectangle
 
 from analysis.figures.frame import house_style, rendered
 from analysis.storage.atomic_folder import place_whole, refuse_others
-from environment import frameworks
 from environment.errors import BadInput, CeasefireError
+from environment.frameworks import framework as frameworks
 from experiments.running.warmup import warm
-from page.analysts import briefing
-from page.answers import write_json, write_stories
+from page.article.answers import write_json, write_stories
+from page.article.explainer import COLOURS
+from page.article.first_section import ARM_LABELS, SQUARES, USUAL, headline
 from page.document import DATA, PAPER, exercise_page, findings_page, front_line, single_file, stored
-from page.explainer import COLOURS
-from page.first_section import ARM_LABELS, SQUARES, USUAL, headline
-from page.negotiation import talks
-from page.setting_list import settings
 from page.theme import MEANINGS, NEUTRAL
+from page.tools.analysts import briefing
+from page.tools.negotiation import talks
+from page.tools.setting_list import settings
 
 STORIES = 16
 """Replays included in an export."""

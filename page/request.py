@@ -16,10 +16,11 @@ from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactua
 from analysis.one_run.history import simulate_history
 from analysis.one_run.summary import ending_sentence
 from api.sweeps import comparison
-from environment import frameworks, tables
+from environment.data import tables
 from environment.errors import BadInput, nearest
-from environment.framework_names import PLAN
-from environment.frameworks import Framework, short_title
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework, short_title
+from environment.frameworks.names import PLAN
 from environment.log import record
 from environment.parameters import Value
 from experiments.compiled import run, simulate_many
@@ -36,7 +37,7 @@ from experiments.uncertainty.parameter_sets import (
     over_sets,
     replication_scenario,
 )
-from page.playback import Playback, idle
+from page.replay.playback import Playback, idle
 
 BASELINE = "baseline"
 MOST_DAYS = 3653.0

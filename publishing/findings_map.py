@@ -11,8 +11,8 @@ from matplotlib.figure import Figure
 from analysis.figures.colours import Colour
 from analysis.figures.frame import captioned, house_style, panels
 from analysis.results import Results
-from environment.formatting import between, format_percent, format_points
 from environment.parameters import defaults
+from environment.support.formatting import between, format_percent, format_points
 from publishing.paper.selections import SELECTIONS, point_at
 
 NAME = "response"

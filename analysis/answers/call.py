@@ -12,12 +12,12 @@ from datetime import date
 from pathlib import Path, PureWindowsPath
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from environment import frameworks
 from environment.errors import CeasefireError
-from environment.frameworks import Framework
-from environment.plain_values import plain, plain_settings
-from environment.toml_files import is_toml, read_text, read_toml
-from environment.user_files import user_path
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework
+from environment.support.plain_values import plain, plain_settings
+from environment.support.toml_files import is_toml, read_text, read_toml
+from environment.support.user_files import user_path
 from experiments.settings.scenario import read_patch
 from experiments.versioning.earlier_versions import selected_version
 

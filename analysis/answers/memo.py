@@ -19,13 +19,15 @@ from docx.shared import Pt, RGBColor
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 
-from analysis.answers.answer import USUAL_LIMITS, Answer, long_list, title_of
-from analysis.answers.phrases import capital
+from analysis.answers.answer import USUAL_LIMITS, Answer
 from analysis.answers.reproduction import Reproduction
+from analysis.figures.axes import title_of
 from analysis.figures.case_chart import NOTES, WIDTH, heading_height, height_for
 from analysis.figures.frame import house_style, printable
+from analysis.wording.assumptions import long_list
+from analysis.wording.phrases import capital
 from environment.errors import BadInput
-from environment.user_files import user_path, write_file, write_new_file
+from environment.support.user_files import user_path, write_file, write_new_file
 from experiments.versioning.identity import is_reproducible
 
 if TYPE_CHECKING:

@@ -10,24 +10,25 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from analysis.answers import phrases
-from analysis.answers.answer import Answer, assuming_briefly
-from analysis.answers.cases import Case
-from analysis.answers.labels import describe_framework
-from analysis.answers.limits import SURVIVED_ATTACK, monitoring_notes
+from analysis.answers.answer import Answer
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.setting_words import describe_setup
 from analysis.answers.study_answer import early_period_notes
 from analysis.answers.without_effect import scenario_notes, simulated_settings
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.estimators import FEWEST_SETS, conditional_level
 from analysis.estimation.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
 from analysis.estimation.residuals import adjusted_survival
+from analysis.figures.case_rows import Case
 from analysis.formats.tables import json_rows
+from analysis.wording import phrases
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.labels import describe_framework
+from analysis.wording.limits import SURVIVED_ATTACK, limit_notes
+from analysis.wording.setting_words import describe_setup
 from environment.errors import CeasefireError
-from environment.formatting import BARE, between, counted, format_percent, format_points
-from environment.frameworks import caveats
+from environment.frameworks.framework import caveats
+from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from experiments.uncertainty.parameter_sets import COLUMN
 from experiments.versioning.identity import version_provenance
 
@@ -309,7 +310,7 @@ class OutlookResults(Result):
             f"No major attack is under way on day {self.news.day:,}. {faith}This is not a forecast.",
             *([SURVIVED_ATTACK] if self._is_improved_by_attack else []),
             *scenario_notes(self.scenario),
-            *monitoring_notes(self.settings),
+            *limit_notes(self.settings),
             *early_period_notes(self.days, self.scenario.values),
             *caveats([self.scenario.framework.name]),
         ]

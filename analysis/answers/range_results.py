@@ -9,13 +9,10 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers import phrases
-from analysis.answers.answer import Answer, assuming_briefly
-from analysis.answers.cases import Case, Cases, End
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE, capital
+from analysis.answers.answer import Answer
+from analysis.answers.cases import Cases
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.setting_words import describe_setup, setting_label, setting_name, value_words
 from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.tidy import MAIN, factors, selections
 from analysis.answers.without_effect import as_simulated
@@ -24,11 +21,16 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import UNMEANT, VALUES_PEACE, WAR
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
 from analysis.estimation.vocabulary import Measure
+from analysis.figures.case_rows import Case, End
 from analysis.figures.colours import GREY, Colour
 from analysis.storage.results_folder import ResultsFolder
+from analysis.wording import phrases
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE, capital
+from analysis.wording.setting_words import describe_setup, setting_label, setting_name, value_words
 from environment.errors import BadInput
-from environment.formatting import BARE, between, format_percent, told_apart
-from environment.plain_values import whole_number
+from environment.support.formatting import BARE, between, format_percent, told_apart
+from environment.support.plain_values import whole_number
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.plain_names import expanded
 from experiments.settings.ranges import ends_of

@@ -7,16 +7,16 @@ from dataclasses import dataclass, field
 from pathlib import PureWindowsPath
 from typing import Any
 
-from analysis.answers.setting_words import describe_settings, without_folder
 from analysis.storage.results_folder import ResultsFolder
-from environment import frameworks
-from environment.formatting import listed
-from environment.framework_names import PLAN
-from environment.framework_text import clauses
-from environment.frameworks import TIER_KEYS, Framework
-from environment.platforms import shell_join
-from environment.spellings import CLASS_REFERENCE, class_name
-from environment.user_files import numbered
+from analysis.wording.setting_words import describe_settings, without_folder
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import TIER_KEYS, Framework
+from environment.frameworks.names import PLAN
+from environment.frameworks.text import clauses
+from environment.support.formatting import listed
+from environment.support.platforms import shell_join
+from environment.support.spellings import CLASS_REFERENCE, class_name
+from environment.support.user_files import numbered
 from experiments.designs.study import Study, as_run, parse_study
 from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
 from experiments.designs.toml_text import study_toml, toml_lines

@@ -10,8 +10,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
-from analysis.answers.answer import RESIZABLE, USUAL_LIMITS, Answer, title_of
-from environment.plain_values import plain
+from analysis.answers.answer import USUAL_LIMITS, Answer
+from analysis.figures.axes import RESIZABLE, title_of
+from environment.support.plain_values import plain
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -7,10 +7,10 @@ from functools import cached_property
 
 from analysis.answers.answer import Answer
 from analysis.answers.layouts import study_layout
-from analysis.answers.phrases import capital
 from analysis.answers.quantity_results import Experiment, QuantityResults
 from analysis.answers.study_answer import StudyAnswer
 from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.wording.phrases import capital
 
 
 def study_experiment(wording: StudyAnswer) -> Experiment:

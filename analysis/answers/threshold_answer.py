@@ -11,9 +11,6 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.labels import RELIABILITY
-from analysis.answers.phrases import RUNS_FOR_AN_INTERVAL, capital
-from analysis.answers.setting_words import is_share, setting_name, value_words
 from analysis.answers.study_answer import Line, StudyAnswer
 from analysis.answers.tidy import MAIN
 from analysis.answers.without_effect import why_unused
@@ -21,7 +18,17 @@ from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLE
 from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.vocabulary import Measure
-from environment.formatting import PARENTHESES, between, format_percent, format_points, listed, significant
+from analysis.wording.labels import RELIABILITY
+from analysis.wording.phrases import RUNS_FOR_AN_INTERVAL, capital
+from analysis.wording.setting_words import is_share, setting_name, value_words
+from environment.support.formatting import (
+    PARENTHESES,
+    between,
+    format_percent,
+    format_points,
+    listed,
+    significant,
+)
 from experiments.designs.study import default_question
 from experiments.designs.study_model import DEFAULT, Target
 from experiments.settings.plain_names import ARRIVAL, expanded

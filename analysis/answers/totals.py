@@ -6,12 +6,12 @@ from collections.abc import Iterable
 
 import pandas as pd
 
-from analysis.answers.labels import ZERO_BASELINE, total_warning
 from analysis.answers.study_answer import StudyAnswer
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure, quantity_of_column
-from environment.formatting import estimated
+from analysis.wording.labels import ZERO_BASELINE, total_warning
+from environment.support.formatting import estimated
 
 
 def yearly_rate(outcome: str) -> Measure | None:

@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.labels import SHORT_NAMES, improvement_sign
 from analysis.answers.totals import outcome_note
 from analysis.documents.printed_sweep import (
     headline_note,
@@ -32,7 +31,8 @@ from analysis.formats.point_columns import Row
 from analysis.formats.table_files import cell
 from analysis.formats.tables import Columns, Table, json_rows, narrow_head
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
-from environment.formatting import MISSING, filled, fixed, format_points, typeset
+from analysis.wording.labels import SHORT_NAMES, improvement_sign
+from environment.support.formatting import MISSING, filled, fixed, format_points, typeset
 from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
 
 if TYPE_CHECKING:

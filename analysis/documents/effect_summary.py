@@ -9,17 +9,8 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.answers import phrases
 from analysis.answers.answer import Answer
-from analysis.answers.cases import Case, Cases
-from analysis.answers.labels import (
-    RELIABILITY,
-    TOTALS,
-    ZERO_BASELINE,
-    improvement_sign,
-    outcome_name,
-    outcome_subject,
-)
+from analysis.answers.cases import Cases
 from analysis.answers.totals import explain_total, format_rate, yearly_rate
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
@@ -28,7 +19,17 @@ from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import CONFIDENCE, Estimate
 from analysis.estimation.quantities import VIOLENCE
 from analysis.estimation.residuals import NO_RESIDUALS
-from environment.formatting import between, format_percent, format_points
+from analysis.figures.case_rows import Case
+from analysis.wording import phrases
+from analysis.wording.labels import (
+    RELIABILITY,
+    TOTALS,
+    ZERO_BASELINE,
+    improvement_sign,
+    outcome_name,
+    outcome_subject,
+)
+from environment.support.formatting import between, format_percent, format_points
 
 if TYPE_CHECKING:
     from analysis.results import Results

@@ -11,7 +11,7 @@ from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, Q
 from analysis.formats.tables import text_table
 from analysis.sensitivity.harm import ENDINGS
 from analysis.sensitivity.uncertainty import Uncertainty
-from environment.formatting import between, filled, fixed, format_percent, format_points
+from environment.support.formatting import between, filled, fixed, format_percent, format_points
 
 MOST_MARKERS = 8
 

@@ -16,7 +16,7 @@ import jinja2
 
 from analysis.figures.frame import words_in
 from environment.errors import CeasefireError, RunFailed
-from environment.extras import how_to_install
+from environment.support.extras import how_to_install
 
 STYLE = Path(__file__).with_name("page.css")
 ACCESSIBLE: Any = ["ua-1"]

@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.answers.labels import improvement_sign
 from analysis.effects.contrasts import CHUNK, SEED
 from analysis.effects.deterrence import DIRECT_WAR, added_war_risk
 from analysis.effects.panel import Panel, paired_estimates
 from analysis.estimation.estimates import CONFIDENCE, Floats, block_sums
 from analysis.estimation.residuals import WarRisk
+from analysis.wording.labels import improvement_sign
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

@@ -14,12 +14,13 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.effects.deterrence import DIRECT_WAR, arms_by_point
+from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimation.estimates import (
     Blocks,
     Floats,
     Paired,
 )
+from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.quantities import BLOCK_COLUMN, blocks_of, common_replications
 from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
 from analysis.formats.table_files import cell

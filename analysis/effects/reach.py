@@ -17,10 +17,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from analysis.answers.labels import improvement_sign
-from analysis.effects.deterrence import arms_by_point
 from analysis.effects.study_tables import typed_arms
 from analysis.estimation.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
+from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.quantities import (
     COMMITMENTS_KEPT,
     ENDS,
@@ -32,6 +31,7 @@ from analysis.estimation.quantities import (
 from analysis.estimation.reported import NORMAL_95, NOTHING, Estimate
 from analysis.estimation.residuals import adjusted_outcome
 from analysis.formats.table_files import cell
+from analysis.wording.labels import improvement_sign
 from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.settings.violators import LOSS

@@ -8,17 +8,12 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.answers.labels import (
-    RELIABILITY,
-    describe_incentive,
-    improvement_sign,
-    outcome_subject,
-)
-from analysis.answers.phrases import capital
-from analysis.answers.setting_words import is_share, setting_name, tick_words
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NO_BASELINE, NOWHERE, TOO_FEW
 from analysis.estimation.quantities import COMMITMENTS_KEPT, ENDS
-from environment.formatting import estimated, format_points
+from analysis.wording.labels import RELIABILITY, describe_incentive, improvement_sign, outcome_subject
+from analysis.wording.phrases import capital
+from analysis.wording.setting_words import is_share, setting_name, tick_words
+from environment.support.formatting import estimated, format_points
 from experiments.settings.labels import label_of
 
 HALF = 0.5

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.answers.labels import ZERO_BASELINE
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.effects.contrasts import p_values
 from analysis.effects.panel import Panel, paired_estimates
+from analysis.wording.labels import ZERO_BASELINE
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

@@ -15,8 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.labels import improvement_sign
-from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on
+from analysis.effects.deterrence import as_improvements
 from analysis.estimation.estimate_table import (
     CALIBRATED,
     MONITORING_ONLY,
@@ -27,6 +26,7 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import NOTHING, Estimate
 from analysis.estimation.estimators import difference, has_quantity
+from analysis.estimation.paired_runs import arms_by_point, effect_on
 from analysis.estimation.quantities import (
     COMMITMENTS_KEPT,
     HEADLINE,
@@ -40,6 +40,7 @@ from analysis.formats.point_columns import place_cells
 from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
 from analysis.formats.released_keys import LIKELY_ROWS as LIKELY_ROWS
 from analysis.formats.table_files import cell
+from analysis.wording.labels import improvement_sign
 from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.running.progress import if_long

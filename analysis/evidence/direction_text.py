@@ -22,7 +22,7 @@ from analysis.evidence.signs import (
     WRONG,
 )
 from analysis.formats.tables import text_table
-from environment.formatting import estimated
+from environment.support.formatting import estimated
 from experiments.settings.plain_names import CALIBRATED
 
 

@@ -31,9 +31,9 @@ from analysis.evidence.event_json import read_json
 from analysis.evidence.event_sheets import read_workbook
 from analysis.evidence.event_stata import read_stata
 from environment.errors import BadInput
-from environment.formatting import listed
-from environment.toml_files import MARKS
-from environment.user_files import note_input, user_path
+from environment.support.formatting import listed
+from environment.support.toml_files import MARKS
+from environment.support.user_files import note_input, user_path
 
 SAMPLE = 1 << 16
 SPARE = 8

@@ -13,7 +13,7 @@ import pandas as pd
 from analysis.evidence.event_cells import parse_dates
 from analysis.evidence.event_columns import CHUNK, TOP, find_header, join_parts, no_dates_error
 from environment.errors import BadInput
-from environment.formatting import listed
+from environment.support.formatting import listed
 
 LEAP_YEAR = date(2000, 7, 1)
 """Supplies the year for dates that have none, when the days of two sheets are compared."""

@@ -13,7 +13,7 @@ import pandas as pd
 
 from analysis.evidence.event_cells import parse_counts
 from analysis.evidence.event_columns import OTHER, Decode, cell_text, known_columns, plain_name, read_frames
-from environment.formatting import listed
+from environment.support.formatting import listed
 
 NUMERIC = {"id", "stamp", "precision", "violence", "latitude", "longitude"}
 """Columns other than counts whose meaning is in their codes."""

@@ -17,9 +17,9 @@ from analysis.evidence.event_cells import MISSING, parse_counts, parse_dates, un
 from analysis.evidence.event_columns import OTHER, PAGE, plain_name
 from analysis.evidence.measures import KINDS, WEEK, Ints, Tally
 from analysis.evidence.simulated_events import YEAR
+from environment.data.tables import ALIKE
 from environment.errors import BadInput
-from environment.formatting import counted, listed
-from environment.tables import ALIKE
+from environment.support.formatting import counted, listed
 
 SMALL_ARMS, SHELLING, STRIKES, GROUND = range(len(KINDS))
 UNKNOWN, NONE = -1, -2

@@ -9,8 +9,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from environment.compiled_scenario import COUNTED_KM
-from environment.framework_names import PLAN
+from environment.engine.compiled_scenario import COUNTED_KM
+from environment.frameworks.names import PLAN
 from experiments.settings.scenario import Scenario, resolve
 from experiments.uncertainty.parameter_sets import blocks, replication_scenario
 

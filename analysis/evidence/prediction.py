@@ -21,13 +21,13 @@ from analysis.evidence.comparison import central_range
 from analysis.evidence.events import Events, with_notes
 from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places, longest_quiet
 from analysis.evidence.simulated_events import written
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
+from environment.engine.sources import rules_digest
 from environment.errors import BadInput
-from environment.formatting import listed
-from environment.framework_names import PLAN
+from environment.frameworks.names import PLAN
 from environment.log import Event
 from environment.rules.draws import DAY
-from environment.sources import rules_digest
+from environment.support.formatting import listed
 from experiments.compiled import run
 from experiments.settings.scenario import resolve
 from experiments.versioning.identity import SEMANTICS

@@ -22,7 +22,7 @@ from analysis.evidence.prediction import (
     case_of,
 )
 from analysis.formats.tables import text_table
-from environment.formatting import listed
+from environment.support.formatting import listed
 
 GOOD_FAITH, BAD_FAITH = INTENTS
 INTENT_LABELS = {GOOD_FAITH: "good faith", BAD_FAITH: "bad faith"}

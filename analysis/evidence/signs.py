@@ -33,8 +33,8 @@ from analysis.estimation.estimates import NOTHING as NONE
 from analysis.estimation.quantities import YEAR
 from environment.errors import BadInput, nearest
 from environment.parameters import schema
-from environment.toml_files import is_toml, read_toml
-from environment.user_files import user_path
+from environment.support.toml_files import is_toml, read_toml
+from environment.support.user_files import user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.plain_names import CALIBRATED, stored_settings

@@ -9,12 +9,12 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from analysis.evidence.measures import KINDS, Ints, Tally
-from environment.compiled_scenario import COUNTED_KM
+from environment.data.tables import sectors
+from environment.engine.compiled_scenario import COUNTED_KM
 from environment.errors import BadInput
 from environment.log import Event, Row
 from environment.parameters import level_names
 from environment.rules.draws import DAY
-from environment.tables import sectors
 from experiments.compiled import live_run, run, simulate_many
 from experiments.settings.combining import merged
 from experiments.settings.plain_names import expanded

@@ -10,11 +10,11 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.effects.robustness import OPEN, REVERSED
 from analysis.figures.colours import Colour
 from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
 from analysis.figures.maps import COLOURS, DARK, LIGHT
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

@@ -26,7 +26,7 @@ from matplotlib.ticker import PercentFormatter
 from matplotlib.transforms import ScaledTranslation
 
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
-from environment.formatting import exact_digits
+from environment.support.formatting import exact_digits
 from experiments.running.progress import MANY, if_long
 
 BASELINE_LINES = {"monitoring only": (Colour.MONITORING, "--"), "ukraine alone": (Colour.UKRAINE, "-.")}

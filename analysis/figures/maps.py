@@ -15,8 +15,6 @@ from matplotlib.colors import Normalize
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
-from analysis.answers.labels import RELIABILITY
-from analysis.answers.setting_words import axis_label, setting_name, tick_words, value_words
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.quantities import HOLDS, describe_period
 from analysis.figures.colours import PURPLE
@@ -33,7 +31,9 @@ from analysis.figures.sweep import (
 )
 from analysis.formats.point_columns import varied
 from analysis.formats.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
-from environment.formatting import format_percent, format_points
+from analysis.wording.labels import RELIABILITY
+from analysis.wording.setting_words import axis_label, setting_name, tick_words, value_words
+from environment.support.formatting import format_percent, format_points
 from experiments.designs.design import FULL
 
 if TYPE_CHECKING:

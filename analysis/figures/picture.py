@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from environment.user_files import write_files
+from environment.support.user_files import write_files
 
 
 class Picture:

@@ -6,7 +6,7 @@ import textwrap
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from analysis.answers.answer import axes_or_new
+from analysis.figures.axes import axes_or_new
 from analysis.figures.frame import plain
 
 if TYPE_CHECKING:

@@ -13,7 +13,7 @@ from analysis.effects.spread import NotableRun, empirical_distribution
 from analysis.estimation.estimates import Floats
 from analysis.figures.colours import Colour
 from analysis.figures.frame import POINT, arm_lines, caption_below, house_style, in_percent, plain, rendered
-from environment.formatting import fixed, listed
+from environment.support.formatting import fixed, listed
 
 WIDTH, HEIGHT = 7.4, 3.9
 CAPTION_WIDTH = 118

@@ -16,7 +16,7 @@ from analysis.figures.colours import BLACK, GREY, PURPLE, Colour
 from analysis.figures.frame import arm_lines, captioned, house_style, in_percent, label_ends, panels, plain
 from analysis.figures.sweep import ACROSS, MOST_PANELS
 from analysis.survival.curves import CAUSES, TITLES
-from environment.formatting import estimated, fixed, format_points
+from environment.support.formatting import estimated, fixed, format_points
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

@@ -17,7 +17,7 @@ from typing import Any
 
 from analysis.estimation.estimates import Estimate
 from environment.errors import BadInput
-from environment.formatting import between, exact, fixed, typeset
+from environment.support.formatting import between, exact, fixed, typeset
 
 JSON, TEX = "numbers.json", "numbers.tex"
 """Names of the files that list a document's numbers."""

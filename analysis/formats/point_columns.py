@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.labels import describe_value
 from analysis.formats.table_files import JOIN, cell
+from analysis.wording.labels import describe_value
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study

@@ -13,7 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from environment.user_files import write_files
+from environment.support.user_files import write_files
 
 MADE = datetime(2000, 1, 1)  # a fixed creation date makes files reproducible
 LONGEST_SHEET = 31  # Excel's limit on sheet names

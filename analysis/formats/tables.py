@@ -12,11 +12,11 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from analysis.answers.setting_words import setting_label
 from analysis.formats.named_numbers import NamedEstimate, finite
 from analysis.formats.point_columns import Row, joined
 from analysis.formats.table_files import csv_text
-from environment.formatting import aligned
+from analysis.wording.setting_words import setting_label
+from environment.support.formatting import aligned
 
 MOST_ROWS = 120
 """Maximum number of rows that a document shows of a table. Its CSV file has all rows."""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 
 from analysis.one_run.history import TierResponse
-from environment.choice_words import reason_phrases
-from environment.formatting import counted, listed
+from environment.narration.choice_words import reason_phrases
+from environment.support.formatting import counted, listed
 
 REASONS_TO_DECLINE = {
     "weak_evidence": "weak evidence",

@@ -21,9 +21,9 @@ from analysis.one_run.history import (
     simulate_history,
 )
 from analysis.one_run.shortfall import shortfall
-from environment.compiler.kernel import PLAIN
-from environment.framework_names import PLAN
-from environment.framework_text import deploys_forces
+from environment.engine.compiler.kernel import PLAIN
+from environment.frameworks.names import PLAN
+from environment.frameworks.text import deploys_forces
 from experiments.compiled import run, simulate_many
 from experiments.engines import custom_parties
 from experiments.settings.combining import merged

@@ -15,9 +15,9 @@ from analysis.one_run.history import (
     TierResponse,
     Violation,
 )
-from environment import tables
-from environment.formatting import format_points, told_apart
-from environment.frameworks import Tier
+from environment.data import tables
+from environment.frameworks.framework import Tier
+from environment.support.formatting import format_points, told_apart
 from experiments.settings.scenario import partner_tiers
 
 US = "United States"

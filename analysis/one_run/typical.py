@@ -10,19 +10,20 @@ from typing import TYPE_CHECKING
 import numpy as np
 import pandas as pd
 
-from analysis.answers.answer import Answer, axes_or_new, story_text
+from analysis.answers.answer import Answer, story_text
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_answer import StudyAnswer
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate, share_estimate
 from analysis.estimation.quantities import blocks_of
+from analysis.figures.axes import axes_or_new
 from analysis.one_run.explanation import explain_ending
 from analysis.one_run.history import CeasefireHistory, simulate_comparison, simulate_history
 from analysis.one_run.summary import ending_sentence, story_lines
 from environment.errors import BadInput, CeasefireError
-from environment.formatting import BARE, between, counted, format_percent, format_points
-from environment.spellings import CLASS_REFERENCE
+from environment.support.formatting import BARE, between, counted, format_percent, format_points
+from environment.support.spellings import CLASS_REFERENCE
 from experiments.designs.design import replay_in_python, run_again
 from experiments.designs.study import Study
 from experiments.engines import custom_parties
@@ -191,7 +192,7 @@ class TypicalFailure(Result):
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot both sides' violations and the responses in this run over time, and return the Matplotlib axes."""
-        from analysis.figures.one_run import plot_violations
+        from analysis.one_run.chart import plot_violations
 
         title = f"In a typical failure {self._place}, the {ending_sentence(self._history)}"
         return plot_violations(axes_or_new(ax), self._history, title, 1.1 * self._history.days + 1, [CAVEAT])

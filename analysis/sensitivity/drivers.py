@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answers.setting_words import setting_label
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.formats.tables import Table
 from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, Outputs, grid_text
-from environment.formatting import estimated
+from analysis.wording.setting_words import setting_label
+from environment.support.formatting import estimated
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

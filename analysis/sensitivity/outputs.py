@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.answers.labels import labelled_value
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimation.residuals import adjusted_outcome
+from analysis.wording.labels import labelled_value
 from environment.errors import RunFailed
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.sampling import DRAW, START

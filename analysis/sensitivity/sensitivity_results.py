@@ -9,12 +9,9 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers.answer import Answer, assuming, assuming_briefly
-from analysis.answers.labels import framework_subject
-from analysis.answers.phrases import capital
+from analysis.answers.answer import Answer
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.setting_words import describe_study, setting_label, setting_name, value_words
 from analysis.answers.without_effect import as_simulated, study_notes
 from analysis.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
@@ -22,7 +19,11 @@ from analysis.formats.tables import Table, latex_text, text_table
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
 from analysis.sensitivity.drivers import IMPOSSIBLE, WIDEST_INTERVAL
 from analysis.storage.results_folder import ResultsFolder
-from environment.formatting import BARE, PARENTHESES, between, counted, fixed, listed
+from analysis.wording.assumptions import assuming, assuming_briefly
+from analysis.wording.labels import framework_subject
+from analysis.wording.phrases import capital
+from analysis.wording.setting_words import describe_study, setting_label, setting_name, value_words
+from environment.support.formatting import BARE, PARENTHESES, between, counted, fixed, listed
 from experiments.versioning.identity import describe_other_version
 
 if TYPE_CHECKING:

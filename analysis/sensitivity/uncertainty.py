@@ -13,8 +13,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.answers.answer import Answer, axes_or_new
-from analysis.answers.phrases import capital
+from analysis.answers.answer import Answer
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_answer import StudyAnswer
@@ -22,6 +21,7 @@ from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OW
 from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.estimation.quantities import HOLDS, Arm, common_replications
+from analysis.figures.axes import axes_or_new
 from analysis.figures.colours import GREY, Colour
 from analysis.figures.frame import house_style, mark_as_model, plain, rendered
 from analysis.formats.table_files import csv_text
@@ -33,7 +33,8 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
-from environment.formatting import format_percent, format_points, told_apart
+from analysis.wording.phrases import capital
+from environment.support.formatting import format_percent, format_points, told_apart
 from experiments.uncertainty.parameter_sets import COLUMN
 
 if TYPE_CHECKING:

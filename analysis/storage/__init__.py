@@ -1,1 +1,1 @@
-"""Read the runs of a results folder, and store tables and figures beside them."""
+"""Read the runs and tables of a results folder, and add files to it safely."""

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 
 from environment.errors import BadInput
-from environment.platforms import flush_folder, move
+from environment.support.platforms import flush_folder, move
 from experiments.storage.copied_files import is_system_file
 
 

@@ -11,7 +11,7 @@ from analysis.effects.study_tables import append_columns
 from analysis.formats.point_columns import with_parameters
 from analysis.formats.table_files import csv_text
 from environment.errors import RunFailed
-from environment.spellings import CLASS_REFERENCE
+from environment.support.spellings import CLASS_REFERENCE
 from experiments.designs.design import replay, replay_in_python
 from experiments.designs.study import Study, stored_study
 from experiments.storage.folder import store_file

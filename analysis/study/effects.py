@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers.labels import effect_label
 from analysis.effects.contrasts import CONTROL, INFERENCES, KINDS, contrasts
 from analysis.effects.deterrence import effect_rows
 from analysis.effects.front import pareto_front
@@ -24,8 +23,9 @@ from analysis.estimation.estimates import blank_unreliable
 from analysis.estimation.vocabulary import vocabulary
 from analysis.formats.point_columns import with_parameters
 from analysis.study.runs import StudyRuns
+from analysis.wording.labels import effect_label
 from environment.errors import BadInput, nearest
-from environment.plain_values import plain_arguments
+from environment.support.plain_values import plain_arguments
 
 if TYPE_CHECKING:
     pass

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.answers.labels import framework_title, labelled_value
 from analysis.estimation.estimate_table import FIXED
 from analysis.formats.point_columns import with_parameters
 from analysis.study.runs import StudyRuns
@@ -20,8 +19,9 @@ from analysis.survival.curves import (
 )
 from analysis.survival.hazards import hazard_table
 from analysis.survival.restraint import Restraint, restraint_from_logs
+from analysis.wording.labels import framework_title, labelled_value
 from environment.errors import BadInput, CeasefireError
-from environment.plain_values import whole_number
+from environment.support.plain_values import whole_number
 from experiments.designs.study import as_run
 from experiments.sweep import scenario_at
 

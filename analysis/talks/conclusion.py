@@ -10,7 +10,7 @@ from analysis.formats.point_columns import with_cells
 from analysis.storage.stored_tables import first_failure, store_table, stored_runs
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
-from environment.frameworks import caveats
+from environment.frameworks.framework import caveats
 from environment.talks.parameters import schema
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study, stored_study
@@ -38,7 +38,7 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
         The study, its rows (`analysis.talks.agreement.talks_rows`) and the number of failed runs.
     """
     from analysis.figures.sweep import marks_of
-    from analysis.figures.talks import draw_talks
+    from analysis.talks.charts import draw_talks
 
     study = stored_study(folder)
     runs, failed = stored_talks(folder)

@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Any
 
 from agents.talks.verdicts import Verdict
 from analysis.answers.answer import USUAL_LIMITS, Answer
-from analysis.answers.cases import Case
 from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.reported import NORMAL_95
+from analysis.figures.case_rows import Case
 from analysis.figures.colours import BLACK, Colour
-from environment.formatting import BARE, between, format_percent, format_points, listed
+from environment.support.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import issue_of
 from environment.talks.sentences import package_sentence
 

@@ -11,7 +11,7 @@ from commands.options import (
     setting,
 )
 from commands.stopping import guarded
-from environment.framework_names import PLAN
+from environment.frameworks.names import PLAN
 
 
 @click.group(invoke_without_command=True)

@@ -12,9 +12,10 @@ import click
 import ceasefire
 from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES
 from docs._site.subpages import Subpage
-from environment import frameworks, parameters
-from environment.framework_text import describe
-from environment.measures import load_measures
+from environment import parameters
+from environment.frameworks import framework as frameworks
+from environment.frameworks.measures import load_measures
+from environment.frameworks.text import describe
 from environment.parameters import Spec
 from environment.talks import parameters as talks
 from experiments.designs.study import load_study, shipped_studies

@@ -1,19 +1,19 @@
 """Carry out the scheduled changes of a scenario.
 
-What a change implies is computed before the run (`environment.layout`), as a list of steps. Most steps overwrite one
-number in a party's record with the value that it has in a scenario with that change from the start.
+What a change implies is computed before the run (`environment.engine.layout`), as a list of steps. Most steps overwrite
+one number in a party's record with the value that it has in a scenario with that change from the start.
 """
 
 from __future__ import annotations
 
 import numpy as np
 
-from environment.array_types import Array1
-from environment.compiler.kernel import compiled
+from environment.engine.array_types import Array1
+from environment.engine.compiler.kernel import compiled
+from environment.engine.log_rows import log_event
+from environment.engine.questions import revise_expectations
+from environment.engine.record_types import StateRecord, StepRecord, WorldRecord
 from environment.log import FIRST_STATE, Event
-from environment.log_rows import log_event
-from environment.questions import revise_expectations
-from environment.record_types import StateRecord, StepRecord, WorldRecord
 
 STEP = np.dtype(
     [(name, "i8") for name in ("time", "action", "place", "word", "before")] + [("x", "f8"), ("y", "f8")]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from environment.compiler.kernel import rule
+from environment.engine.compiler.kernel import rule
 
 
 @rule("R40")

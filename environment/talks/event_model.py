@@ -10,11 +10,11 @@ from abc import abstractmethod
 
 import mesa
 
-from environment.agenda import Agenda, Entry
+from environment.engine.agenda import Agenda, Entry
 from environment.log import Event, Row
-from environment.mesa_versions import cancel_default_steps
-from environment.plain_values import whole_number
+from environment.mesa_support.versions import cancel_default_steps
 from environment.rules.draws import DAY, HOUR, uniforms
+from environment.support.plain_values import whole_number
 
 
 class EventQueueModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types

@@ -12,13 +12,13 @@ from enum import IntEnum
 
 import numpy as np
 
-from environment.agenda import Entry
+from environment.engine.agenda import Entry
 from environment.log import VENUES, Event, europe, usa
 from environment.parameters import Value
-from environment.plain_values import plain, plain_settings, whole_number
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential, milliseconds
 from environment.rules.talks import breakdown_chance
+from environment.support.plain_values import plain, plain_settings, whole_number
 from environment.talks.event_model import EventQueueModel
 from environment.talks.front import WEEK, Front
 from environment.talks.packages import RUSSIA, UKRAINE, RedLine, Space, red_lines

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from environment.formatting import who
+from environment.support.formatting import who
 from environment.talks.packages import issue_of, issues, red_lines
 
 type EventRecord = dict[str, Any]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from environment.platforms import shell_join
+from environment.support.platforms import shell_join
 from experiments.designs.design import option_value
 from experiments.designs.study import NESTED, Study, load_study, override, shipped_studies
 from experiments.designs.study_files import files_of

@@ -8,10 +8,10 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
-from environment import frameworks
 from environment.errors import BadInput
-from environment.toml_files import is_toml, read_toml
-from environment.user_files import user_path
+from environment.frameworks import framework as frameworks
+from environment.support.toml_files import is_toml, read_toml
+from environment.support.user_files import user_path
 from experiments.designs.study_model import Study
 from experiments.settings.keys import rule_file
 

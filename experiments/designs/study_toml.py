@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, notice
-from environment.formatting import listed
-from environment.spellings import NAME
-from environment.toml_files import decimal_commas, read_text, read_toml
+from environment.support.formatting import listed
+from environment.support.spellings import NAME
+from environment.support.toml_files import decimal_commas, read_text, read_toml
 
 MOST_RUNS = 10_000_000
 

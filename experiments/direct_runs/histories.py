@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from environment.compiled_scenario import RUSSIA
-from environment.live import LiveRun
+from environment.engine.compiled_scenario import RUSSIA
+from environment.engine.live import LiveRun
 from environment.log import ENDINGS
 from environment.rules.draws import DAY
 from environment.state import ATTACK

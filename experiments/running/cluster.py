@@ -28,9 +28,9 @@ from uuid import uuid4
 
 from tqdm import tqdm
 
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from environment.errors import BadInput, CeasefireError, RunFailed
-from environment.extras import how_to_install
+from environment.support.extras import how_to_install
 from experiments.engines import ENGINES, RunResult
 from experiments.running.runner import PoolFactory, ShardDeferred
 from experiments.running.shards import Receipt, Task

@@ -6,7 +6,7 @@ import sys
 from collections.abc import Mapping
 from importlib import metadata
 
-from environment.compiler.kernel import ROOT, files_digest
+from environment.engine.compiler.kernel import ROOT, files_digest
 from experiments.engines import ENGINES, engine_rules_digest
 from experiments.versioning.identity import LIBRARIES, SEMANTICS, SHORT
 
@@ -37,7 +37,7 @@ def versions(engine: str) -> Versions:
     """
     entries = {"semantics version": str(SEMANTICS), "rules digest": str(engine_rules_digest(engine))}
     if engine == ENGINES["compiled"]:
-        from environment.compiler.kernel import loop_digest
+        from environment.engine.compiler.kernel import loop_digest
 
         entries["loop digest"] = loop_digest()
     entries["code digest"] = CODE

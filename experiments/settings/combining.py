@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from environment.plain_values import plain_settings
-from environment.spellings import one_value_each, same_value
+from environment.support.plain_values import plain_settings
+from environment.support.spellings import one_value_each, same_value
 from experiments.settings.plain_names import (
     DAYS,
     INCENTIVE,

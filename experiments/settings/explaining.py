@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 
-from environment import frameworks, tables
+from environment.data import tables
 from environment.errors import BadInput
-from environment.framework_text import describe_key
+from environment.frameworks import framework as frameworks
+from environment.frameworks.text import describe_key
 from environment.parameters import Spec
 
 WIDTH = 44

@@ -10,9 +10,11 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
-from environment import frameworks, parameters, tables
-from environment.formatting import who
-from environment.triggers import TRIGGER_TYPES
+from environment import parameters
+from environment.data import tables
+from environment.frameworks import framework as frameworks
+from environment.frameworks.triggers import TRIGGER_TYPES
+from environment.support.formatting import who
 
 ANY_VALUE = "*"
 """Stands for all the values that have no clause of their own."""

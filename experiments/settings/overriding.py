@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from environment import tables
-from environment.frameworks import TIER_KEYS
+from environment.data import tables
+from environment.frameworks.framework import TIER_KEYS
 from environment.parameters import NO_TIER, PARTNERS
 from experiments.settings.combining import merged
 from experiments.settings.scenario import Scenario

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from environment.errors import BadInput
-from environment.spellings import OWN_KEY
+from environment.support.spellings import OWN_KEY
 
 RANGE = re.compile(r"[-+\s\d.eE]*\d\s*\.\.\s*[-+.]*\d[-+\s\d.eE]*")
 

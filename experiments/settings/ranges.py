@@ -15,8 +15,8 @@ from statistics import NormalDist
 from typing import Any
 
 from environment.errors import BadInput
-from environment.formatting import exact
-from environment.plain_values import plain_arguments
+from environment.support.formatting import exact
+from environment.support.plain_values import plain_arguments
 from experiments.settings import what_ifs
 from experiments.settings.combining import merged
 from experiments.settings.keys import DAYS

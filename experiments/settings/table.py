@@ -8,8 +8,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from environment import frameworks, tables
-from environment.framework_text import describe_key
+from environment.data import tables
+from environment.frameworks import framework as frameworks
+from environment.frameworks.text import describe_key
 from environment.parameters import ATTACK_LOSS, COMBINED, PARTNERS, VIOLATORS, Spec, devices_last, schema
 from experiments.settings import what_ifs
 from experiments.settings.labels import label_of

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from environment.platforms import shell_join
+from environment.support.platforms import shell_join
 from experiments.engines import DEFAULT_ENGINE, ENGINES
 from experiments.running.plan import PROVENANCE, STUDY_FILE, library_versions
 from experiments.storage.folder import part_folders, read_provenance

@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, FolderInUse
-from environment.platforms import flush_folder, move
-from environment.user_files import numbered, output_folder
+from environment.support.platforms import flush_folder, move
+from environment.support.user_files import numbered, output_folder
 from experiments.designs.study import Study
 from experiments.storage.checksums import (
     append_entry,

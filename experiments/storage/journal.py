@@ -17,8 +17,8 @@ from typing import Any
 
 import platformdirs
 
-from environment.platforms import move
-from environment.sources import ROOT, files_digest
+from environment.engine.sources import ROOT, files_digest
+from environment.support.platforms import move
 from experiments.running.versions import CODE
 
 FOLDERS = ("analysis", "solvers", "publishing", "page")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from environment.framework_names import UKRAINE_ACTS
+from environment.frameworks.names import UKRAINE_ACTS
 
 LEDGER = "ledger"
 TABLES = (

@@ -19,7 +19,7 @@ from typing import Self
 from filelock import FileLock, Timeout, lock_descriptor
 
 from environment.errors import BadInput, CeasefireError, FolderInUse
-from environment.platforms import can_remove_open_files
+from environment.support.platforms import can_remove_open_files
 
 LEASE = "lease"
 MARK = b"ceasefire lease"

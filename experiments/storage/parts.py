@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
 
-from environment.platforms import move
+from environment.support.platforms import move
 from experiments.designs.design import Design, Shard
 from experiments.running.plan import SweepPlan
 from experiments.running.progress import if_long, say

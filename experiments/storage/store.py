@@ -26,7 +26,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from environment.errors import BadInput, CeasefireError
-from environment.user_files import user_path
+from environment.support.user_files import user_path
 from experiments.running.progress import if_long
 from experiments.running.shards import Receipt, read_shard
 from experiments.storage.checksums import (

@@ -10,7 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from environment.parameters import DATA, schema
-from environment.toml_files import read_toml
+from environment.support.toml_files import read_toml
 from experiments.versioning.earlier_versions import earlier_version
 
 type Floats = NDArray[np.float64]

@@ -16,9 +16,9 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput
-from environment.formatting import listed
 from environment.parameters import ATTACK_LOSS, BESIDE, Value
-from environment.toml_files import read_toml
+from environment.support.formatting import listed
+from environment.support.toml_files import read_toml
 from experiments.versioning import identity
 
 FOLDER = Path(__file__).parents[1] / "model_versions"

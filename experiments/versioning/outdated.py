@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from environment.parameters import DATA
+from environment.support.toml_files import read_toml
 from environment.talks.parameters import is_drawn
 from environment.talks.parameters import schema as talks_schema
-from environment.toml_files import read_toml
 from experiments.designs.design import build_design
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.settings.scenario import Scenario, resolve, without_response

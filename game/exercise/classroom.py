@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from agents.talks.preferences import Floats
-from environment.formatting import listed
+from environment.support.formatting import listed
+from environment.support.toml_files import read_toml
 from environment.talks.packages import EUROPE, PARTIES, PRINCIPALS, RUSSIA, UKRAINE
-from environment.toml_files import read_toml
 from game.exercise import content
 from game.exercise.debrief import signable_drafts
 from game.exercise.facts import Facts

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from analysis.answers import phrases
 from analysis.estimation.reported import Estimate
-from environment.formatting import format_points, listed
+from analysis.wording import phrases
+from environment.support.formatting import format_points, listed
 from game.exercise import content
 from game.exercise.facts import CeasefireFacts, Play
 from game.exercise.figures import cell, figure_words

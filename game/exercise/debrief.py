@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from environment.formatting import counted, format_points, listed
+from environment.support.formatting import counted, format_points, listed
 from game.exercise import content, lessons
 from game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_orders, survival_of
 from game.exercise.facts import Facts, Figure, Play

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from environment.formatting import fixed, format_percent, format_points, typeset
+from environment.support.formatting import fixed, format_percent, format_points, typeset
 from game.exercise import content
 from game.exercise.facts import CeasefireFacts, Figure
 from game.treaties import Regime

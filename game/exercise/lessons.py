@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import NamedTuple
 
-from analysis.answers import phrases
-from environment.formatting import listed
+from analysis.wording import phrases
+from environment.support.formatting import listed
 from game.exercise.comparisons import change_words, is_rise, level_words, points_words, survival_of
 from game.exercise.facts import Facts, Play
 from game.exercise.figures import cell

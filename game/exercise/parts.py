@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from environment.errors import BadInput
-from environment.plain_values import whole_number
+from environment.support.plain_values import whole_number
 from experiments.versioning.identity import SEMANTICS
 from game.crises import MOST_CRISES
 from game.exercise import screens

@@ -8,8 +8,8 @@ from typing import Any
 
 from agents.talks.preferences import REFUSED, Floats
 from agents.talks.verdicts import Verdict
-from analysis.answers.phrases import capital
-from environment.formatting import counted, format_points, listed
+from analysis.wording.phrases import capital
+from environment.support.formatting import counted, format_points, listed
 from environment.talks.packages import PARTIES, PRINCIPALS, red_lines
 from game.crises import MOST_CRISES
 from game.exercise import content

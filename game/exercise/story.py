@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from analysis.estimation.reported import Estimate
-from environment.formatting import counted, format_percent, format_points
+from environment.support.formatting import counted, format_percent, format_points
 from game.crises import LEARNING_DAYS, Belief, EarlierTiers
 from game.exercise import content
 from game.exercise.facts import CeasefireFacts, Facts, Figure, Play

@@ -13,7 +13,7 @@ export const DEFAULTS = Object.fromEntries(CONTROLS.map(({ name, usual }) => [na
 export const PRESETS = Object.fromEntries(all("[data-q]").map(({ dataset }) => [dataset.q, { words: dataset.words, controls: JSON.parse(dataset.controls) }]));
 
 export const combinationKey = (view) => CONTROLS.map(({ name }) => view[name]).join(" ");
-/** Return what "Ask" shows for a preset or a combination (page/ask_screen.py). */
+/** Return what "Ask" shows for a preset or a combination (page/ask/screen.py). */
 export const precomputed = (key) => Object.fromEntries(fields.map((field, k) => [field, rows[key][k]]));
 /** Return the framework and the settings that the controls stand for. */
 export const assumptions = (view) => precomputed(combinationKey(view)).asked;

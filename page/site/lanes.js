@@ -1,4 +1,4 @@
-// A timeline with one row for each party: bars, and dated sentences below them. Rows come from page/replay_rows.py.
+// A timeline with one row for each party: bars, and dated sentences below them. Rows come from page/replay/rows.py.
 
 import { make } from "./dom.js";
 

@@ -1,4 +1,4 @@
-// The map of Ukraine (drawn by page/map.py), with marks for simulated events.
+// The map of Ukraine (drawn by page/replay/map.py), with marks for simulated events.
 
 import { $, json, shape } from "./dom.js";
 

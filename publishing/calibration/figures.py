@@ -11,7 +11,7 @@ from scipy import stats
 
 from analysis.figures.colours import GREY, PURPLE, Colour
 from analysis.figures.frame import house_style, rendered
-from environment.formatting import exact
+from environment.support.formatting import exact
 from experiments.uncertainty.priors import ParameterPrior, priors
 from publishing.calibration.fit import Fit
 

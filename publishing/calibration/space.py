@@ -15,9 +15,9 @@ from scipy import stats
 from analysis.evidence.pattern_estimators import MEASURES, STRONG_DAYS
 from analysis.evidence.pattern_runs import DONBAS_LINE, EARLY_DAYS, LOOSE, STRONG, Floats, Record
 from analysis.evidence.patterns import record_run, targets
-from environment.frameworks import Framework
+from environment.frameworks.framework import Framework
 from environment.parameters import Value, defaults, patched
-from environment.toml_files import read_toml
+from environment.support.toml_files import read_toml
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import Scenario, resolve
 from experiments.uncertainty.priors import priors

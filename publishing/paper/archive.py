@@ -12,7 +12,7 @@ from typing import Any
 
 from analysis.storage.atomic_folder import place_whole, refuse_others
 from environment.errors import BadInput
-from environment.platforms import move
+from environment.support.platforms import move
 from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance

@@ -30,7 +30,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from analysis.formats.named_numbers import NamedEstimate, printed
 from environment.errors import BadInput, CeasefireError
-from environment.framework_names import PLAN
+from environment.frameworks.names import PLAN
 from publishing.paper.model_inputs import frameworks, parameters
 from publishing.paper.plan import read_source
 from publishing.paper.selections import look_up

@@ -18,8 +18,8 @@ import pandas as pd
 
 from analysis.evidence import other_ceasefires, patterns, signs
 from analysis.formats.table_files import csv_text
-from environment.sources import ROOT
-from environment.toml_files import read_toml
+from environment.engine.sources import ROOT
+from environment.support.toml_files import read_toml
 from experiments.versioning.outdated import PROSE
 from publishing.paper.committed_study import CommittedStudy
 from publishing.paper.plan import ALL_ASSUMPTIONS, SECOND_TALKS, PaperResults

@@ -45,7 +45,7 @@ from analysis.formats.point_columns import place_cells
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
 from environment.errors import BadInput, CeasefireError
-from environment.plain_values import plain
+from environment.support.plain_values import plain
 from experiments.designs.study import Study, parse_study
 from experiments.uncertainty.parameter_sets import BLOCK, COLUMN
 from publishing.paper.selections import EFFECT_COLUMNS, INCENTIVES, runs_of

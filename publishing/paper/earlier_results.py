@@ -8,8 +8,8 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from analysis.formats.named_numbers import NamedEstimate, number
-from environment.compiler.kernel import ROOT
-from environment.formatting import between, typeset
+from environment.engine.compiler.kernel import ROOT
+from environment.support.formatting import between, typeset
 
 EARLIER = "earlier"
 FILE = ROOT / "paper" / "earlier.toml"

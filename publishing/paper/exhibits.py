@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.setting_words import setting_label
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.quantities import YEAR
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
@@ -18,10 +17,11 @@ from analysis.formats.point_columns import Row
 from analysis.formats.table_files import JOIN, cell
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
-from environment.formatting import short, typeset
-from environment.framework_names import PLAN
-from environment.frameworks import caveats, shipped
+from analysis.wording.setting_words import setting_label
+from environment.frameworks.framework import caveats, shipped
+from environment.frameworks.names import PLAN
 from environment.parameters import VIOLATORS
+from environment.support.formatting import short, typeset
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.scenario import UKRAINE_ACTS
 from publishing.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of

@@ -19,9 +19,9 @@ from analysis.figures.frame import VIOLATOR_LINES, house_style, in_percent, rend
 from analysis.formats.point_columns import joined, varied
 from analysis.formats.table_files import cell
 from analysis.results import Results
-from environment.formatting import typeset
-from environment.framework_names import PLAN
+from environment.frameworks.names import PLAN
 from environment.parameters import VIOLATORS
+from environment.support.formatting import typeset
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.scenario import UKRAINE_ACTS
 from publishing.paper.plan import (

@@ -6,11 +6,11 @@ from collections import Counter
 from functools import cache
 from typing import Any
 
-from environment import tables
-from environment.formatting import typeset
-from environment.framework_text import clauses
-from environment.frameworks import leaves, load, shipped
+from environment.data import tables
+from environment.frameworks.framework import leaves, load, shipped
+from environment.frameworks.text import clauses
 from environment.parameters import defaults, schema
+from environment.support.formatting import typeset
 from experiments.versioning.earlier_versions import without_later
 
 STATUSES = ("stated", "inferred", "assumed")

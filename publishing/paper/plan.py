@@ -13,10 +13,10 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError
 from analysis.effects.deterrence import PARTS
 from analysis.estimation.estimate_table import CHANGES
 from analysis.results import Results
+from environment.engine.sources import ROOT
 from environment.errors import BadInput
-from environment.platforms import shell_join, shell_quote
-from environment.sources import ROOT
-from environment.toml_files import read_toml
+from environment.support.platforms import shell_join, shell_quote
+from environment.support.toml_files import read_toml
 from experiments.designs.study import DEFAULT_SEED, NESTED, SHIPPED, Study, Violator, load_study, override
 from experiments.storage.checksums import read_ledger
 from experiments.storage.folder import read_provenance

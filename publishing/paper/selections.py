@@ -7,7 +7,6 @@ from functools import singledispatch
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from analysis.answers.labels import describe_incentive
 from analysis.effects.deterrence import PARTS
 from analysis.estimation.estimate_table import (
     ATTACKS,
@@ -32,6 +31,7 @@ from analysis.estimation.quantities import QUANTITIES as CATALOGUE
 from analysis.formats.table_files import cell
 from analysis.results import Results
 from analysis.storage.results_folder import open_results, run_columns
+from analysis.wording.labels import describe_incentive
 from environment.errors import BadInput, nearest
 from environment.parameters import VIOLATORS
 from experiments.storage.store import load

@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from analysis.evidence import other_ceasefires, pattern_runs, patterns, signs
-from environment.platforms import shell_split
-from environment.toml_files import read_toml
+from environment.support.platforms import shell_split
+from environment.support.toml_files import read_toml
 from experiments.designs.study import DEFAULT_SEED, load_study
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.versioning.model_record import digest_of

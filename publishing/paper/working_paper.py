@@ -15,9 +15,9 @@ from analysis.estimation.estimates import CONFIDENCE
 from analysis.formats.named_numbers import NamedEstimate, numbers_json, numbers_tex
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
+from environment.engine.sources import ROOT
 from environment.errors import BadInput, nearest
 from environment.parameters import VIOLATORS
-from environment.sources import ROOT
 from experiments.designs.design import Design
 from experiments.storage.folder import (
     read_provenance,

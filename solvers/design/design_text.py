@@ -6,8 +6,8 @@ import textwrap
 from collections.abc import Mapping, Sequence
 
 from analysis.formats.tables import text_table
-from environment.formatting import counted, estimated, filled, listed
-from environment.framework_text import describe
+from environment.frameworks.text import describe
+from environment.support.formatting import counted, estimated, filled, listed
 from solvers.design.improve import SingleChange
 from solvers.design.objectives import NAMES, Evaluation, format_objective, settings
 from solvers.design.pipeline import SearchResult

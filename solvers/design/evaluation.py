@@ -10,10 +10,10 @@ from typing import Any
 import numpy as np
 
 from analysis.effects.deterrence import DIRECT_WAR
-from environment import frameworks
 from environment.errors import BadInput
-from environment.framework_names import PLAN
-from environment.frameworks import Framework
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework
+from environment.frameworks.names import PLAN
 from solvers.design.objectives import Objectives
 
 NONE: Mapping[str, Any] = {}

@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from dataclasses import asdict
 from typing import Any
 
-from environment import frameworks
-from environment.framework_text import differences
-from environment.frameworks import Framework
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework
+from environment.frameworks.text import differences
 from solvers.design.design_text import NOTE, beaten, sentence
 from solvers.design.objectives import NAMES, Evaluation, settings
 from solvers.design.pipeline import SearchResult

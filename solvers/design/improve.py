@@ -8,7 +8,7 @@ from typing import Any
 
 import numpy as np
 
-from environment.frameworks import TIER_KEYS
+from environment.frameworks.framework import TIER_KEYS
 from solvers.design.objectives import Evaluation, Evaluations, matrix, settings
 from solvers.design.pareto import ObjectiveRange, beats
 from solvers.design.space import DesignSpace

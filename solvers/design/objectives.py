@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import numpy as np
 
-from environment import frameworks
 from environment.errors import BadInput, nearest
-from environment.formatting import fixed
-from environment.frameworks import Framework
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework
+from environment.support.formatting import fixed
 from solvers.design.space import digest
 
 if TYPE_CHECKING:

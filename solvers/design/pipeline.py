@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
-from environment import frameworks
-from environment.frameworks import Framework
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework
 from solvers.design.improve import (
     Improvement,
     SingleChange,

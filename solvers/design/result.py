@@ -10,16 +10,17 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.answer import Answer, axes_or_new
+from analysis.answers.answer import Answer
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.setting_words import describe_setup
 from analysis.estimation.estimates import Estimate
+from analysis.figures.axes import axes_or_new
 from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.formats.table_files import with_copies
-from environment.formatting import counted, listed
-from environment.frameworks import Framework
-from environment.platforms import shell_join
-from environment.user_files import write_files
+from analysis.wording.setting_words import describe_setup
+from environment.frameworks.framework import Framework
+from environment.support.formatting import counted, listed
+from environment.support.platforms import shell_join
+from environment.support.user_files import write_files
 from solvers.design import files
 from solvers.design.design_text import SHORT, as_text
 from solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation

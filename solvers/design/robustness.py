@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from analysis.estimation.estimates import proportion
-from environment.frameworks import Framework
+from environment.frameworks.framework import Framework
 from experiments.designs.sampling import prior_draws
 from experiments.settings.plain_names import expanded
 from experiments.uncertainty.posterior import spaced_draws

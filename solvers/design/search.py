@@ -13,8 +13,8 @@ from typing import Any, Protocol
 
 import numpy as np
 
-from environment import frameworks
 from environment.errors import BadInput
+from environment.frameworks import framework as frameworks
 from solvers.design.objectives import NAMES, Evaluation, Evaluations, matrix, settings
 from solvers.design.space import DesignSpace, digest
 from solvers.design.variables import Point

@@ -12,10 +12,10 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from environment import frameworks
 from environment.errors import BadInput, nearest
-from environment.formatting import counted
-from environment.frameworks import TIER_KEYS, Framework
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import TIER_KEYS, Framework
+from environment.support.formatting import counted
 from solvers.design.variables import (
     Point,
     Value,

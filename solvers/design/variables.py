@@ -9,8 +9,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from environment.frameworks import TIER_KEYS
-from environment.measures import load_measures
+from environment.frameworks.framework import TIER_KEYS
+from environment.frameworks.measures import load_measures
 
 type Value = float | str | bool
 type Point = dict[str, Value]

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from environment.formatting import exact, listed
-from environment.framework_text import clauses
-from environment.frameworks import TIER_KEYS, Framework, load_measures
+from environment.frameworks.framework import TIER_KEYS, Framework, load_measures
+from environment.frameworks.text import clauses
+from environment.support.formatting import exact, listed
 from solvers.design.objectives import format_objective
 from solvers.design.space import DesignSpace, plain_values
 from solvers.design.variables import Point, Value, called_options, data

@@ -6,7 +6,8 @@ horizon.
 - Slow variables are extrapolated. Stance, fatigue and readiness would take thousands of ticks to converge. Every 15
   ticks they are extrapolated on the *core*: the states in which the other unit's case is closed. MacQueen's bound uses
   an ordinary tick, so it stays valid.
-- The solver and the engines share one state key (R33, `agents/policy.py`), and the solver asks the agents who responds.
+- The solver and the engines share one state key (R33, `agents/reasoning/policy.py`), and the solver asks the agents who
+  responds.
 - The framework search uses the core, with one opportunity value and one slow state. That problem is ten times smaller,
   and within 1% for the plan. `required_strength` and `expected_hours` stay fixed, because they cost the responders
   nothing.

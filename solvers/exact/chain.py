@@ -11,8 +11,8 @@ import math
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from agents.policy import COMING, THERE, case_key, mixed, sector_key, tier_key
-from environment.compiled_scenario import RUSSIA, World
+from agents.reasoning.policy import COMING, THERE, case_key, mixed, sector_key, tier_key
+from environment.engine.compiled_scenario import RUSSIA, World
 from environment.parties import ESCALATE, STOP
 from environment.rules.draws import lasting, normal
 from environment.rules.incidents import (

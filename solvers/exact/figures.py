@@ -15,8 +15,8 @@ from numpy.typing import NDArray
 
 from analysis.figures.colours import GREEN, GREY, PURPLE, Colour
 from analysis.figures.frame import house_style, rendered
-from environment import tables
-from environment.frameworks import caveats
+from environment.data import tables
+from environment.frameworks.framework import caveats
 from environment.parties import ESCALATE, PERSIST, STOP
 from solvers.exact.policy_trace import BELOW, DISMISSED, OPEN, UNSEEN, VERIFIED, PolicyReader
 from solvers.exact.solution import Solution

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from environment.compiled_scenario import World
+from environment.engine.compiled_scenario import World
 from environment.parties import Responder
 from environment.rules.slow import discounted_hours
 from solvers.exact import kernels

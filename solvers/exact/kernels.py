@@ -15,8 +15,8 @@ from typing import Any
 import numba
 import numpy as np
 
-from environment.compiler.code_cache import CodeStore
-from environment.compiler.kernel import PLAIN, compile_cached
+from environment.engine.compiler.code_cache import CodeStore
+from environment.engine.compiler.kernel import PLAIN, compile_cached
 
 STORE = CodeStore("solver", [Path(__file__)])
 # These loops are too slow as plain Python. Where the model is not compiled, they are compiled without the cache.

@@ -11,9 +11,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from agents.policy import save
+from agents.reasoning.policy import save
 from environment.errors import BadInput
-from environment.platforms import processors
+from environment.support.platforms import processors
 from experiments.compiled import delivery_probabilities
 from experiments.compose import compose
 from experiments.settings.reduced import reduced

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from environment import tables
-from environment.formatting import listed
+from environment.data import tables
+from environment.frameworks.triggers import MAJOR_ATTACK
 from environment.parameters import level_names
 from environment.parties import ESCALATE, PERSIST, STOP
-from environment.triggers import MAJOR_ATTACK
+from environment.support.formatting import listed
 from solvers.exact.chain import HIGHEST
 from solvers.exact.policy_trace import (
     BELOW,

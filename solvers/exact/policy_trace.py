@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from agents.policy import COMING, THERE
+from agents.reasoning.policy import COMING, THERE
 from environment.parties import ESCALATE, STOP
 from environment.rules.tiers import PERSIST as GOES_ON
 from environment.state import CONFIRMED, DROPPED, SEEN, VERIFYING, WAITING

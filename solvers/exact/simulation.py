@@ -10,8 +10,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.decision_rules import decision_rules
-from agents.policy import load
+from agents.reasoning.decision_rules import decision_rules
+from agents.reasoning.policy import load
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimation.estimates import Estimate
 from environment.parameters import defaults

@@ -9,7 +9,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from environment.compiled_scenario import World
+from environment.engine.compiled_scenario import World
 from environment.rules.slow import decayed, next_stance, readiness_after_day, wearing
 
 type Floats = NDArray[np.float64]

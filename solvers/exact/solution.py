@@ -8,8 +8,8 @@ from dataclasses import dataclass
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.policy import SolvedPolicy
-from environment.compiled_scenario import World
+from agents.reasoning.policy import SolvedPolicy
+from environment.engine.compiled_scenario import World
 from environment.errors import BadInput
 from environment.parties import Responder
 from solvers.exact.iteration import IterationResult, Policy, iterate

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from analysis.estimation.estimates import Estimate
-from environment import tables
-from environment.formatting import counted
-from environment.frameworks import caveats
+from environment.data import tables
+from environment.frameworks.framework import caveats
+from environment.support.formatting import counted
 from experiments.settings.reduced import SELF_DEFENCE
 from solvers.exact.policy_text import policy_sentences
 from solvers.exact.responses import shared_reliability

@@ -6,7 +6,7 @@ import csv
 import io
 from collections.abc import Iterator
 
-from agents.policy import COMING, THERE
+from agents.reasoning.policy import COMING, THERE
 from environment.state import CONFIRMED, DROPPED, SEEN, VERIFYING
 from solvers.exact.chain import CaseState, Review, UnitState
 from solvers.exact.joint import Side

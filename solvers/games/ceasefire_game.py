@@ -19,7 +19,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from agents.ladder import DAY_HOURS, confirmed_by, stage_hours
+from agents.reasoning.ladder import DAY_HOURS, confirmed_by, stage_hours
 from environment.errors import BadInput
 from environment.parameters import level_names
 from environment.rules.incidents import climb_cost

@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from experiments.settings.scenario import Scenario
 from solvers.games.backward import subgame_perfect

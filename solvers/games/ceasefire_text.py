@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from environment.formatting import fixed, told_apart
+from environment.support.formatting import fixed, told_apart
 
 CREDIBLE = {
     "always": "is credible: the coalition always prefers to respond when asked",

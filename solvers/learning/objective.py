@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
 from environment.rules.draws import DAY
 from experiments.direct_runs.payoffs import (
     Floats,

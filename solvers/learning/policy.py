@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from agents.ladder import ATTACK, INCURSION, STRIKE
-from environment.compiled_scenario import RUSSIA, Packed
+from agents.reasoning.ladder import ATTACK, INCURSION, STRIKE
+from environment.engine.compiled_scenario import RUSSIA, Packed
 from environment.parties import ESCALATE, PERSIST
 
 DIGITS = 3

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from environment.compiled_scenario import Packed
+from environment.engine.compiled_scenario import Packed
 from experiments.compiled import packed, results_of
 from experiments.settings.scenario import Scenario
 from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario, set_index

@@ -9,12 +9,12 @@ import pytest
 from agents.coalition import State
 from agents.doing import BLOCKED, DECLINES, DELIVERED, IDLE, RENOUNCES, SENDS, VIOLATES, Snapshot
 from agents.party import ThirdParty
-from environment.choice_words import AGAINST
+from environment.data.tables import sectors
 from environment.errors import BadInput
 from environment.log import Event
 from environment.model import CeasefireModel
+from environment.narration.choice_words import AGAINST
 from environment.rules.draws import HOUR
-from environment.tables import sectors
 
 ATTACKED = {
     "fixed_parameters": True,

@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from agents.choice import deliverable, forget
 from agents.leadership import Leadership
-from agents.reliability import tier_probabilities
-from environment.frameworks import load_measures
+from agents.reasoning.choice import deliverable, forget
+from agents.reasoning.reliability import tier_probabilities
+from environment.frameworks.framework import load_measures
 from environment.log import Event
 from environment.model import CeasefireModel
 from experiments.compose import compose

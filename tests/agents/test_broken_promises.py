@@ -3,8 +3,8 @@
 import numpy as np
 import pytest
 
-from agents.choice import lost_after
-from agents.doctrine import expected_answer
+from agents.reasoning.choice import lost_after
+from agents.reasoning.doctrine import expected_answer
 from environment.parties import Outlook
 from experiments import compiled
 from experiments.settings.scenario import resolve

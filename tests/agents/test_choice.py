@@ -17,7 +17,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from scipy import special, stats
 
-from agents.choice import (
+from agents.leadership import Leadership
+from agents.reasoning.choice import (
     abrogation_advantage_russia,
     abrogation_advantage_ukraine,
     quantal_choice,
@@ -26,9 +27,8 @@ from agents.choice import (
     subjective,
     weighted,
 )
-from agents.decision_rules import TYPES, classify, decision_rules
-from agents.leadership import Leadership
-from environment.frameworks import load_measures
+from agents.reasoning.decision_rules import TYPES, classify, decision_rules
+from environment.frameworks.framework import load_measures
 from environment.parameters import schema
 from environment.parties import PERSIST, STOP
 from experiments.compose import compose

@@ -16,10 +16,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy import special, stats
 
-from agents.reliability import by_one_draw, promise, tier_probabilities
-from agents.strength import reaches, strength_distribution, strength_in_step
-from environment import tables
-from environment.compiled_scenario import RUSSIA
+from agents.reasoning.reliability import by_one_draw, promise, tier_probabilities
+from agents.reasoning.strength import reaches, strength_distribution, strength_in_step
+from environment.data import tables
+from environment.engine.compiled_scenario import RUSSIA
 from environment.log import FIRST_STATE, Event
 from environment.rules.slow import backing, decayed, next_stance, will_after_step
 from environment.rules.tiers import (

@@ -3,10 +3,10 @@
 import numpy as np
 import pytest
 
-from agents.choice import share_after
-from agents.doctrine import expected_answer
-from agents.reliability import tier_probabilities
-from environment import tables
+from agents.reasoning.choice import share_after
+from agents.reasoning.doctrine import expected_answer
+from agents.reasoning.reliability import tier_probabilities
+from environment.data import tables
 from environment.log import Event, record
 from environment.parties import CALLED, CAME, COMING, Situation
 from experiments import compiled

@@ -1,8 +1,8 @@
 """Check that each tier is delivered in simulations as often as Russia expects (R16).
 
-`agents.reliability` computes the probabilities, and `environment.events` simulates the responses independently. Each
-run has one scripted violation, which calls each tier once. Fatigue and doubt are switched off, because Russia cannot
-observe them directly.
+`agents.reasoning.reliability` computes the probabilities, and `environment.events` simulates the responses
+independently. Each run has one scripted violation, which calls each tier once. Fatigue and doubt are switched off,
+because Russia cannot observe them directly.
 """
 
 from __future__ import annotations
@@ -11,10 +11,10 @@ import numpy as np
 import pytest
 from scipy import stats
 
-from agents.ladder import ATTACK, EXPANDED
-from agents.reliability import lacks_lead
-from environment import frameworks
-from environment.compiled_scenario import RUSSIA
+from agents.reasoning.ladder import ATTACK, EXPANDED
+from agents.reasoning.reliability import lacks_lead
+from environment.engine.compiled_scenario import RUSSIA
+from environment.frameworks import framework as frameworks
 from environment.parameters import level_names
 from environment.parties import CAME, COMING, WILL_NOT, Situation
 from experiments.compiled import delivery_probabilities, simulate_many

@@ -3,8 +3,8 @@
 import pytest
 from scipy import stats
 
-from agents.choice import belief_if_waited, belief_mean
-from agents.reliability import tier_probabilities
+from agents.reasoning.choice import belief_if_waited, belief_mean
+from agents.reasoning.reliability import tier_probabilities
 from environment.log import Event
 from environment.parties import Outlook
 from experiments import compiled

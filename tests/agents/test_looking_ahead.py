@@ -7,8 +7,8 @@ import math
 import numpy as np
 import pytest
 
-from agents.choice import patience, window
-from agents.reliability import STANCES, tier_probabilities
+from agents.reasoning.choice import patience, window
+from agents.reasoning.reliability import STANCES, tier_probabilities
 from experiments.compiled import simulate_many
 from experiments.compose import compose
 from experiments.settings.scenario import resolve

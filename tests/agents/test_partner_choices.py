@@ -5,10 +5,11 @@ from collections import Counter
 import pytest
 
 from agents.coalition import State
-from environment import parameters, tables
+from environment import parameters
+from environment.data import tables
 from environment.log import Event, record
+from environment.narration.sentences import story
 from environment.parties import Call
-from environment.sentences import story
 from experiments import compiled
 from experiments.settings.scenario import resolve
 from tests.support.scripted_runs import DENIAL, begins, build_model, ceases, intervene, play, sees

@@ -5,8 +5,8 @@ import math
 import numpy as np
 import pytest
 
-from agents.choice import delay_after, promptness
-from agents.reliability import tier_probabilities
+from agents.reasoning.choice import delay_after, promptness
+from agents.reasoning.reliability import tier_probabilities
 from environment.log import Event
 from experiments import compiled
 from experiments.settings.scenario import resolve

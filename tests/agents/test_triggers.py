@@ -2,18 +2,18 @@
 
 import pytest
 
-from analysis.answers.setting_words import describe_settings
-from environment import frameworks
+from analysis.wording.setting_words import describe_settings
 from environment.errors import BadInput
-from environment.framework_text import clauses
+from environment.frameworks import framework as frameworks
+from environment.frameworks.text import clauses
+from environment.frameworks.triggers import TRIGGER_TYPES
 from environment.log import Event
 from environment.parties import COMING, Situation
 from environment.rules.tiers import BREACH, PERSIST, is_severe_enough
-from environment.triggers import TRIGGER_TYPES
 from experiments import compiled
 from experiments.settings.reduced import reduced
 from experiments.settings.scenario import resolve
-from page.playback import idle
+from page.replay.playback import idle
 from solvers.games.ceasefire_parameters import case_parameters
 from tests.support.scripted_runs import (
     CERTAIN,

@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 from scipy import stats
 
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.rules.draws import DAY, WAR_VALUE, evenly_spread
 from experiments.compiled import live_run, run, simulate_many

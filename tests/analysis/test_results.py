@@ -14,7 +14,8 @@ import pandas as pd
 import pytest
 from click.testing import Result
 
-from analysis.effects.deterrence import estimate_effects, relative_fall
+from analysis.effects.deterrence import estimate_effects
+from analysis.estimation.paired_runs import relative_fall
 from analysis.formats.point_columns import with_parameters
 from analysis.formats.table_files import csv_text
 from analysis.results import FIGURES, Results

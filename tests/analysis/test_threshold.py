@@ -5,7 +5,7 @@ import math
 import numpy as np
 import pytest
 
-from agents.reliability import tier_probabilities
+from agents.reasoning.reliability import tier_probabilities
 from analysis.closed_forms import (
     advantage_of_persisting,
     critical_values,
@@ -14,7 +14,7 @@ from analysis.closed_forms import (
     tempting_rate,
     threshold_sentence,
 )
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
 from experiments.compose import compose
 from experiments.settings.reduced import ALL_FIGHT
 from experiments.settings.scenario import resolve

@@ -5,7 +5,7 @@ import doctest
 import pytest
 
 import ceasefire
-from environment import formatting
+from environment.support import formatting
 from tests.support.command_line import python
 
 

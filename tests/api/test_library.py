@@ -18,7 +18,7 @@ from api.in_memory import results_in_memory
 from api.studies import as_study
 from api.sweeps import comparison
 from environment.errors import BadInput
-from environment.platforms import shell_split
+from environment.support.platforms import shell_split
 from experiments.designs.design import replay
 from experiments.designs.study import load_study
 from experiments.sweep import design_of

@@ -24,7 +24,7 @@ from ceasefire import (
     sweep,
     talks,
 )
-from environment import tables
+from environment.data import tables
 from experiments.designs.study import load_study, override, shipped_studies, stored_study
 from experiments.settings.scenario import resolve
 from experiments.sweep import scenario_at

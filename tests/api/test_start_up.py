@@ -48,7 +48,8 @@ def test_printing_a_comparison_imports_nothing_for_figures_or_regressions(tmp_pa
 @pytest.mark.slow
 def test_the_web_app_words_its_first_page_without_numpy():
     program = (
-        "import sys, page.server, page.document; page.document.served_page(); print('numpy' in sys.modules)"
+        "import sys, page.server.routes, page.document; page.document.served_page(); "
+        "print('numpy' in sys.modules)"
     )
     # Solara sets this variable in an earlier test, and Matplotlib is then imported to check it.
     assert python("-c", program, MPLBACKEND="").stdout.strip() == "False"

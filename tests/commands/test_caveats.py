@@ -15,9 +15,11 @@ import ceasefire
 from analysis.documents.briefing.cases import brief_study
 from analysis.figures import frame
 from api.briefings import briefing
-from environment import frameworks
-from page import analysts, answers, mesa_pictures
+from environment.frameworks import framework as frameworks
+from page.article import answers
+from page.dashboard import pictures as mesa_pictures
 from page.request import CeasefireRequest, playback
+from page.tools import analysts
 from tests.support.command_line import printed
 
 NAME = "article-5"

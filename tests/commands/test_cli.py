@@ -9,7 +9,7 @@ from click.testing import CliRunner
 
 from ceasefire import main
 from commands.options import parse_settings
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from tests.support.command_line import ceasefire, in_a_process, printed, python
 
 BAD = [

@@ -12,9 +12,9 @@ from ceasefire import Results, Study, compare, sweep
 from commands.options import Options
 from commands.sweep import compare_command
 from commands.talks import run_talks
-from environment import user_files
 from environment.errors import BadInput
-from environment.user_files import write_new_file
+from environment.support import user_files
+from environment.support.user_files import write_new_file
 from experiments.storage.folder import new_folder
 from experiments.sweep import compare_study, run_sweep
 from tests.support.command_line import ceasefire, printed

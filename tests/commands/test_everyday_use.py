@@ -14,10 +14,11 @@ import numpy as np
 import pytest
 
 from analysis.effects import estimates
-from environment import extras, frameworks, platforms
-from environment.compiler.code_cache import VARIABLE, CodeStore
+from environment.engine.compiler.code_cache import VARIABLE, CodeStore
+from environment.engine.sources import ROOT
 from environment.errors import BadInput, CeasefireError
-from environment.sources import ROOT
+from environment.frameworks import framework as frameworks
+from environment.support import extras, platforms
 from experiments.designs.study_files import _resolve_rule_path
 from experiments.running import plan, progress
 from experiments.running.workers import processors
@@ -176,7 +177,7 @@ def test_a_refused_rename_is_tried_again_and_given_up_after_some_seconds(tmp_pat
     refusing(2, monkeypatch)
     write_atomically(tmp_path, "runs/a", b"text")
     assert (tmp_path / "runs" / "a").read_bytes() == b"text"
-    monkeypatch.setattr("environment.platforms.RETRY_SECONDS", 0.1)
+    monkeypatch.setattr("environment.support.platforms.RETRY_SECONDS", 0.1)
     refusing(10**6, monkeypatch)
     with pytest.raises(PermissionError):
         write_atomically(tmp_path, "runs/b", b"text")

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from analysis.estimation.vocabulary import vocabulary
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from experiments.designs import study
 from experiments.settings import scenario
 from tests.support.command_line import ceasefire, printed

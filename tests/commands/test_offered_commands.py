@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from environment.platforms import shell_split
+from environment.support.platforms import shell_split
 from experiments.designs.study import stored_study
 from tests.support.command_line import ceasefire
 

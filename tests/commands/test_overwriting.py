@@ -10,7 +10,7 @@ import pytest
 
 from analysis.figures.picture import Picture
 from ceasefire import BadInput, Framework, Game, Results, Study, TalksResults, compare, compare_events
-from environment.user_files import output_file, tracking_files, write_file, write_files
+from environment.support.user_files import output_file, tracking_files, write_file, write_files
 from experiments.storage.store import load
 from solvers.learning.result import LearningResult
 from tests.support.command_line import ceasefire, printed
@@ -108,7 +108,7 @@ def test_two_outputs_may_not_share_a_path(command):
 
 def test_an_output_may_not_be_the_file_that_receives_standard_output(monkeypatch):
     with open("both.txt", "wb") as file, tracking_files():
-        monkeypatch.setattr("environment.user_files.STANDARD_OUTPUT", file.fileno())
+        monkeypatch.setattr("environment.support.user_files.STANDARD_OUTPUT", file.fileno())
         with pytest.raises(BadInput, match="standard output"):
             output_file("both.txt", "--log")
 
@@ -204,7 +204,7 @@ def test_a_failed_write_keeps_the_earlier_file(monkeypatch):
         raise OSError(28, "No space left on device")
 
     write_file("kept", "earlier")
-    monkeypatch.setattr("environment.user_files.move", full)
+    monkeypatch.setattr("environment.support.user_files.move", full)
     with pytest.raises(BadInput, match="No space left"):
         write_file("kept", "later")
     assert contents() == {Path("kept"): b"earlier"}

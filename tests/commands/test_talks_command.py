@@ -12,7 +12,7 @@ from click.testing import Result
 
 from analysis.talks.negotiation import agreement_reason, open_issues
 from environment.log import TALKS_ENDINGS
-from environment.platforms import shell_split
+from environment.support.platforms import shell_split
 from environment.talks.model import AGREED
 from environment.talks.packages import package_words
 from experiments.designs.design import build_design, replay

@@ -10,8 +10,8 @@ import pytest
 from click.testing import CliRunner
 
 from ceasefire import main
-from environment import platforms
-from environment.formatting import aligned, filled, for_terminal
+from environment.support import platforms
+from environment.support.formatting import aligned, filled, for_terminal
 
 PLAY = ("play", "--seat", "russia", "--days", "10", "--runs", "2")
 
@@ -55,7 +55,7 @@ def test_output_to_a_file_does_not_depend_on_the_terminal(monkeypatch):
 
 
 def test_a_wide_table_wraps_its_cells_and_loses_no_word(monkeypatch):
-    monkeypatch.setattr("environment.formatting.terminal_width", lambda: 40)
+    monkeypatch.setattr("environment.support.formatting.terminal_width", lambda: 40)
     heads, rows = (
         ["Question", "Share that lasts"],
         [["What if the partners never come at all?", "75% (70 to 80)"]],

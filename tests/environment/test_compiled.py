@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from environment import live
-from environment.compiler.kernel import ROOT
+from environment.engine import live
+from environment.engine.compiler.kernel import ROOT
 from environment.log import Event, lines
 from experiments import compiled as engine
 from experiments.compose import compose
@@ -112,7 +112,7 @@ EDITS = (
         "return posterior > threshold + 0.2",
     ),
     ("environment/state.py", "RING = 8", "RING = 9"),
-    ("agents/decision_rules.py", '"hawkish")', '"hawkish",)'),
+    ("agents/reasoning/decision_rules.py", '"hawkish")', '"hawkish",)'),
     ("environment/loop.py", "state.events += 1", "state.events += 2"),
 )
 
@@ -130,7 +130,7 @@ def output_of(folder: Path, code: str) -> str:
 @pytest.mark.slow
 def test_editing_a_source_of_the_loop_changes_the_cache_folder(tmp_path):
     folder = copied(tmp_path)
-    where = "from environment.compiler.kernel import loop_store; print(loop_store().folder)"
+    where = "from environment.engine.compiler.kernel import loop_store; print(loop_store().folder)"
     seen = {output_of(folder, where)}
     for file, old, new in EDITS:
         path = folder / file

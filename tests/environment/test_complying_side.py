@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
+from environment.engine.questions import COMPLIES
 from environment.log import Event
-from environment.questions import COMPLIES
 from experiments.compiled import live_run
 from experiments.settings.scenario import resolve
 

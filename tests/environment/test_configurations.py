@@ -6,7 +6,7 @@ import shlex
 
 import pytest
 
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from experiments.settings.scenario import resolve, shipped
 from tests.support.configurations import (
     MEMBERS,

@@ -2,12 +2,12 @@
 
 import pytest
 
-from agents.expected_response import fighting_shares
-from agents.ladder import ATTACK
-from agents.reliability import full_probabilities, tier_probabilities
-from environment.choice_words import reason_phrases
-from environment.compiled_scenario import RUSSIA
+from agents.reasoning.expected_response import fighting_shares
+from agents.reasoning.ladder import ATTACK
+from agents.reasoning.reliability import full_probabilities, tier_probabilities
+from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
+from environment.narration.choice_words import reason_phrases
 from tests.support.plausibility import NEUTRAL, find
 from tests.support.scripted_runs import begins, build_model, ceases, escalates, hours, play, scenario_of
 

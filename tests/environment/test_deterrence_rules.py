@@ -10,11 +10,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agents.decision_rules import decision_rules
-from agents.decision_tables import tabulate
-from agents.reliability import tier_probabilities
-from environment import tables
-from environment.compiled_scenario import RUSSIA, World
+from agents.reasoning.decision_rules import decision_rules
+from agents.reasoning.decision_tables import tabulate
+from agents.reasoning.reliability import tier_probabilities
+from environment.data import tables
+from environment.engine.compiled_scenario import RUSSIA, World
 from environment.errors import BadInput
 from environment.parameters import NO_TIER, check, patched, schema
 from environment.rules.incidents import credence, exposure

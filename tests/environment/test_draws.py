@@ -15,8 +15,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy import special, stats
 
-from environment import tables
-from environment.monitored import MANY, seen_sums
+from environment.data import tables
+from environment.engine.monitored import MANY, seen_sums
 from environment.parameters import schema
 from environment.rules import draws
 from environment.rules.incidents import seen_of, word_uniform

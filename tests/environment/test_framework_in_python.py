@@ -8,7 +8,7 @@ import pytest
 
 import ceasefire
 from ceasefire import BadInput, Framework
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 
 PLAN = Framework.load("multi-tier")
 TIER = PLAN.to_dict()["tier_2"]

@@ -11,10 +11,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pydantic import ValidationError
 
-from environment import tables
+from environment.data import tables
 from environment.errors import BadInput
-from environment.framework_text import clauses, describe, differences
-from environment.frameworks import (
+from environment.frameworks.framework import (
     DATA,
     Framework,
     Leaf,
@@ -28,6 +27,7 @@ from environment.frameworks import (
     shipped,
     to_mapping,
 )
+from environment.frameworks.text import clauses, describe, differences
 from tests.support.command_line import ceasefire
 
 STATES = ("FRA", "GBR", "UKR", "USA")

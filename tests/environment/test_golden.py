@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from tests.support import fingerprints
 from tests.support.scripted_runs import simulate
 

@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from environment.compiled_scenario import UKRAINE
+from environment.engine.compiled_scenario import UKRAINE
 from environment.log import FIRST_STATE, Event
 from environment.rules.draws import HOUR
 from experiments import compiled

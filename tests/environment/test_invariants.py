@@ -12,8 +12,8 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from environment.agenda import EventKind
-from environment.compiled_scenario import CLAUSES, FIRST_TIER_CLAUSE, RUSSIA, UKRAINE
+from environment.engine.agenda import EventKind
+from environment.engine.compiled_scenario import CLAUSES, FIRST_TIER_CLAUSE, RUSSIA, UKRAINE
 from environment.log import ENDINGS, FIRST_STATE, OPTIONS, Event, Row
 from environment.model import CeasefireModel
 from environment.parameters import schema

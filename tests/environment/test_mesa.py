@@ -20,7 +20,7 @@ from agents.coalition import State
 from agents.russia import Russia
 from agents.ukraine import Ukraine
 from ceasefire import BadInput, CeasefireModel
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from environment.log import Event
 from environment.parties import Parties, Situation
 from experiments.compose import Composition

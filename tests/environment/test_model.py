@@ -7,7 +7,7 @@ import doctest
 import pytest
 
 from environment import model as model_module
-from environment.agenda import EventKind
+from environment.engine.agenda import EventKind
 from environment.errors import BadInput, CeasefireError
 from environment.log import Event
 from environment.model import CeasefireModel

@@ -17,7 +17,7 @@ import numpy as np
 import pytest
 from scipy import stats
 
-from environment import tables
+from environment.data import tables
 from environment.log import Event, Row
 from environment.model import CeasefireModel
 from environment.parameters import schema

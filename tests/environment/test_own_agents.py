@@ -14,8 +14,8 @@ from agents.coalition import State
 from agents.russia import Russia
 from agents.ukraine import Ukraine
 from ceasefire import BadInput, CeasefireModel
+from environment.engine.questions import QUESTIONS
 from environment.errors import RunFailed
-from environment.questions import QUESTIONS
 
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")
 BUSY = {"days": 90, "seed": 24}

@@ -13,9 +13,10 @@ import pytest
 from mesa.experimental.scenarios import Scenario as MesaScenario
 
 import ceasefire
-from environment import frameworks, plain_values
 from environment.errors import BadInput
-from environment.plain_values import plain, plain_settings, whole_number
+from environment.frameworks import framework as frameworks
+from environment.support import plain_values
+from environment.support.plain_values import plain, plain_settings, whole_number
 from experiments.designs.study import override, parse_study
 from experiments.settings.scenario import SHIPPED, resolve
 from experiments.talks.setting import resolve_talks

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from environment.compiled_scenario import RUSSIA, UKRAINE
+from environment.engine.compiled_scenario import RUSSIA, UKRAINE
 from environment.log import Event
 from environment.model import CeasefireModel
 from environment.rules.draws import HOUR

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from environment.sources import ROOT, loop_sources
+from environment.engine.sources import ROOT, loop_sources
 from tests.support import record_types
 from tests.support.functions_reached import MARKS
 
@@ -37,7 +37,7 @@ def test_every_argument_of_a_compiled_function_has_a_specific_type() -> None:
 MISSPELLINGS = {
     "agents/russia.py": [("self.resolve", "LeaderRecord"), ("seen.readiness", "Outlook")],
     "agents/coalition.py": [("self.never_tires", "MemberRecord")],
-    "agents/policy.py": [("state.stance", "StateRecord"), ("world.materiality", "WorldRecord")],
+    "agents/reasoning/policy.py": [("state.stance", "StateRecord"), ("world.materiality", "WorldRecord")],
 }
 
 

@@ -14,19 +14,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.integrate import quad
 
-from agents.policy import (
-    SUFFIX,
-    Solved,
-    case_key,
-    load,
-    mixed,
-    save,
-    sector_key,
-    tier_key,
-)
-from environment import frameworks
-from environment.compiled_scenario import RUSSIA
+from agents.reasoning.policy import SUFFIX, Solved, case_key, load, mixed, save, sector_key, tier_key
+from environment.engine.compiled_scenario import RUSSIA
 from environment.errors import BadInput
+from environment.frameworks import framework as frameworks
 from environment.log import ENDINGS, FIRST_STATE, Event, Row, lines
 from environment.parameters import level_names
 from environment.rules.draws import DAY, HOUR, in_grains, in_points, lasting, milliseconds

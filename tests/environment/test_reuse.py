@@ -7,12 +7,13 @@ from typing import Any
 import numpy as np
 import pytest
 
-from agents import decision_tables
-from environment import compiled_scenario, frameworks
-from environment.compiled_scenario import Packed, World
-from environment.layout import blank_state, pack, records
+from agents.reasoning import decision_tables
+from environment.engine import compiled_scenario
+from environment.engine.compiled_scenario import Packed, World
+from environment.engine.layout import blank_state, pack, records
+from environment.engine.reuse import reused
+from environment.frameworks import framework as frameworks
 from environment.parameters import schema
-from environment.reuse import reused
 from experiments.compiled import delivery_probabilities, packed, simulate_many
 from experiments.settings.scenario import Scenario, resolve
 from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from environment.compiled_scenario import CLAUSES
+from environment.engine.compiled_scenario import CLAUSES
 from environment.log import Event, Row
 from environment.model import CeasefireModel
 from environment.parties import Situation

@@ -14,9 +14,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from environment import frameworks
 from environment.errors import BadInput
-from environment.toml_files import decimal_commas, parse_toml, read_toml
+from environment.frameworks import framework as frameworks
+from environment.support.toml_files import decimal_commas, parse_toml, read_toml
 from experiments.designs.study import SHIPPED as STUDIES
 from experiments.designs.study import load_study, parse_study, stored_study
 from experiments.designs.study_files import with_stored_files

@@ -10,7 +10,7 @@ from functools import partial
 
 import pytest
 
-from analysis.storage.conclusion import Draft, write_outputs
+from analysis.conclusions.grid import Draft, write_outputs
 from api.running import USUAL_OUTCOMES
 from experiments.designs.design import build_design
 from experiments.running.shards import run_shard
@@ -49,7 +49,7 @@ def pool(monkeypatch):
         "analysis.figures.sweep.draw", lambda table, *_, **__: {"effect.svg": table.to_csv().encode()}
     )
     monkeypatch.setattr(
-        "analysis.figures.estimates.draw_estimates",
+        "analysis.answers.estimates_chart.draw_estimates",
         lambda wording: {"estimates.svg": wording.answer().text().encode()},
     )
     return pool

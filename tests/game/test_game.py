@@ -16,8 +16,9 @@ import pytest
 import ceasefire
 from agents.russia import Russia
 from ceasefire import BadInput, Game
-from environment import live, tables
-from environment.layout import ROW
+from environment.data import tables
+from environment.engine import live
+from environment.engine.layout import ROW
 from environment.log import Event, Row, lines, record
 from experiments.settings import scenario as scenarios
 from experiments.versioning.identity import SEMANTICS

@@ -9,17 +9,19 @@ import runpy
 import pytest
 from docx import Document
 
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.formats.table_files import csv_text
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from api.sweeps import compare
 from environment.errors import BadInput
 from experiments.running import in_memory
-from page import analysts, ask_estimates, ask_more
-from page.answers import questions
-from page.ask_controls import CONTROLS, PRESETS, combinations
-from page.ask_screen import ESTIMATES, wording
+from page.article.answers import questions
+from page.ask import estimates as ask_estimates
+from page.ask import more as ask_more
+from page.ask.controls import CONTROLS, PRESETS, combinations
+from page.ask.screen import ESTIMATES, wording
 from page.request import CeasefireRequest
-from page.setting_list import settings
+from page.tools import analysts
+from page.tools.setting_list import settings
 from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]

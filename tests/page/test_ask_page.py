@@ -7,9 +7,9 @@ import json
 import pytest
 from docx import Document
 
-from page.ask_screen import ESTIMATES
+from page.ask.screen import ESTIMATES
 from page.document import single_file, stored
-from page.setting_list import settings
+from page.tools.setting_list import settings
 from tests.support.browsers import assume, downloaded, open_page, visit
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]

@@ -8,17 +8,17 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.estimation.estimates import Estimate
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from environment.errors import BadInput
-from page import explainer, labels
-from page.design_comparison import compare_design, verdict
-from page.deterrence import option_values, summarise
+from page.article import explainer, labels
+from page.article.deterrence import option_values, summarise
+from page.article.first_section import ARM_LABELS, DAYS, USUAL, YEAR, headline
+from page.article.speed import contributions, speed_chart
 from page.document import FINDINGS, RESPONSE, TEMPLATES, served_page, stored
-from page.first_section import ARM_LABELS, DAYS, USUAL, YEAR, headline
-from page.negotiation import talks
 from page.request import CeasefireRequest, alone
-from page.speed import contributions, speed_chart
+from page.tools.design_comparison import compare_design, verdict
+from page.tools.negotiation import talks
 
 
 @pytest.fixture(scope="module")

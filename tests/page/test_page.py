@@ -15,8 +15,8 @@ import pytest
 
 from analysis.figures.colours import Colour
 from analysis.results import Results
-from environment.framework_text import differences
-from environment.frameworks import Framework
+from environment.frameworks.framework import Framework
+from environment.frameworks.text import differences
 from experiments.versioning.identity import SEMANTICS
 from page.request import own_framework
 from tests.support.browsers import PATIENCE, assume, downloaded, hosted, open_page, visit

@@ -14,8 +14,8 @@ from api.sweeps import compare, comparison, sweep
 from environment.errors import BadInput
 from experiments.settings.scenario import resolve, without_response
 from experiments.uncertainty.parameter_sets import ordered_draws, set_index
-from page import analysts, folders
 from page.request import CeasefireRequest, alone, explanation, next_replication, playback
+from page.tools import analysts, folders
 
 
 def test_the_monitoring_only_request_resolves_to_the_baseline_scenario() -> None:

@@ -9,9 +9,9 @@ from analysis.storage.likely import PosteriorEstimate
 from compat.likely import Simulator
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import resolve
-from page import answers, first_section, grid
+from page.article import answers, first_section, grid
+from page.article.first_section import USUAL
 from page.document import stored
-from page.first_section import USUAL
 
 
 def test_arms_run_the_parameters_that_they_are_given():

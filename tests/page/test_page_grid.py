@@ -17,9 +17,9 @@ from api.sweeps import comparison
 from environment.log import ENDINGS
 from experiments.settings.plain_names import stored_framework, stored_settings
 from experiments.uncertainty.parameter_sets import set_index
-from page import grid
+from page.article import grid
+from page.article.first_section import DAYS, USUAL, YEAR, headline, verdict
 from page.document import findings_page, served_page, single_file, stored
-from page.first_section import DAYS, USUAL, YEAR, headline, verdict
 from page.request import CeasefireRequest, playback
 
 

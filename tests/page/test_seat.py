@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from analysis.answers.phrases import LEVEL, NO_CLEAR_DIFFERENCE
+from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from environment.errors import BadInput
 from game.core import Game
 from game.records import VERSION
-from page import seat, seat_screens
 from page.document import DATA
+from page.tools import seat, seat_screens
 from tests.game.test_game import delegated
 from tests.support.browsers import open_page
 from tests.support.page_server import Served

@@ -29,7 +29,7 @@ from benchmarks import (
     profile,
     size,
 )
-from environment import tables
+from environment.data import tables
 from experiments.designs.study import load_study
 
 DAYS = 20.0

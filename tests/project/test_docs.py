@@ -11,10 +11,11 @@ import ceasefire
 from docs._site.api import public_objects
 from docs._site.examples import Output, cell_source, is_current, pages_with_output, runnable, store_output
 from docs._site.listings import parameter_pages
-from environment import frameworks, sentences
-from environment.agenda import EventKind
-from environment.compiler.kernel import ROOT, RULES, rule_sources
+from environment.engine.agenda import EventKind
+from environment.engine.compiler.kernel import ROOT, RULES, rule_sources
+from environment.frameworks import framework as frameworks
 from environment.log import Event
+from environment.narration import sentences
 from environment.parameters import COMBINED, schema
 from environment.rules.draws import STREAMS
 from environment.talks import parameters as talks

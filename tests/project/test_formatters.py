@@ -1,4 +1,4 @@
-"""Only environment/formatting.py defines how a number is written."""
+"""Only environment/support/formatting.py defines how a number is written."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ import re
 
 import pytest
 
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 from packaging_support.names import FOLDERS
 
 ROUNDS = re.compile(r"\.(\d+|\{.*\})[efg%]?")
 """Matches a format specification that sets a precision."""
-FILE_FORMATS = {"analysis/evidence/event_columns.py:cell_text", "page/answers.py:fingerprint"}
+FILE_FORMATS = {"analysis/evidence/event_columns.py:cell_text", "page/article/answers.py:fingerprint"}
 """Functions whose text is parsed or hashed, and never shown."""
 
 
@@ -69,7 +69,7 @@ def test_no_other_module_defines_a_number_formatter(folder):
     found = {
         f"{name}:{function}"
         for name, source in sources.items()
-        if name != "environment/formatting.py" and re.search(r":[^\s{}]*\.[\d{]", source)
+        if name != "environment/support/formatting.py" and re.search(r":[^\s{}]*\.[\d{]", source)
         for function in formatters(source)
     }
-    assert found <= FILE_FORMATS, "use the functions of environment/formatting.py"
+    assert found <= FILE_FORMATS, "use the functions of environment/support/formatting.py"

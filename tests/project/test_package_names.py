@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from packaging_support.names import (
     FOLDERS,
     OtherNames,

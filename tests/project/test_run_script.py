@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform == "win32", reason="needs a POSIX shell")]
 

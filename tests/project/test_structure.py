@@ -15,8 +15,8 @@ import networkx as nx
 import numba
 import pytest
 
-from environment import tables
-from environment.compiler.kernel import ROOT, RULES, rule_sources, rules_digest
+from environment.data import tables
+from environment.engine.compiler.kernel import ROOT, RULES, rule_sources, rules_digest
 from environment.parameters import DATA, schema
 from packaging_support.names import FOLDERS as NAMED
 from tests.conftest import SLOW_MODULES
@@ -99,6 +99,30 @@ def test_imports_run_one_way() -> None:
     assert [edge for edge, one, other in layers if other in order[order.index(one) + 1 :]] == []
 
 
+ANALYSIS_ORDER = (
+    "estimation", "wording", "closed_forms", "formats", "effects", "survival", "storage", "figures", "answers",
+    "one_run", "sensitivity", "talks", "study", "results", "conclusions",
+    "answers.changes", "sensitivity.sampled_results",  # they build on `Results`, but their paths are public
+    "evidence", "documents",
+)  # fmt: skip
+
+
+def rank_in_analysis(module: str) -> int:
+    name = module.removeprefix("analysis.")
+    return ANALYSIS_ORDER.index(name if name in ANALYSIS_ORDER else name.partition(".")[0])
+
+
+def test_imports_run_one_way_between_the_folders_of_the_analysis() -> None:
+    edges = [edge for edge in import_graph().edges if all(name.startswith("analysis.") for name in edge)]
+    assert len(edges) > 100
+    assert [(user, used) for user, used in edges if rank_in_analysis(user) < rank_in_analysis(used)] == []
+
+
+def test_the_support_modules_know_nothing_of_the_model() -> None:
+    used = {used for user, used in import_graph().edges if user.startswith("environment.support.")}
+    assert {name.split(".")[1] for name in used if name.startswith("environment.")} == {"support", "errors"}
+
+
 @pytest.mark.slow
 def test_nothing_in_or_below_the_analysis_names_the_solvers_or_publishing_in_a_string() -> None:
     """`load_module` takes a string, which the order of imports would not reveal."""
@@ -114,7 +138,7 @@ def test_nothing_in_or_below_the_analysis_names_the_solvers_or_publishing_in_a_s
 ENGINES = {
     "environment.loop", "environment.model", "experiments.compiled", "experiments.compose", "experiments.single",
     "experiments.running.runner", "experiments.running.in_memory", "experiments.direct_runs.restraint_runs",
-    "environment.live",
+    "environment.engine.live",
 }  # fmt: skip
 SIMULATING = ("analysis.evidence", "analysis.closed_forms", "analysis.one_run", "publishing.calibration")
 """The parts of the analysis and of publishing that may run simulations, because they choose their own parameters."""
@@ -152,12 +176,7 @@ def test_only_readers_and_writers_of_released_files_import_the_means_per_paramet
         for name in import_graph().predecessors("analysis.storage.likely")
         if not name.startswith("compat")
     }
-    assert importers == {"analysis.storage.conclusion", "analysis.study.levels", "api.briefings"}
-
-
-def test_nothing_below_the_documents_imports_them() -> None:
-    edges = [edge for edge in import_graph().edges if edge[1].startswith("analysis.documents")]
-    assert [edge for edge in edges if edge[0].startswith("analysis") and "documents" not in edge[0]] == []
+    assert importers == {"analysis.conclusions.grid", "analysis.study.levels", "api.briefings"}
 
 
 def test_only_entry_points_import_the_web_app() -> None:
@@ -266,7 +285,7 @@ def default_text_uses(tree: ast.Module, line_ends: bool = True) -> list[str]:
 
 @pytest.mark.slow
 def test_only_one_module_depends_on_the_operating_system() -> None:
-    assert {name for name in PRODUCT if platform_uses(parsed(name))} == {"environment/platforms.py"}
+    assert {name for name in PRODUCT if platform_uses(parsed(name))} == {"environment/support/platforms.py"}
 
 
 @pytest.mark.slow
@@ -364,7 +383,7 @@ def test_the_compiled_engine_loads_no_mesa() -> None:
 
 def test_the_environment_reads_no_private_state_of_agents() -> None:
     for name in names_in("environment"):
-        if "/talks/" not in name and name != "environment/questions.py":
+        if "/talks/" not in name and name != "environment/engine/questions.py":
             fields = {n.attr for n in ast.walk(parsed(name)) if isinstance(n, ast.Attribute)}
             assert not fields & {"minds", "b_a", "a_mood", "plan", "by_policy", "scripted"}, name
 
@@ -558,16 +577,16 @@ def loaded_by(path: Path) -> set[str]:
 
 
 def test_files_left_out_of_the_loops_digest_hold_nothing_compiled() -> None:
-    from environment.sources import UNCOMPILED
+    from environment.engine.sources import UNCOMPILED
 
-    for name in UNCOMPILED:
+    for name in UNCOMPILED:  # reading a file also shows that it has not moved
         assert not [module for module in imports(parsed(name)) if module.endswith(("kernel", "compiling"))]
 
 
 @pytest.mark.slow
 def test_the_compiled_loop_does_not_depend_on_the_talks() -> None:
     """The loop's digest excludes the talks, so a dependency on them could leave stale compiled code."""
-    from environment.sources import APART, UNCOMPILED, loop_sources
+    from environment.engine.sources import APART, UNCOMPILED, loop_sources
 
     names = [path.relative_to(ROOT).as_posix() for path in loop_sources()]
     assert not [name for name in names if name.startswith(APART)] and len(names) > 30

@@ -21,12 +21,13 @@ from commands.findings import Step, basis, remaining_steps, run_steps
 from commands.step_folders import claim_folder, key_of_runs
 from commands.workers import format_duration
 from compat.findings import points_section, sections, signs_section, talks_section
+from environment.engine.sources import ROOT
 from environment.errors import BadInput, RunFailed
-from environment.sources import ROOT
 from experiments.designs.study import load_study
 from experiments.talks import shipped as worth
 from experiments.versioning import identity, outdated
-from page import answers, document
+from page import document
+from page.article import answers
 from publishing import findings as findings_document
 from publishing.findings import (
     DETAILS_BEGIN,

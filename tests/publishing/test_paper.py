@@ -19,18 +19,18 @@ import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
+from analysis.answers.estimates_chart import draw_estimates
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.estimation.quantities import LASTS, QUANTITIES, estimate_change
-from analysis.figures.estimates import draw_estimates
 from analysis.formats.named_numbers import read_numbers, registry
 from analysis.storage.results_folder import open_results
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
 from commands import findings, regeneration
-from environment import frameworks
 from environment.errors import BadInput, CeasefireError
+from environment.frameworks import framework as frameworks
 from experiments import sweep
 from experiments.designs.study import NESTED, load_study, override
 from experiments.storage.folder import store_file

@@ -13,7 +13,7 @@ import pytest
 
 from api.sweeps import sweep
 from commands import findings, regeneration
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 from publishing.findings import cited_numbers
 from publishing.findings_downloads import step_files
 from publishing.paper import committed
@@ -266,7 +266,7 @@ def test_only_the_edited_study_is_outdated_by_a_comment_a_new_parameter_and_an_e
 )
 def test_a_changed_payoff_in_the_source_outdates_everything_and_a_comment_nothing(new, count, tmp_path):
     old = "return float(leader.means * reached * patience(leader.peace_ends, leader.discount))"
-    edit(tree(tmp_path) / "agents/weighing.py", old, old + new)
+    edit(tree(tmp_path) / "agents/reasoning/weighing.py", old, old + new)
     assert [*outdated_in(tmp_path).values()] == ["the model behaves differently"] * count
 
 

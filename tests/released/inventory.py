@@ -120,7 +120,7 @@ def talks_keys() -> dict[str, list[Any]]:
 
 def framework_keys() -> dict[str, list[list[Any]]]:
     """Return, for every key of a framework file, pairs of a built-in framework and a value that is valid in it."""
-    from environment import frameworks
+    from environment.frameworks import framework as frameworks
 
     built_in = {name: frameworks.leaves(frameworks.load(name)) for name in frameworks.shipped()}
     found: dict[str, list[list[Any]]] = {}

@@ -288,7 +288,7 @@ def save_exercises(folder):
 
 
 def _link(seat, way, given):
-    from page.seat import play
+    from page.tools.seat import play
 
     request, screens = {"seat": seat, "choices": [], **given}, []
     while True:

@@ -29,8 +29,8 @@ from analysis.closed_forms import ClosedForms
 from analysis.results import Results
 from analysis.storage.likely import ADDED
 from ceasefire import main
-from environment import frameworks
 from environment.errors import CeasefireError, FolderInUse
+from environment.frameworks import framework as frameworks
 from environment.talks import parameters as talks
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from starlette.routing import Route
 
-from page.gate import AccessRules
-from page.server import application, load_endpoints
+from page.server.gate import AccessRules
+from page.server.routes import application, load_endpoints
 
 ROUTES = {
     ("POST", "/api/{name}"),

@@ -14,7 +14,7 @@ from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from game import guarantees, records
 from game.exercise.parts import Exercise
 from game.treaties import values_file
-from page import seat
+from page.tools import seat
 from tests.released.saved_games import (
     DEBRIEF_RUNS,
     EXPECTED,

@@ -9,8 +9,8 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from environment import frameworks
-from environment.frameworks import DATA
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import DATA
 from solvers.design import improve
 from solvers.design.evaluation import SimulatedEvaluation
 from tests.project.test_structure import imports, parsed

@@ -15,11 +15,11 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from environment import frameworks
+from environment.engine.what_ifs import GROUPS as RELIABILITIES
+from environment.frameworks import framework as frameworks
+from environment.frameworks.triggers import MAJOR_ATTACK, MILDEST
 from environment.log import STANCES
 from environment.parameters import Spec, schema
-from environment.triggers import MAJOR_ATTACK, MILDEST
-from environment.what_ifs import GROUPS as RELIABILITIES
 from experiments.designs.toml_text import _key, toml_value
 from experiments.settings import scenario as scenarios
 from experiments.settings.scenario import Scenario, resolve

@@ -10,8 +10,9 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
-from environment import frameworks, tables
-from environment.frameworks import PARTIES, TIER_KEYS, Leaf, load_measures
+from environment.data import tables
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import PARTIES, TIER_KEYS, Leaf, load_measures
 from experiments.designs.toml_text import toml_value
 from tests.support.dice import TINY, Dice
 

@@ -16,7 +16,7 @@ from operator import attrgetter
 from types import CodeType
 from typing import Any
 
-from environment.sources import ROOT, loop_sources
+from environment.engine.sources import ROOT, loop_sources
 
 MARKS = {"compiled", "decision", "rule", "entry_point"}
 """The decorators that mark a function as compiled."""

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import ceasefire
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 
 EXAMPLE = ROOT / "examples" / "own_theory.py"
 SOURCE = EXAMPLE.read_text("utf-8")

@@ -5,7 +5,7 @@ Each check takes the log as a list of records and yields a description of every 
 
 from dataclasses import dataclass, field
 
-from environment import tables
+from environment.data import tables
 
 INCURSION, ATTACK = 4, 5
 NO_TROOPS = {state.name for state in tables.states() if state.rules_out_troops}

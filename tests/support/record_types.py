@@ -1,4 +1,4 @@
-"""Generate ``environment/record_types.py`` from the NumPy records of the default scenario.
+"""Generate ``environment/engine/record_types.py`` from the NumPy records of the default scenario.
 
 Run ``python -m tests.support.record_types`` after adding a parameter, an outcome, a party or any other field.
 """
@@ -11,7 +11,7 @@ from pathlib import Path
 
 import numpy as np
 
-FILE = Path(__file__).parents[2] / "environment" / "record_types.py"
+FILE = Path(__file__).parents[2] / "environment" / "engine" / "record_types.py"
 COMMAND = "python -m tests.support.record_types"
 HEADER = f'''"""Static types of the records that compiled functions see, so that mypy checks every field.
 
@@ -23,7 +23,7 @@ from __future__ import annotations
 
 from typing import Protocol
 
-from environment.array_types import Array1, Array2, Array3, Array4
+from environment.engine.array_types import Array1, Array2, Array3, Array4
 '''
 SCALARS = {"i": "int", "f": "float", "b": "bool"}
 
@@ -41,11 +41,11 @@ def protocol(name: str, docstring: str, fields: Mapping[str, str]) -> str:
 
 
 def source() -> str:
-    """Return the source of ``environment/record_types.py`` for the current layout."""
+    """Return the source of ``environment/engine/record_types.py`` for the current layout."""
     # Imported late, so that the command can select plain Python first.
-    from agents.ladder import PLAN, STAGE
+    from agents.reasoning.ladder import PLAN, STAGE
+    from environment.engine.layout import ENTRY, ROW, blank_state
     from environment.events.changes import STEP
-    from environment.layout import ENTRY, ROW, blank_state
     from experiments.compiled import packed
     from experiments.settings.scenario import resolve
 
@@ -53,14 +53,14 @@ def source() -> str:
     records = packed(scenario)
     state, leader = blank_state(records).dtype, records.leaders.dtype
     described = [
-        ("World", records.world.dtype, "The constants of a scenario (`environment.compiled_scenario.World`)."),
+        ("World", records.world.dtype, "The constants of a scenario (`environment.engine.compiled_scenario.World`)."),
         ("State", state, "The variables of a run (`environment.state`, `environment.outcomes.Totals`)."),
         ("Leader", leader, "A leadership's payoffs and beliefs (`agents.leadership.leadership_fields`)."),
         ("LeaderType", leader["kinds"].base, "The choice parameters and plan of one type of leadership."),
         ("Member", records.members.dtype, "A responding state's traits (`agents.coalition.state_fields`)."),
-        ("Plan", PLAN, "The inputs and results of a violator's backward induction (`agents.ladder.ladder_values`)."),
-        ("Stage", STAGE, "The halting and confirmation probabilities of a planning stage (`agents.ladder.STAGE`)."),
-        ("Entry", ENTRY, "An event in the queue (`environment.layout.ENTRY`)."),
+        ("Plan", PLAN, "The inputs and results of backward induction (`agents.reasoning.ladder`)."),
+        ("Stage", STAGE, "A planning stage's chances of a halt and of confirmation (`agents.reasoning.ladder`)."),
+        ("Entry", ENTRY, "An event in the queue (`environment.engine.layout.ENTRY`)."),
         ("Row", ROW, "A row of the event log (`environment.log.Row`)."),
         ("Step", STEP, "One step of a scheduled change (`environment.events.changes.STEP`)."),
     ]  # fmt: skip

@@ -12,7 +12,7 @@ from collections.abc import Generator
 
 import pytest
 
-from environment.compiler.kernel import RULES
+from environment.engine.compiler.kernel import RULES
 from tests.support.functions_reached import listening
 
 

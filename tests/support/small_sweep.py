@@ -60,11 +60,11 @@ def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
 
 def _conclude(folder: Path) -> None:
     """Write the tables, and a file in place of the figure, which would take longer to draw than all runs."""
-    from analysis.storage.conclusion import write_outputs
+    from analysis.conclusions.grid import write_outputs
 
     with (
         patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}),
-        patch("analysis.figures.estimates.draw_estimates", return_value={}),
+        patch("analysis.answers.estimates_chart.draw_estimates", return_value={}),
     ):
         write_outputs(folder)
 

@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from environment.compiler import plain
+from environment.engine.compiler import plain
 from tests.support import faults, functions_reached
 
 from_the_end: set[str] = set()
@@ -56,9 +56,9 @@ def watched_index(index: Any) -> Any:
 
 def other_indices() -> dict[str, list[str]]:
     """Return the functions that used a negative index, before and after one is planted on purpose."""
-    from agents import ladder
+    from agents.reasoning import ladder
     from agents.russia import Russia
-    from environment import questions
+    from environment.engine import questions
     from environment.model import CeasefireModel
 
     Russia.at_opportunity = lambda self, seen: 1 + int(5 * seen.u)

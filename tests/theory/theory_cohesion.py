@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 from scipy import stats
 
-from environment import tables
+from environment.data import tables
 from environment.rules.draws import COMMITMENT, OPPORTUNITY, address, uniforms
 from tests.theory.theory_measures import bracket, frequency, logistic, many, solved
 from tests.theory.theory_worlds import (

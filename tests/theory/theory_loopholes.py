@@ -6,7 +6,7 @@ import math
 
 import numpy as np
 
-from environment import tables
+from environment.data import tables
 from environment.log import Event
 from tests.theory.theory_measures import bracket, logs, threshold
 from tests.theory.theory_thresholds import (

@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy import optimize
 
-from environment.compiled_scenario import RUSSIA
+from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event, Row
 from experiments import compiled as engine
 from experiments.settings.scenario import Scenario

@@ -8,8 +8,8 @@ from typing import Any
 
 import numpy as np
 
-from environment import tables
-from environment.frameworks import load_measures
+from environment.data import tables
+from environment.frameworks.framework import load_measures
 from environment.log import Event
 from tests.theory.theory_measures import frequency, logs, solved
 from tests.theory.theory_worlds import (

@@ -8,7 +8,7 @@ from typing import Any
 
 import numpy as np
 
-from environment import tables
+from environment.data import tables
 from tests.theory.theory_measures import frequency, logistic, many, moment, share, solved
 from tests.theory.theory_worlds import (
     IN_PLACE,

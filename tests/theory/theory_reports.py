@@ -6,7 +6,7 @@ import math
 from collections.abc import Mapping
 from typing import Any
 
-from environment import tables
+from environment.data import tables
 from environment.log import Event
 from tests.theory.theory_measures import logs, many, share, solved
 from tests.theory.theory_worlds import IN_PLACE, STILL, Found, Oracle, World, ladder, opportunity_rates, tier

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from environment.frameworks import load_measures
+from environment.frameworks.framework import load_measures
 from tests.theory.theory_measures import threshold
 from tests.theory.theory_worlds import BUSY, IN_PLACE, STILL, Oracle, World, ladder, tier, worth_of
 

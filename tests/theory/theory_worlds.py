@@ -14,7 +14,7 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
-from environment import tables
+from environment.data import tables
 from environment.parameters import level_names
 from environment.parties import Situation
 from experiments.settings.scenario import Scenario, resolve

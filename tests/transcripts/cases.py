@@ -14,9 +14,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.answers import phrases
 from analysis.answers.reproduction import Reproduction
-from analysis.answers.setting_words import describe_settings
 from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.without_effect import scenario_notes, study_notes
 from analysis.documents.effect_summary import _effect_sentence, summary_lines
@@ -24,10 +22,12 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import describe_ceasefires
 from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
 from analysis.results import Results
+from analysis.wording import phrases
+from analysis.wording.setting_words import describe_settings
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.sweep import compare_study

@@ -15,7 +15,6 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from analysis.answers import phrases
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
 from analysis.documents.briefing.measurements import (
@@ -45,13 +44,14 @@ from analysis.formats.released_keys import (
     UKRAINE_ALONE_SUFFIX,
     UKRAINE_GAIN_KEY,
 )
-from environment.compiled_scenario import RUSSIA
-from environment.formatting import format_points, listed
-from environment.framework_names import PLAN
-from environment.framework_text import STATES, clauses
-from environment.frameworks import Tier
-from environment.measures import load_measures
+from analysis.wording import phrases
+from environment.engine.compiled_scenario import RUSSIA
+from environment.frameworks.framework import Tier
+from environment.frameworks.measures import load_measures
+from environment.frameworks.names import PLAN
+from environment.frameworks.text import STATES, clauses
 from environment.parameters import level_names, schema
+from environment.support.formatting import format_points, listed
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.scenario import UKRAINE_ACTS, Scenario, partner_tiers
 from experiments.settings.violators import LOSS

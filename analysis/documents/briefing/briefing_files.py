@@ -15,7 +15,6 @@ from markupsafe import Markup
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from analysis.answers.limits import MONITORING_LIMIT
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import TOO_FEW_RUNS, WORDS, Briefing, NumberTable
 from analysis.documents.briefing.assessment_file import Assessment
@@ -37,8 +36,9 @@ from analysis.figures.colours import GREY
 from analysis.figures.frame import VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.formats.named_numbers import NamedEstimate, number_files
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
-from environment.formatting import PARENTHESES, between, fixed, format_percent
-from environment.frameworks import short_title
+from analysis.wording.limits import MONITORING_LIMIT
+from environment.frameworks.framework import short_title
+from environment.support.formatting import PARENTHESES, between, fixed, format_percent
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.manifest import REPORT
 from experiments.versioning.identity import SEMANTICS

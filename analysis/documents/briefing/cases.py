@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from environment import frameworks
 from environment.errors import BadInput
-from environment.frameworks import Framework
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework
 from experiments.designs.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
 from experiments.designs.study_files import with_files
 from experiments.designs.study_model import DEFAULT_RUNS, HEADLINE_RUNS

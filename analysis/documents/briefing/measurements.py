@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING, Any, Self
 
 import pandas as pd
 
-from analysis.answers.phrases import capital
 from analysis.documents.briefing.cases import AGREED, CASE, RELIABILITIES, RELIABLE, changes_of, measures_of
 from analysis.documents.briefing.shapley_values import COALITION, coalitions, shapley
 from analysis.documents.report.replay import K, replay_commands
@@ -52,7 +51,8 @@ from analysis.formats.released_keys import (
 )
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
-from environment.frameworks import Framework
+from analysis.wording.phrases import capital
+from environment.frameworks.framework import Framework
 from environment.parameters import VIOLATORS
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import DEFAULT_SEED, Study

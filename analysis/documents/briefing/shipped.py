@@ -17,7 +17,7 @@ from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import Selection
 from analysis.estimation.estimates import Estimate
 from analysis.formats.named_numbers import round_significant
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.versioning.identity import SEMANTICS

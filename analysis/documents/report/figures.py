@@ -6,20 +6,20 @@ from collections.abc import Iterator, Sequence
 
 import pandas as pd
 
-from analysis.answers.labels import outcome_name, total_warning
+from analysis.answers.estimates_chart import NAME
 from analysis.answers.range_results import main_ranking
 from analysis.answers.totals import outcome_note
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
 from analysis.effects.spread import notable_runs
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
-from analysis.figures.estimates import NAME
 from analysis.figures.maps import draw_study_maps
 from analysis.figures.spread import draw_spread
 from analysis.figures.survival import draw_incidence
 from analysis.figures.sweep import draw_study, marks_of
-from analysis.figures.talks import draw_talks
 from analysis.survival.curves import ending_curves
+from analysis.talks.charts import draw_talks
+from analysis.wording.labels import outcome_name, total_warning
 from experiments.storage.copied_files import original_bytes
 
 

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.phrases import capital
 from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.sweep_answer import SweepAnswer
 from analysis.documents.report.measured_numbers import DECLARED, OWN
@@ -17,6 +16,7 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES, YEAR
 from analysis.formats.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.formats.point_columns import joined, place_cells
 from analysis.formats.tables import Cell, Table
+from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
     from analysis.results import Results

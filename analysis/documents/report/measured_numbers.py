@@ -16,18 +16,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.labels import (
-    describe_incentive,
-    labelled_value,
-    outcome_name,
-)
-from analysis.answers.phrases import capital
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.quantities import ENDS, HEADLINE, Quantity, describe_period
 from analysis.figures.sweep import point_titles
 from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, part_of
 from analysis.formats.point_columns import place_columns, places
 from analysis.formats.table_files import cell
+from analysis.wording.labels import describe_incentive, labelled_value, outcome_name
+from analysis.wording.phrases import capital
 from environment.parameters import VIOLATORS
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.violators import LOSS

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from analysis.storage.results_folder import ResultsFolder
 from environment.errors import CeasefireError
-from environment.framework_names import UKRAINE_ACTS
-from environment.platforms import shell_join
+from environment.frameworks.names import UKRAINE_ACTS
+from environment.support.platforms import shell_join
 from experiments.designs.design import OBSERVE_ONLY, Design, build_design, replay, run_again
 from experiments.designs.study_commands import FROM_FILE, sweep_again, without_folders
 from experiments.sweep import design_of

@@ -12,8 +12,6 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.labels import describe_value, improvement_sign, outcome_name
-from analysis.answers.setting_words import setting_label
 from analysis.answers.totals import outcome_note
 from analysis.documents.report.measured_numbers import (
     BEFORE,
@@ -29,11 +27,12 @@ from analysis.documents.report.measured_numbers import (
     talks_columns,
 )
 from analysis.documents.report.report_data import ReportContext, groups_of, typical_points
-from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
+from analysis.effects.deterrence import as_improvements, has_parts, missing_interval_note
 from analysis.effects.spread import notable_runs
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.quantities import ENDS, HOLDS, describe_period
 from analysis.formats.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.formats.point_columns import joined, own_name, place_cells, place_columns
@@ -48,7 +47,9 @@ from analysis.formats.released_keys import (
 )
 from analysis.formats.tables import MOST_ROWS, Cell, Table, text_table
 from analysis.survival.curves import CAUSES, TITLES, ending_shares
-from environment.formatting import BRACKETS, PARENTHESES, between, fixed
+from analysis.wording.labels import describe_value, improvement_sign, outcome_name
+from analysis.wording.setting_words import setting_label
+from environment.support.formatting import BRACKETS, PARENTHESES, between, fixed
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.settings.scenario import UKRAINE_ACTS

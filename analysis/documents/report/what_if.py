@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from analysis.answers.changes import CHANGE, ChangeResults
-from analysis.answers.phrases import capital
 from analysis.answers.tidy import MAIN
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.content import Content
@@ -13,6 +12,7 @@ from analysis.documents.report.measured_numbers import OWN
 from analysis.documents.report.report_data import ReportContext
 from analysis.formats.named_numbers import NamedEstimate, Selector
 from analysis.formats.tables import Cell, Table
+from analysis.wording.phrases import capital
 
 CHANGE_FILE = f"{OWN}{CHANGE}.csv"
 BEFORE = "Before the change."

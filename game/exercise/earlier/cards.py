@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agents.talks.preferences import REFUSED
-from environment.formatting import typeset
+from environment.support.formatting import typeset
 from environment.talks.packages import PARTIES
 from game.exercise.earlier.facts import Facts
 from game.exercise.screens import FIRM_RUSSIA, FLEXIBLE_RUSSIA, Part, stated_red_lines

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from analysis.answers import phrases
-from environment.formatting import format_points
+from analysis.wording import phrases
+from environment.support.formatting import format_points
 from game.exercise import content
 from game.exercise.comparisons import (
     SHOWN,

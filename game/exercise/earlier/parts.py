@@ -16,7 +16,7 @@ from __future__ import annotations
 import re
 
 from environment.errors import BadInput
-from environment.plain_values import whole_number
+from environment.support.plain_values import whole_number
 from game.crises import MOST_CRISES
 from game.exercise.earlier import screens
 from game.exercise.earlier.cards import cards

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from environment.formatting import counted, format_percent
 from environment.parameters import defaults
+from environment.support.formatting import counted, format_percent
 from game.crises import MOST_CRISES
 from game.exercise import content, screens
 from game.exercise.earlier.facts import Facts

@@ -8,13 +8,14 @@ from types import SimpleNamespace
 import pytest
 from matplotlib.figure import Figure
 
-from analysis.answers import phrases
-from analysis.answers.answer import title_of
 from analysis.answers.call import records_call
-from analysis.answers.cases import Case, Cases
+from analysis.answers.cases import Cases
 from analysis.estimation.estimates import Estimate
+from analysis.figures.axes import title_of
 from analysis.figures.case_chart import plot_cases
-from environment.frameworks import Framework
+from analysis.figures.case_rows import Case
+from analysis.wording import phrases
+from environment.frameworks.framework import Framework
 from tests.support.invented_results import invented
 from tests.support.stated_numbers import percentages
 

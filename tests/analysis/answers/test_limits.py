@@ -2,8 +2,8 @@
 
 import pytest
 
-from analysis.answers.limits import MONITORING_LIMIT, SURVIVED_ATTACK
 from analysis.answers.without_effect import study_notes
+from analysis.wording.limits import MONITORING_LIMIT, SURVIVED_ATTACK
 from api.sweeps import comparison
 from ceasefire import Study, compare, outlook
 from environment.parameters import DATA

@@ -9,14 +9,14 @@ from docx import Document
 from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer
-from analysis.answers.cases import Case
 from analysis.answers.memo import ANNEX, AUTHORS, TITLE, write_memo
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.estimates import Estimate
 from analysis.figures.case_chart import WIDTH, add_heading, plot_cases
+from analysis.figures.case_rows import Case
 from analysis.results import Results
-from environment.compiler.kernel import ROOT
-from environment.tables import states
+from environment.data.tables import states
+from environment.engine.compiler.kernel import ROOT
 from tests.support.command_line import ceasefire
 
 

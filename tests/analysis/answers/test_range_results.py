@@ -7,8 +7,8 @@ import pytest
 from docx import Document
 
 import ceasefire
-from analysis.answers.setting_words import setting_name
 from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.wording.setting_words import setting_name
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.sweeps import comparison

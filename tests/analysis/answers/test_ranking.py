@@ -5,7 +5,7 @@ from matplotlib.figure import Figure
 
 from analysis.documents.briefing.cases import CHANGES
 from analysis.estimation.estimates import Estimate
-from environment import tables
+from environment.data import tables
 from experiments.designs.study import load_study
 from tests.support.command_line import ROOT, printed
 from tests.support.invented_results import ranked

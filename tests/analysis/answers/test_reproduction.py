@@ -14,8 +14,8 @@ from docx import Document
 
 import ceasefire
 from analysis.answers.reproduction import Reproduction
-from analysis.answers.setting_words import describe_settings
-from environment import frameworks
+from analysis.wording.setting_words import describe_settings
+from environment.frameworks import framework as frameworks
 from experiments.settings.keys import rule_file
 from tests.support.command_line import printed
 

@@ -6,9 +6,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from analysis.answers import phrases
 from analysis.one_run.shortfall import share_below
-from page import texts
+from analysis.wording import phrases
+from page.article import texts
 from solvers.design.wording import gains
 from tests.support.invented_results import exact_sweep
 from tests.support.stated_numbers import percentages

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from analysis.answers.setting_words import describe_settings, usual_values, value_words
 from analysis.answers.without_effect import study_notes
-from environment import frameworks
+from analysis.wording.setting_words import describe_settings, usual_values, value_words
+from environment.frameworks import framework as frameworks
 from environment.talks.parameters import schema as talks_schema
 from experiments.designs.study import load_study
 from experiments.settings.keys import schema

@@ -7,7 +7,7 @@ import io
 import pandas as pd
 import pytest
 
-from analysis.answers.setting_words import describe_settings
+from analysis.wording.setting_words import describe_settings
 from api.in_memory import results_in_memory
 from api.single import run
 from api.studies import Study

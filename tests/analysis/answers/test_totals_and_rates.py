@@ -6,12 +6,12 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.changes import ChangeResults
-from analysis.answers.labels import TOTALS, total_warning
 from analysis.answers.totals import format_rate, yearly_rate
 from analysis.documents.effect_sections import build_sections
 from analysis.documents.effect_summary import summary_lines
 from analysis.estimation.quantities import QUANTITIES
 from analysis.results import Results
+from analysis.wording.labels import TOTALS, total_warning
 from tests.support.invented_results import invented, with_target
 
 DESIGN = {"parameters": {"reliability": [0.0, 1.0]}}

@@ -3,9 +3,9 @@
 import pytest
 
 import ceasefire
-from analysis.answers.limits import MONITORING_LIMIT
-from analysis.answers.setting_words import setting_name
 from analysis.answers.without_effect import scenario_notes, study_notes
+from analysis.wording.limits import MONITORING_LIMIT
+from analysis.wording.setting_words import setting_name
 from environment.errors import notice
 from experiments.designs.study import load_study, parse_study, shipped_studies
 from experiments.settings.scenario import resolve, resolve_with_ranges

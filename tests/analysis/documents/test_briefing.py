@@ -13,7 +13,6 @@ from typing import Any
 import numpy as np
 import pytest
 
-from analysis.answers.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from analysis.documents.briefing import measurements, shipped
 from analysis.documents.briefing.annexes import annex_studies, annex_table
 from analysis.documents.briefing.answers import WORDS, Briefing
@@ -27,9 +26,10 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED, Arm, estimate, estimate_change
 from analysis.formats.released_keys import CONTRIBUTION_KEY
 from analysis.storage.likely import PosteriorDraws
+from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from api.briefings import loopholes
 from api.precomputed_briefings import cited_groups, simulate
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from environment.parameters import VIOLATORS
 from experiments.compiled import simulate_many
 from experiments.designs.design import OBSERVE_ONLY

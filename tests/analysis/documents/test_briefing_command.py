@@ -21,7 +21,7 @@ from api.in_memory import results_in_memory
 from api.precomputed_briefings import simulate
 from api.sweeps import comparison
 from environment.errors import BadInput
-from environment.frameworks import load, shipped
+from environment.frameworks.framework import load, shipped
 from experiments import sweep
 from experiments.settings.scenario import partner_tiers
 from experiments.storage.folder import store_file

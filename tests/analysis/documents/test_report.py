@@ -25,14 +25,14 @@ from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
 from analysis.figures.sweep import draw
-from analysis.figures.talks import talks_words
 from analysis.formats.named_numbers import Selector, read_numbers, round_significant
 from analysis.formats.point_columns import joined
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
+from analysis.talks.charts import talks_words
 from compat.analysis_functions import estimate_effects
-from environment.compiler.kernel import ROOT
+from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study, override
 from experiments.storage.lock import FolderLock
 from experiments.storage.manifest import read_manifest

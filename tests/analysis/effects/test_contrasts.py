@@ -15,13 +15,14 @@ from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
 from analysis.effects.contrasts import LEAST_RESAMPLES, PAIRS, contrasts, p_values, simultaneous_intervals
-from analysis.effects.deterrence import added_risk, effect_part, estimate_effects, relative_fall
+from analysis.effects.deterrence import added_risk, effect_part, estimate_effects
 from analysis.effects.front import dominates, pareto_front
 from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions, wald_test
 from analysis.effects.panel import Panel, build_panel, paired_estimates
 from analysis.effects.precision import detectable_difference, precision_table, runs_needed
 from analysis.estimation import estimates
 from analysis.estimation.estimates import Estimate, Paired, corrected_interval
+from analysis.estimation.paired_runs import relative_fall
 from environment.errors import BadInput
 
 CASES = {"mild": (0.35, 0.30, 0.15), "skewed": (0.12, 0.45, 0.02)}

@@ -18,8 +18,8 @@ from analysis.effects.deterrence import (
     effect_csv,
     estimate_effects,
     mean_difference,
-    relative_fall,
 )
+from analysis.estimation.paired_runs import relative_fall
 from analysis.figures.sweep import Line, draw
 from environment.errors import BadInput
 

@@ -11,13 +11,14 @@ import pytest
 import statsmodels.api as sm
 
 from analysis.effects.contrasts import KINDS, contrasts
-from analysis.effects.deterrence import effect_on, effect_rows
+from analysis.effects.deterrence import effect_rows
 from analysis.effects.front import pareto_front
 from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions
 from analysis.effects.panel import build_panel
 from analysis.effects.precision import precision_table
 from analysis.effects.reach import REACHED, TOO_FEW, reach_table, response_curves
 from analysis.estimation.estimates import FEWEST_BLOCKS, Paired, proportion, share_estimate
+from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import QUANTITIES, Arm, blocks_of, estimate, estimate_change
 from analysis.figures.survival import draw_incidence, draw_survival
 from analysis.survival.curves import (

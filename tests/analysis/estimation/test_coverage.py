@@ -14,9 +14,9 @@ from typing import Any
 import numpy as np
 import pytest
 
-from analysis.effects.deterrence import effect_on
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference, level
+from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import (
     BLOCK_COLUMN,
     HOLDS,

@@ -11,10 +11,11 @@ import pandas as pd
 import pytest
 from scipy import special
 
-from analysis.effects.deterrence import added_war_risk, days_gained, effect_on, estimate_effects
+from analysis.effects.deterrence import added_war_risk, days_gained, estimate_effects
 from analysis.effects.heterogeneity import homogeneity_test
 from analysis.effects.panel import Panel
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import HEADLINE_COLUMNS as MEASURED
 from analysis.estimation.quantities import Arm as Completed
 from analysis.estimation.quantities import headline_estimates as measures
@@ -26,7 +27,7 @@ from analysis.estimation.residuals import (
     has_residuals,
     war_risk,
 )
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from environment.rules.incidents import chance_of_value, opportunity_value
 from experiments.compiled import simulate_many
 from experiments.designs.design import round_bounds

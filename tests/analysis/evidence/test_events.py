@@ -25,8 +25,8 @@ from analysis.evidence.outlook import FEWEST_SIMILAR, standing
 from analysis.evidence.simulated_events import SimulatedCeasefire
 from benchmarks.events import ACLED, START, acled, compared, published
 from ceasefire import compare_events
-from environment import frameworks
 from environment.errors import BadInput
+from environment.frameworks import framework as frameworks
 from tests.support.command_line import ceasefire
 
 BEFORE, AFTER = 20, 30

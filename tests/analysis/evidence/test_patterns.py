@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.effects.deterrence import relative_fall
+from analysis.estimation.paired_runs import relative_fall
 from analysis.evidence.pattern_estimators import (
     MEASURES,
     early_strikes,

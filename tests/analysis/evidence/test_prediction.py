@@ -22,7 +22,7 @@ from analysis.evidence.prediction import (
     predict,
     stored,
 )
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 from experiments.uncertainty.posterior import spaced_draws
 from tests.support.command_line import ceasefire
 

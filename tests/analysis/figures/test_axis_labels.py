@@ -7,9 +7,9 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.figures.frame import in_percent
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 from experiments.uncertainty.priors import priors
-from page import explainer
+from page.article import explainer
 from page.document import stored
 
 

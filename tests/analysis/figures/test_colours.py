@@ -11,7 +11,7 @@ from matplotlib.colors import to_rgb
 
 from analysis.figures.colours import SPARE, Colour
 from analysis.figures.frame import arm_lines
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 from page.theme import MEANINGS, NEUTRAL, variables
 
 VISIONS = {

@@ -13,6 +13,7 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.closed_forms import map_thresholds, reliability_threshold
+from analysis.conclusions.grid import Draft
 from analysis.effects.spread import NotableRun, empirical_distribution, notable_runs
 from analysis.figures import sweep
 from analysis.figures.frame import house_style, rendered, words_in
@@ -27,7 +28,6 @@ from analysis.figures.maps import (
 )
 from analysis.figures.spread import draw_spread
 from analysis.results import Results
-from analysis.storage.conclusion import Draft
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve
 from experiments.sweep import compare_study, design_of
@@ -142,7 +142,7 @@ def test_the_map_of_a_sweep_plots_survival(stored_grid):
 @pytest.mark.usefixtures("svg_only")
 def test_a_sweep_of_two_numeric_parameters_stores_a_survival_map(stored_grid, monkeypatch):
     monkeypatch.setattr("analysis.figures.sweep.draw", lambda *_, **__: {})
-    monkeypatch.setattr("analysis.figures.estimates.draw_estimates", lambda wording: {})
+    monkeypatch.setattr("analysis.answers.estimates_chart.draw_estimates", lambda wording: {})
     title, seen = words_in(Draft(stored_grid).files["figures/map.svg"])
     assert title.startswith("Of 100 cease-fires") and "with Ukraine alone" in seen
 

@@ -25,7 +25,7 @@ from analysis.formats.named_numbers import (
     round_significant,
 )
 from environment.errors import BadInput
-from environment.formatting import fixed, typeset
+from environment.support.formatting import fixed, typeset
 
 ONE = NamedEstimate(
     0.7338497713, 0.5913, math.nan, name="reliability.effect.0.41", what="the effect at r = .41", study="reliability",

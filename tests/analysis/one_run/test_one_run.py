@@ -25,8 +25,8 @@ from analysis.one_run.history import (
 from analysis.one_run.shortfall import shortfall
 from analysis.one_run.summary import LINES, outcome_lines, summary_lines
 from api.single import run as single_run
-from environment.choice_words import AGAINST
-from environment.platforms import WIDEST
+from environment.narration.choice_words import AGAINST
+from environment.support.platforms import WIDEST
 from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import resolve, without_response
 from page.request import CeasefireRequest, explanation, playback

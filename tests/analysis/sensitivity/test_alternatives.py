@@ -9,7 +9,6 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
 from analysis.effects.panel import Panel
 from analysis.effects.robustness import (
     NOTHING,
@@ -21,6 +20,7 @@ from analysis.effects.robustness import (
     named_pair,
 )
 from analysis.figures.alternatives import draw_alternatives
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from commands.sweep_results import ALTERNATIVES, alternatives_text
 from experiments.designs.design import build_design
 from experiments.designs.study import load_study

@@ -15,14 +15,14 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.answers.phrases import NO_CLEAR_DIFFERENCE
-from analysis.answers.setting_words import setting_name
-from analysis.sensitivity.conclusion import Concluded, _regions, write_sampled_outputs
+from analysis.conclusions.sample import Concluded, _regions, write_sampled_outputs
 from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import clustered_fall, spread
 from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
+from analysis.wording.setting_words import setting_name
 from commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
 from experiments.designs.study import Study, parse_study

@@ -9,8 +9,8 @@ import pytest
 
 from agents.talks.bargaining import pareto_front, zone
 from agents.talks.preferences import REFUSED
-from analysis.figures.talks_space import Offer, TalksSpace, draw_talks_space, talks_space
 from analysis.talks.negotiation import zone_error
+from analysis.talks.space_chart import Offer, TalksSpace, draw_talks_space, talks_space
 from environment.log import Event
 from environment.talks.model import AGREED, DEADLINE
 from environment.talks.packages import PRINCIPALS

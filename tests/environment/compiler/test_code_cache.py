@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from environment.compiler.code_cache import VARIABLE, CodeStore
-from environment.sources import ROOT
+from environment.engine.compiler.code_cache import VARIABLE, CodeStore
+from environment.engine.sources import ROOT
 from experiments import compiled
 from experiments.compose import compose
 from experiments.running import warmup
@@ -27,15 +27,15 @@ def test_the_cache_folder_survives_a_reload_of_numba_settings():
         "os.environ['NUMBA_NUM_THREADS'] = '1'\n"
         "from numba.core.config import reload_config\n"
         "reload_config()\n"
-        "from agents.choice import subjective\n"
-        "from environment.compiler.kernel import rules_store\n"
+        "from agents.reasoning.choice import subjective\n"
+        "from environment.engine.compiler.kernel import rules_store\n"
         "for rule in (exponential, subjective):\n"
         "    assert rule.stats.cache_path.startswith(str(rules_store().folder)), rule.stats.cache_path\n",
     )
 
 
 CALLED = """
-from environment.compiler.kernel import rules_store
+from environment.engine.compiler.kernel import rules_store
 from environment.rules.draws import exponential
 exponential(0.5)
 print(sum(exponential.stats.cache_hits.values()), exponential.stats.cache_path, rules_store().folder)
@@ -71,12 +71,12 @@ def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_
     done = python(
         "-c",
         "import subprocess, sys\n"
-        "from environment.sources import CodeStore\n"
-        "from environment.sources import loop_sources, rule_sources\n"
+        "from environment.engine.compiler.code_cache import CodeStore\n"
+        "from environment.engine.sources import loop_sources, rule_sources\n"
         "rules, loop = CodeStore('rules', rule_sources()), CodeStore('loop', loop_sources())\n"
         "assert rules.folder.parents[1] == loop.folder.parents[1]\n"
         "print(rules.folder, flush=True)\n"
-        "again = 'from environment.compiler.kernel import rules_store; print(rules_store().folder)'\n"
+        "again = 'from environment.engine.compiler.kernel import rules_store; print(rules_store().folder)'\n"
         "subprocess.run([sys.executable, '-c', again], check=True)\n",
         **{VARIABLE: str(blocked)},
     )
@@ -88,7 +88,7 @@ def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_
 
 def test_a_change_of_any_source_gives_another_folder(tmp_path, monkeypatch):
     monkeypatch.setenv(VARIABLE, str(tmp_path))
-    monkeypatch.setattr("environment.sources.ROOT", tmp_path)
+    monkeypatch.setattr("environment.engine.sources.ROOT", tmp_path)
     one, other = tmp_path / "one.py", tmp_path / "other.py"
     one.write_text("a = 1\n", encoding="utf-8")
     other.write_text("b = 1\n", encoding="utf-8")
@@ -104,7 +104,7 @@ import os
 from experiments.running import warmup
 warmup.compile_in_background = lambda: print("compiles")
 warmup.plain_until_compiled()
-from environment.compiler.kernel import PLAIN
+from environment.engine.compiler.kernel import PLAIN
 print(PLAIN, "CEASEFIRE_PLAIN" in os.environ)
 """
 
@@ -163,7 +163,7 @@ def test_the_meanwhile_callback_runs_only_if_compilation_is_needed(tmp_path):
 
 WAITS = """
 import threading
-from environment.compiler.kernel import loop_store
+from environment.engine.compiler.kernel import loop_store
 from experiments.running import warmup
 store, seen = loop_store(), []
 def compile():

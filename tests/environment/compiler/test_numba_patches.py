@@ -9,12 +9,12 @@ import numba
 import numpy as np
 import pytest
 
-from agents import ladder
-from environment.compiler.inner import patch_inner_compiler
-from environment.compiler.kernel import compiled
-from environment.compiler.numba_patches import patch_numba
+from agents.reasoning import ladder
+from environment.engine.compiler.inner import patch_inner_compiler
+from environment.engine.compiler.kernel import compiled
+from environment.engine.compiler.numba_patches import patch_numba
+from environment.engine.layout import blank_state
 from environment.events import days
-from environment.layout import blank_state
 from environment.rules.draws import poisson
 from experiments.compiled import packed
 from experiments.running.warmup import warm
@@ -69,7 +69,7 @@ def test_vectorised_fire_counts_match_the_poisson_rule_or_fall_back_to_it():
 
 
 def test_negative_index_wraparound_is_disabled_only_in_inner_functions():
-    assert patch_inner_compiler(), "see what has become of the names in environment/compiler/inner.py"
+    assert patch_inner_compiler(), "see what has become of the names in environment/engine/compiler/inner.py"
 
     @numba.njit(no_cpython_wrapper=True, no_cfunc_wrapper=True)
     def theirs(table, index):
@@ -86,17 +86,17 @@ WITHOUT = """
 from numba.core import cpu
 whole = cpu.CPUContext.get_executable
 cpu.CPUContext.get_executable = lambda self, other, names: whole(self, other, names)
-from environment.compiler.numba_patches import patch_numba
+from environment.engine.compiler.numba_patches import patch_numba
 assert not patch_numba()
 cpu.CPUContext.get_executable = whole
-from agents.choice import belief_mean
+from agents.reasoning.choice import belief_mean
 assert belief_mean(1.0, 3.0) == 0.25
 """
 
 
 def test_the_installed_numba_can_be_patched():
     assert patch_numba(), (
-        "compiling takes twice as long: see what has become of the names in environment/compiler/numba_patches.py"
+        "compiling takes twice as long: check the names in environment/engine/compiler/numba_patches.py"
     )
 
 
@@ -107,7 +107,7 @@ def test_an_incompatible_numba_compiles_without_the_patches():
 
 ASKS = """
 import numba
-from environment.compiler.kernel import compiled
+from environment.engine.compiler.kernel import compiled
 def said(x):
     return 2.0 * x
 @compiled

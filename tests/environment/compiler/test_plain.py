@@ -8,7 +8,7 @@ from collections.abc import Sequence
 import numpy as np
 import pytest
 
-from environment.compiler.plain import Whole, divide, seen
+from environment.engine.compiler.plain import Whole, divide, seen
 from tests.support import faults
 from tests.support.command_line import python
 
@@ -31,7 +31,7 @@ def test_plain_python_gives_the_event_logs_of_the_compiled_model(frameworks):
 
 
 ELSEWHERE = (
-    "environment.questions._side_decides",  # only for games and custom agents: test_complying_side.py
+    "environment.engine.questions._side_decides",  # only for games and custom agents: test_complying_side.py
     "agents.coalition.State.fatigue_at",  # explanations of a decision, for the web app
     "agents.coalition.State.probability",
     "agents.coalition.State.force_probability",
@@ -41,9 +41,9 @@ ELSEWHERE = (
     "agents.ukraine.Ukraine.trusts",
     "environment.loop.read_status",
     "environment.events.changes.undo_changes",  # between a batch's runs: tests/experiments/settings/test_what_ifs.py
-    "agents.adjustment.",  # the learning Russia: tests/solvers/learning/test_learning.py
-    "agents.weighing.choose_adjusted",
-    "agents.policy.",  # the optimal violator: tests/solvers/exact/test_exact.py
+    "agents.reasoning.adjustment.",  # the learning Russia: tests/solvers/learning/test_learning.py
+    "agents.reasoning.weighing.choose_adjusted",
+    "agents.reasoning.policy.",  # the optimal violator: tests/solvers/exact/test_exact.py
     "environment.rules.draws.tail",  # beyond 6.6 standard deviations: tests/environment/test_draws.py
     "environment.rules.talks.",
 )

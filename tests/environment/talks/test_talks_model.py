@@ -11,9 +11,9 @@ from agents.talks.delegations import USMediator
 from agents.talks.negotiators import STRATEGIES
 from agents.talks.preference_beliefs import AcceptanceModel, Prior
 from environment.log import Event, record, usa
+from environment.narration.sentences import story
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential
-from environment.sentences import story
 from environment.talks.front import WEEK, Front
 from environment.talks.model import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT
 from environment.talks.packages import issues, package_words

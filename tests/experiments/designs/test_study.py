@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from environment.errors import BadInput
-from environment.platforms import shell_split
+from environment.support.platforms import shell_split
 from experiments.designs.design import build_design, replay, round_bounds
 from experiments.designs.study import NESTED, Study, load_study, override, parse_study, shipped_studies
 from experiments.designs.toml_text import study_toml

@@ -6,7 +6,7 @@ import pytest
 
 from analysis.answers.without_effect import as_simulated, study_notes, unused_change, unused_factors
 from ceasefire import BadInput, Study
-from environment import frameworks
+from environment.frameworks import framework as frameworks
 from experiments.settings.scenario import resolve
 from experiments.settings.table import all_settings
 from experiments.sweep import compare_study, design_of

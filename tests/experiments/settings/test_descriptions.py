@@ -37,8 +37,8 @@ def test_a_package_description_names_the_issue_of_each_option():
     "module",
     [
         "environment.errors",
-        "environment.formatting",
-        "environment.spellings",
+        "environment.support.formatting",
+        "environment.support.spellings",
         "experiments.settings.keywords",
         "experiments.uncertainty.parameter_sets",
         "experiments.settings.what_ifs",

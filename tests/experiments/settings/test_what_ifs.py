@@ -13,12 +13,13 @@ import numpy as np
 import pytest
 
 from analysis.closed_forms import closed_forms, reliability_threshold
-from environment import log, tables
+from environment import log
+from environment.data import tables
 from environment.errors import BadInput
 from environment.model import CeasefireModel
+from environment.narration.sentences import story
 from environment.parameters import schema
 from environment.parties import COMING, Situation
-from environment.sentences import story
 from experiments import compiled
 from experiments.designs.design import build_design
 from experiments.designs.study import parse_study

@@ -17,7 +17,7 @@ from analysis.storage.atomic_folder import refuse_others
 from analysis.storage.results_folder import open_results
 from commands.sweep_sampled import conclude_sampled
 from environment.errors import BadInput, CeasefireError
-from environment.platforms import shell_split
+from environment.support.platforms import shell_split
 from experiments.designs.study import parse_study
 from experiments.storage.copied_files import is_system_file
 from experiments.storage.folder import check_folder, store_file

@@ -21,7 +21,7 @@ from experiments.running.warmup import warm
 from experiments.settings.scenario import resolve
 from experiments.storage import journal
 from experiments.talks import run_cache
-from page import answers, grid
+from page.article import answers, grid
 from publishing.paper.plan import PaperResults, load_plan
 from tests.support.processes import ROOT, await_that, group_members, start
 

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from environment.sources import ROOT
+from environment.engine.sources import ROOT
 from experiments.designs.study import override
 from experiments.storage.folder import read_provenance, store_file
 from experiments.storage.integrity import inspect_folder

@@ -105,7 +105,7 @@ def test_damaged_runs_and_those_of_other_source_code_are_not_reused(pool, tmp_pa
     next((source / "baselines").iterdir()).write_bytes(b"damaged")
     run_sweep(study, tmp_path / "changed", progress=False, reuse=source)
     assert pool.arms("changed") == {"ukraine-acts": RUNS}
-    monkeypatch.setattr("environment.compiler.kernel.loop_digest", lambda: "another")
+    monkeypatch.setattr("environment.engine.compiler.kernel.loop_digest", lambda: "another")
     run_sweep(study, tmp_path / "code" / "changed", progress=False, reuse=source)
     assert pool.arms("changed")["full"] == RUNS
 

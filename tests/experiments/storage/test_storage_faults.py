@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from analysis.estimation.stopping_rule import PrecisionRule
+from analysis.storage.stopping_rule import PrecisionRule
 from commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.study import override

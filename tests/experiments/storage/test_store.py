@@ -16,11 +16,11 @@ import pandas as pd
 import pyarrow.parquet as pq
 import pytest
 
+from analysis.conclusions.grid import write_outputs
 from analysis.documents.printed_sweep import effect_table
-from analysis.estimation.stopping_rule import PrecisionRule
 from analysis.formats.named_numbers import Selector
 from analysis.formats.point_columns import varied
-from analysis.storage.conclusion import write_outputs
+from analysis.storage.stopping_rule import PrecisionRule
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.designs.study import NESTED, Study, parse_study
 from experiments.storage.checksums import read_ledger

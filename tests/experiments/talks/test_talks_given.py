@@ -11,7 +11,7 @@ from scipy import integrate
 import ceasefire
 from agents.talks.preferences import FEATURES, GUARDED, RETURN, Preferences
 from analysis.talks.answer import assumption_notes, without_given_guarantee
-from environment.frameworks import caveats
+from environment.frameworks.framework import caveats
 from environment.talks.packages import (
     EUROPE,
     RUSSIA,

@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from environment.framework_names import UKRAINE_ACTS
+from environment.frameworks.names import UKRAINE_ACTS
 from environment.parameters import defaults
 from experiments.designs.design import FULL, OBSERVE_ONLY, replay
 from experiments.designs.study import load_study, parse_study, stored_study

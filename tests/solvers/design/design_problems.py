@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from environment.frameworks import Framework
+from environment.frameworks.framework import Framework
 from solvers.design.objectives import Objectives
 from solvers.design.space import plain_values, plan
 

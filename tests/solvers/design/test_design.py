@@ -24,9 +24,10 @@ from hypothesis import strategies as st
 from matplotlib.figure import Figure
 
 from commands.design import again, counts_of
-from environment import frameworks, tables
+from environment.data import tables
 from environment.errors import BadInput
-from environment.frameworks import Framework
+from environment.frameworks import framework as frameworks
+from environment.frameworks.framework import Framework
 from environment.parameters import PARTNERS
 from experiments.compose import compose
 from experiments.settings.reduced import reduced

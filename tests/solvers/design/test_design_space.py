@@ -7,8 +7,8 @@ import re
 import numpy as np
 import pytest
 
-from environment import frameworks
-from environment.toml_files import parse_toml
+from environment.frameworks import framework as frameworks
+from environment.support.toml_files import parse_toml
 from solvers.design import files
 from solvers.design.space import DesignSpace, digest, plain_values, plan
 from solvers.design.variables import data

@@ -13,11 +13,11 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from agents.decision_rules import decision_rules
-from agents.policy import load, save
-from agents.reliability import tier_probabilities
+from agents.reasoning.decision_rules import decision_rules
+from agents.reasoning.policy import load, save
+from agents.reasoning.reliability import tier_probabilities
 from environment.errors import BadInput
-from environment.frameworks import shipped
+from environment.frameworks.framework import shipped
 from environment.parties import STOP
 from experiments.compiled import results, run
 from experiments.compose import compose

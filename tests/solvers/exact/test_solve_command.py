@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from click.testing import Result
 
-from agents.policy import load
-from environment.frameworks import DATA
+from agents.reasoning.policy import load
+from environment.frameworks.framework import DATA
 from solvers.exact import pipeline
 from tests.support.command_line import ceasefire
 

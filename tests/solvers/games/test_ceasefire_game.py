@@ -11,8 +11,8 @@ from functools import cache
 import numpy as np
 import pytest
 
-from agents.reliability import tier_probabilities
-from environment.compiled_scenario import RUSSIA
+from agents.reasoning.reliability import tier_probabilities
+from environment.engine.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from environment.parties import Situation
 from environment.rules.incidents import opportunity_value

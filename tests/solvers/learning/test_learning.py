@@ -7,10 +7,10 @@ import math
 import numpy as np
 import pytest
 
-from agents.ladder import ATTACK, INCURSION
+from agents.reasoning.ladder import ATTACK, INCURSION
 from analysis.estimation.estimates import Estimate
-from environment.compiled_scenario import RUSSIA
-from environment.layout import result_dtype
+from environment.engine.compiled_scenario import RUSSIA
+from environment.engine.layout import result_dtype
 from environment.parties import ESCALATE, PERSIST, STOP, Situation
 from environment.rules.draws import DAY
 from experiments.compiled import columns_of, packed, results_of, simulate_many

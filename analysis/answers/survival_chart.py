@@ -1,0 +1,78 @@
+"""Plot the cases of a study's main table as survival curves, which end at the table's numbers."""
+
+from __future__ import annotations
+
+import textwrap
+from itertools import cycle
+from typing import TYPE_CHECKING
+
+import numpy as np
+from matplotlib.ticker import MaxNLocator
+
+from analysis.answers.study_answer import Line, StudyAnswer
+from analysis.estimation.quantities import WAR, YEAR
+from analysis.figures.axes import axes_or_new
+from analysis.figures.case_chart import WIDTH, add_heading, heading_height, heading_lines, label_axis
+from analysis.figures.frame import BASELINE_LINES, FRAMEWORK_LINES, label_ends, plain
+from analysis.survival.adjusted import ALIVE, adjusted_curves
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.phrases import capital
+from environment.frameworks.names import PLAN
+from environment.support.formatting import format_percent
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+STEPS, LABEL_LETTERS = 120, 36
+LINE_HEIGHT = 0.16
+"""The height of a line of a label, in inches."""
+
+
+def plot_over_time(answer: StudyAnswer, ax: Axes | None) -> Axes:
+    """Plot the share of cease-fires that are still in force, with a labelled curve for each case; return the axes."""
+    points, finding = answer.table.points, answer.finding()
+    lines = sorted(answer.lines, key=lambda line: points[line.point].framework != PLAN)  # the plan is blue
+    labels = [_label(answer, line) for line in lines]
+    notes = [
+        *assuming_briefly(answer.settings),
+        answer.definitions,
+        answer.basis_note(),
+        "The risk of direct war is the mean per year in force, over the whole period.",
+        *answer.limit_notes,
+        *answer.study.caveats(),
+    ]
+    label_height = LINE_HEIGHT * max(label.count("\n") + 1 for label in labels)
+    height = max(3.2, label_height * len(lines))
+    axes = axes_or_new(ax, (WIDTH, height + 1.6 + heading_height(heading_lines(finding, notes))))
+    horizon = max(point.days for point in points.values())
+    unit, days_per_unit = ("Years", YEAR) if horizon >= 2 * YEAR else ("Days", 1.0)
+    styles, ends = cycle(FRAMEWORK_LINES), []
+    for line, label in zip(lines, labels, strict=True):
+        arm = points[line.point].arms[line.arm]
+        days = np.union1d(np.linspace(0, arm.days, STEPS + 1), [min(YEAR, arm.days)])
+        share, _, _ = adjusted_curves(arm, days)[ALIVE]
+        colour, dashes = BASELINE_LINES[line.arm.lower()] if line.arm else next(styles)
+        axes.plot(
+            days / days_per_unit, share, color=colour, linestyle=dashes, label=plain(answer.title(line))
+        )
+        ends.append((horizon / days_per_unit, share[-1], label, colour))
+    axes.set(xlim=(0, horizon / days_per_unit), xlabel=f"{unit} since the cease-fire took effect")
+    axes.xaxis.set_major_locator(MaxNLocator(6, integer=True))
+    gap = label_height / height
+    top = 1 - gap / 2  # of the highest label's centre, so that it stays below the notes
+    axes.set_ylim(0, top)
+    label_ends(axes, ends, gap / top, leaders=True)
+    axes.set_ylim(0, 1)
+    label_axis(axes, axes.yaxis, "cease-fires still in force")
+    return add_heading(axes, finding, notes)
+
+
+def _label(answer: StudyAnswer, line: Line) -> str:
+    survival, war = answer.row(line, answer.table.survival), answer.row(line, WAR)
+    *lines, last = textwrap.wrap(f"{capital(answer.title(line))}:", LABEL_LETTERS)
+    level = format_percent(survival.value) + answer.brackets(survival)
+    lines += [f"{last} {level}"] if len(last + level) < LABEL_LETTERS else [last, level]
+    label = "\n".join(lines)
+    if not line.arm and war.is_known:
+        label += f"\nDirect war: {format_percent(war.value, 1)} per year{answer.brackets(war, 1)}"
+    return label

@@ -1,0 +1,287 @@
+"""Put settings and their values into words, for questions, sentences, tables, charts and forms.
+
+All the words come from `experiments.settings.labels`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from pathlib import PureWindowsPath
+from typing import Any
+
+import numpy as np
+
+from analysis.wording.assumptions import Clauses
+from environment.data import tables
+from environment.engine.what_ifs import SCHEDULE
+from environment.parameters import schema
+from environment.support.formatting import exact, listed, significant
+from environment.support.plain_values import plain
+from environment.support.spellings import as_kind, class_name
+from experiments.designs.study import Study, load_study, shipped_studies
+from experiments.settings.keys import DAYS, TALKS_DAYS, rule_file
+from experiments.settings.labels import ANY_VALUE, Label, label_of, level_words, part_words
+from experiments.settings.ranges import ends_of
+from experiments.settings.what_ifs import with_code
+
+GROUPS = {"coalition": "the coalition", "europe": "the European partners"}
+SWITCHES = ("yes/no", "1 = yes")
+LISTS = ("states", "state", "parties", "measures", "issues", "options")
+"""The kinds of value that name one or several things."""
+MULTIPLES = {"0.5": "half", "1": "exactly", "2": "twice"}
+WHOLE_YEARS = {str(round(years * length)): years for years in range(2, 101) for length in (365, 365.25)}
+"""The periods, in days, that a sentence gives in years."""
+TAKES_PART, WITHDRAWAL = "state.{state}.takes_part", "state.{state}.withdrawal_day"
+SCHEDULED_DAY = "schedule.{name}.day"
+
+
+def describe_settings(settings: Mapping[str, Any], remarks: Mapping[str, str] | None = None) -> Clauses:
+    """Return settings, in order of time, as clauses that fit after "What if" or "if"; empty if there are none.
+
+    `remarks` are added in brackets to the clauses of their keys.
+
+    Examples
+    --------
+    >>> describe_settings({"state.USA.withdrawal_day": 180, "state.DEU.takes_part": 0})
+    'Germany stays out and the United States withdraws on day 180'
+    """
+    dated = [key for key in settings if label_of(key).form in (WITHDRAWAL, SCHEDULED_DAY)]
+    dated.sort(key=lambda key: _earliest_day(settings[key]))
+    schedules = tuple(key.removesuffix("day") for key in dated if key.startswith(SCHEDULE))
+    initial = {key: x for key, x in settings.items() if key not in dated and not key.startswith(schedules)}
+    changing = {label_of(key.split(".", 2)[-1]).phrase for key in settings if key.startswith(schedules)}
+    return Clauses.of(
+        [
+            *_initial_clauses(initial, changing, remarks or {}),
+            *(_dated_clause(settings, key) for key in dated),
+        ]
+    )
+
+
+def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> Clauses:
+    """Return a result's scenario and settings as clauses, without the horizon, which results state anyway.
+
+    Examples
+    --------
+    >>> describe_setup({"scenario.days": 30, "incentive": "high"}, "minsk")
+    "the scenario is “minsk” and Russia's incentive to attack is high"
+    """
+    name = without_folder(scenario).removesuffix(".toml")
+    named = {} if scenario == "baseline" else {"scenario": f"“{name}”"}
+    return describe_settings(
+        named | {key: value for key, value in settings.items() if key not in (DAYS, TALKS_DAYS)}
+    )
+
+
+def describe_study(study: Study) -> Clauses:
+    """Return a study's scenario and settings as clauses, without those that define a built-in study of talks."""
+    is_built_in = study.kind == "talks" and study.name in shipped_studies()
+    usual = load_study(study.name).settings if is_built_in else {}
+    return describe_setup(
+        {key: x for key, x in study.settings.items() if usual.get(key) != x}, study.scenario
+    )
+
+
+def usual_values(settings: Mapping[str, Any]) -> dict[str, str]:
+    """Return a comparison with the usual value for each setting whose scale means little by itself.
+
+    >>> usual_values({"measures.sanctions.punishment": 12, "state.DEU.strength": 10, "reliability": 0.5})
+    {'measures.sanctions.punishment': 'twice the default', 'state.DEU.strength': '40% of the default'}
+    """
+    defaults = {key: spec.value for key, spec in schema().items() if spec.value != spec.unset}
+    defaults |= {f"state.{state.iso3}.strength": state.weight for state in tables.states()}
+    return {
+        key: _comparison(key, as_kind(float, plain(value)), float(defaults[with_code(key)]))
+        for key, value in settings.items()
+        if label_of(key).is_abstract and with_code(key) in defaults
+    }
+
+
+def _comparison(key: str, value: object, usual: float) -> str:
+    """Return a value as a multiple of the usual one or, if a multiple would say little, the usual value itself."""
+    name = "calibrated median" if key in schema() and schema()[key].status == "fitted" else "default"
+    ratio = value / usual if isinstance(value, int | float) and usual else 0.0
+    if ratio <= 0 or abs(ratio - 1) < 0.1 or not label_of(key).unit:
+        return f"{name}: {tick_words(key, usual)}"
+    if multiple := MULTIPLES.get(_number(ratio, 2)):
+        return f"{multiple} the {name}"
+    return (
+        f"{_number(ratio, 2)} times the {name}" if ratio > 1 else f"{_number(100 * ratio, 2)}% of the {name}"
+    )
+
+
+def without_folder(path: str) -> str:
+    """Return the last part of a path from any operating system, which tells a reader nothing about its author."""
+    return PureWindowsPath(path).name
+
+
+def setting_name(key: str) -> str:
+    """Return a setting as a sentence names it. A key that is not a setting, such as a user's own label, is kept.
+
+    Examples
+    --------
+    >>> setting_name("framework.tier_2.deadline_hours"), setting_name("my_label")
+    ('the deadline of tier 2', 'my label')
+    """
+    return label_of(key).phrase
+
+
+def setting_label(key: str) -> str:
+    """Return the name of a setting for a heading, a row or a legend.
+
+    >>> setting_label("framework.tier_2.deadline_hours")
+    'deadline of tier 2'
+    """
+    return label_of(key).text
+
+
+def is_share(key: str) -> bool:
+    """Return whether a setting is shown in per cent."""
+    return label_of(key).is_percentage
+
+
+def axis_label(key: str) -> str:
+    """Return the name of a setting for an axis, with its unit. A bare per cent sign is left to the ticks.
+
+    >>> axis_label("arrival_hours")
+    "partners' mean arrival time, hours"
+    """
+    label = label_of(key)
+    return label.text if label.unit in ("", "%") else f"{label.text}, {label.unit}"
+
+
+def tick_words(key: str, value: float, digits: int = 6) -> str:
+    """Return a number as it is shown beside `axis_label`: in the display unit, of which only a "%" is written.
+
+    >>> tick_words("reliability", 0.6), tick_words("arrival_hours", 1200.0)
+    ('60%', '1,200')
+    """
+    if is_share(key):
+        return f"{_number(100 * value, min(digits, 4))}%"
+    return _number(value, digits) if label_of(key).form else significant(value, digits)
+
+
+def value_words(key: str, value: object, digits: int = 6) -> str:
+    """Return the value of a setting in words, or as a number with at most `digits` significant digits and its unit.
+
+    Examples
+    --------
+    >>> value_words("reliability", 0.6), value_words("verification.delay_hours", "6"), value_words("violator", "hardly")
+    ('60%', '6 hours', 'low')
+    """
+    label, value = label_of(key), plain(value)
+    if name := class_name(value):
+        return name
+    if rule_file(value):
+        return without_folder(str(value))
+    if label.form and (ends := ends_of(value)):
+        low = tick_words(key, ends[0], digits) if label.unit else value_words(key, ends[0], digits)
+        return f"between {low} and {value_words(key, ends[1], digits)}"
+    stored = _stored(label, value)
+    if stored in label.values or label.kind in SWITCHES or isinstance(value, bool):
+        return label.values.get(stored, stored)
+    if label.kind in LISTS:
+        return _list_words(key, value)
+    number = as_kind(float, value) if label.kind else value
+    return _amount(key, number, digits) if isinstance(number, int | float) else str(value)
+
+
+def _stored(label: Label, value: object) -> str:
+    """Return a value as the tables of a label spell it."""
+    number = as_kind(float, value)
+    if (label.kind in SWITCHES or isinstance(value, bool)) and as_kind(bool, number) in (0, 1):
+        return "yes" if as_kind(bool, number) else "no"
+    return exact(number) if isinstance(number, int | float) else str(value)
+
+
+def _number(value: float, digits: int) -> str:
+    """Format a number without an exponent. Its whole part is never rounded."""
+    digits = max(digits, len(f"{abs(value):.0f}"))
+    if abs(value) >= 1:
+        return f"{value:,.{digits}g}"
+    return np.format_float_positional(float(value), digits, fractional=False, trim="-")
+
+
+def _amount(key: str, number: float, digits: int) -> str:
+    label, figure = label_of(key), tick_words(key, number, digits)
+    if label.kind == "day":
+        return f"day {figure}"
+    if label.kind == "level" and float(number).is_integer():
+        return level_words(int(number))
+    if label.is_percentage:
+        return figure + label.unit.removeprefix("%")
+    return f"{figure} {label.singular_unit if figure == '1' else label.unit}".strip()
+
+
+def _list_words(key: str, value: object) -> str:
+    """Return a list of states, of measures, or of the issues or options of talks."""
+    kind = label_of(key).kind
+    items = (
+        value
+        if isinstance(value, list | tuple)
+        else str(value).split({"issues": " ", "options": "|"}.get(kind, ","))
+    )
+    names = [name for item in items if (name := str(item).strip())]
+    if kind == "options":
+        issue = key.removeprefix("table.")
+        return listed([part_words("option", f"{issue}.{name}") or name for name in names], "or")
+    if kind == "issues":
+        return listed([part_words("issue", name) or name for name in names])
+    if kind == "measures":
+        return listed([part_words("measure", name) or name for name in names]) or "nothing"
+    return listed([GROUPS.get(name) or part_words("state", name) or name for name in names]) or "nobody"
+
+
+def _earliest_day(value: object) -> float:
+    day = ends[0] if (ends := ends_of(value)) else as_kind(float, plain(value))
+    return day if isinstance(day, int | float) else 0.0
+
+
+def _initial_clauses(
+    settings: Mapping[str, Any], changing: set[str], remarks: Mapping[str, str]
+) -> Iterator[str]:
+    """Yield a clause for each setting, but only one for all absent states. `changing` names what changes later."""
+    absent = [
+        key
+        for key, value in settings.items()
+        if label_of(key).form == TAKES_PART and value_words(key, value) == "no"
+    ]
+    for key, value in settings.items():
+        if key in absent and len(absent) > 1:
+            if key == absent[0]:
+                yield f"{listed([label_of(each).parts['state'] for each in absent])} stay out"
+        elif setting_name(key) in changing:
+            yield f"{_clause(key, value)} at first"
+        else:
+            yield _clause(key, value, remarks.get(key, ""))
+
+
+def _dated_clause(settings: Mapping[str, Any], day_key: str) -> str:
+    """Return the clause for a withdrawal, or for all the changes of one schedule."""
+    prefix = day_key.removesuffix("day")
+    own = {key.removeprefix(prefix): value for key, value in settings.items() if key.startswith(prefix)}
+    day, public = own.pop("day"), own.pop("public", 1)
+    if not own:
+        return _clause(day_key, day)
+    hidden = " without notice" if value_words(f"{prefix}public", public) == "no" else ""
+    changes = listed([_clause(key, value) for key, value in own.items()])
+    return f"{changes} from {value_words(day_key, day)}{hidden}"
+
+
+def _clause(key: str, value: object, remark: str = "") -> str:
+    """Return the clause for one setting. The remark on its value is left out if the clause names no value."""
+    label, words = label_of(key), value_words(key, value)
+    stored = _stored(label, plain(value))
+    if stored in label.clauses:
+        return label.clauses[stored].format(**label.parts)
+    if label.kind == "d" and stored in WHOLE_YEARS:
+        words = f"{WHOLE_YEARS[stored]} years"
+    clause = label.clauses.get(ANY_VALUE, "{label} is {value}").format(
+        label=label.phrase,
+        value=words,
+        number=words.removesuffix(f" {label.unit}"),
+        times=MULTIPLES.get(stored, f"{words} times"),
+        when=words if ends_of(value) else f"on {words}",
+        **label.parts,
+    )
+    return f"{clause} ({remark})" if remark else clause

@@ -1,0 +1,170 @@
+"""Read the settings for single states and the scheduled changes from a scenario's values.
+
+These settings are optional: a scenario's values contain only those that were given, under the keys
+``state.ISO3.FIELD`` and ``schedule.NAME.FIELD``. `experiments.settings.what_ifs` checks them and writes them in this
+form.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from environment.data import tables
+from environment.parameters import Value, schema
+
+STATE, SCHEDULE = "state.", "schedule."
+PREFIXES = (STATE, SCHEDULE)
+WITHDRAWAL, STANCE, RELIABILITY = "withdrawal", "us.stance", "reliability"
+"""Kinds of scheduled change."""
+GROUPS = {
+    "reliability": ("coalition", "usa"),
+    "reliability.coalition": ("coalition",),
+    "reliability.usa": ("usa",),
+}
+"""Groups of states whose reliability a field of a schedule sets."""
+WITHOUT_US: dict[str, Value] = {"us.initial_stance": "disengaged", "us.returns_per_year": 0.0}
+"""Parameters of a United States that takes no part: it is disengaged and stays so."""
+
+
+class Change(NamedTuple):
+    """One scheduled change.
+
+    Attributes
+    ----------
+    day : float
+        It takes effect at the start of this day; the first day is 0. Only an assignment can fall within a day.
+    kind : str
+        `WITHDRAWAL`, `STANCE` or `RELIABILITY`.
+    states : tuple of int
+        The states that it concerns, by index in the table of states.
+    value : float or str
+        The new reliability or stance.
+    public : bool
+        Whether Russia and Ukraine know of it.
+    """
+
+    day: float
+    kind: str
+    states: tuple[int, ...]
+    value: Value = 0.0
+    public: bool = True
+
+    def settings(self) -> dict[str, Value]:
+        """Return the settings of a scenario that has this change from the start."""
+        if self.kind == STANCE:
+            return {"us.initial_stance": self.value}
+        field, value = ("takes_part", 0) if self.kind == WITHDRAWAL else ("reliability", self.value)
+        return {f"{STATE}{tables.states()[i].iso3}.{field}": value for i in self.states}
+
+
+class WhatIfs(NamedTuple):
+    """The settings for single states and the scheduled changes of a scenario.
+
+    Attributes
+    ----------
+    weights : tuple of int
+        Strength of each state at the start, in points; 0 if it takes no part.
+    reliabilities : tuple of (int, float)
+        Index and reliability of the states that have their own; 0 for those that take no part.
+    changes : tuple of Change
+        In the order in which they take effect. On one day, narrower changes follow broader ones.
+    implied : mapping
+        Parameters that these settings override.
+    """
+
+    weights: tuple[int, ...]
+    reliabilities: tuple[tuple[int, float], ...]
+    changes: tuple[Change, ...]
+    implied: Mapping[str, Value]
+
+
+class Period(NamedTuple):
+    """One day's scheduled changes, with the parameter values that apply from that day on.
+
+    `actual` includes every change so far, and `public` only those that Russia and Ukraine know of.
+    """
+
+    day: float
+    changes: tuple[Change, ...]
+    actual: Mapping[str, Value]
+    public: Mapping[str, Value]
+
+
+def read_what_ifs(values: Mapping[str, Value]) -> WhatIfs:
+    """Return a scenario's per-state settings and scheduled changes. Equal settings give the same cached object."""
+    if len(values) == len(schema()):
+        return _parsed(())
+    return _parsed(tuple(sorted((key, values[key]) for key in values.keys() - schema().keys())))
+
+
+@lru_cache(maxsize=256)
+def _parsed(settings: tuple[tuple[str, Value], ...]) -> WhatIfs:
+    given, states = dict(settings), tables.states()
+    weights, reliabilities, changes = [], [], [*_scheduled(given)]
+    implied: dict[str, Value] = {}
+    for i, state in enumerate(states):
+        key = f"{STATE}{state.iso3}."
+        takes_part = given.get(key + "takes_part", 1)
+        weights.append(int(given.get(key + "strength", state.weight)) if takes_part else 0)
+        if not takes_part:
+            reliabilities.append((i, 0.0))
+            implied |= WITHOUT_US if state.group == "usa" else {}
+            continue
+        if key + "reliability" in given:
+            reliabilities.append((i, float(given[key + "reliability"])))
+        if key + "withdrawal_day" in given:
+            changes.append(Change(int(given[key + "withdrawal_day"]), WITHDRAWAL, (i,)))
+    changes.sort(key=lambda change: (change.day, change.kind == WITHDRAWAL, -len(change.states)))
+    return WhatIfs(tuple(weights), tuple(reliabilities), tuple(changes), implied)
+
+
+def _scheduled(given: Mapping[str, Value]) -> Iterator[Change]:
+    states = tables.states()
+    for key, value in given.items():
+        if not key.startswith(SCHEDULE):
+            continue
+        _, name, field = key.split(".", 2)
+        if field in ("day", "public"):
+            continue
+        day, public = int(given[f"{SCHEDULE}{name}.day"]), bool(given.get(f"{SCHEDULE}{name}.public", 1))
+        if field == STANCE:
+            yield Change(day, STANCE, tables.members(("usa",)), value)
+        else:
+            who = GROUPS.get(field) or (field.split(".")[1],)
+            concerned = tuple(i for i, s in enumerate(states) if s.group in who or s.iso3 in who)
+            yield Change(day, RELIABILITY, concerned, value, public)
+
+
+def periods(values: Mapping[str, Value]) -> list[Period]:
+    """Return a `Period` for each day before the horizon on which a scheduled change takes effect."""
+    changes = [
+        change for change in read_what_ifs(values).changes if change.day < float(values["scenario.days"])
+    ]
+    return periods_after(first_period(values), changes) if changes else []
+
+
+def first_period(values: Mapping[str, Value]) -> Period:
+    """Return the period before any scheduled change."""
+    initial = {
+        key: value
+        for key, value in values.items()
+        if not (key.startswith(SCHEDULE) or key.endswith(".withdrawal_day"))
+    }
+    return Period(0, (), initial, initial)
+
+
+def periods_after(start: Period, changes: Sequence[Change]) -> list[Period]:
+    """Return a `Period` for each day of some changes, which are given in the order in which they take effect."""
+    actual, public = start.actual, start.public
+    found = []
+    for day in dict.fromkeys(change.day for change in changes):
+        today = tuple(change for change in changes if change.day == day)
+        for change in today:
+            known = actual is public and change.public
+            actual = {**actual, **change.settings()}
+            if change.public:
+                public = actual if known else {**public, **change.settings()}
+        found.append(Period(day, today, actual, public))
+    return found

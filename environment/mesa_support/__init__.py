@@ -1,0 +1,1 @@
+"""Parts of the Mesa model (`environment.model`): assignments during a run, and data collection."""

@@ -1,0 +1,38 @@
+"""Tell a user's code from that of Ceasefire and of libraries, so that messages can point to the user's line."""
+
+from __future__ import annotations
+
+import sysconfig
+import traceback
+from functools import cache
+from pathlib import Path
+
+from environment.engine.sources import ROOT
+from packaging_support.names import FOLDERS
+
+
+@cache
+def is_ours(file: str) -> bool:
+    """Return whether a file belongs to Ceasefire. Users may keep their own files beside its folders."""
+    path = Path(file).resolve()
+    return any(path.is_relative_to(ROOT / name) for name in (*FOLDERS, "ceasefire.py", "__init__.py"))
+
+
+@cache
+def is_users(file: str) -> bool:
+    """Return whether a file belongs neither to Ceasefire, nor to Python, nor to an installed library."""
+    path = Path(file)
+    is_installed = not {"site-packages", "dist-packages"}.isdisjoint(path.parts)
+    is_of_python = file.startswith("<frozen") or path.is_relative_to(sysconfig.get_path("stdlib"))
+    return not (is_installed or is_of_python or is_ours(file))
+
+
+def describe_error(error: BaseException) -> str:
+    """Return the type and the message of an error, with the last line of the user's code that led to it."""
+    place = ""
+    for frame, line in traceback.walk_tb(error.__traceback__):
+        path = Path(frame.f_code.co_filename)
+        if path.suffix != ".pyx" and is_users(frame.f_code.co_filename):
+            file = "its cell" if path.parent.name.startswith("ipykernel") else path.name
+            place = f" at line {line} of {file}, in {frame.f_code.co_name}"
+    return f"{type(error).__name__}{place}: {error}"

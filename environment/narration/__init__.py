@@ -1,0 +1,1 @@
+"""Describe the events of a log in plain English."""

@@ -1,0 +1,186 @@
+"""Read TOML files safely, with helpful messages for common mistakes.
+
+A byte-order mark selects the encoding, and all kinds of line ends are accepted. Limits on size and nesting are checked
+before parsing, so that a hostile file cannot take long to read.
+"""
+
+import codecs
+import os
+import re
+import stat
+import tomllib
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from environment.errors import BACKSLASH, BadInput
+from environment.support.user_files import note_input
+from environment.support.user_files import user_path as user_path  # released under this module's name
+
+MAX_BYTES = 1_000_000
+MAX_VALUES = 300_000  # commas and lines; each takes a few microseconds to parse
+MAX_DEPTH = 50  # tables and lists inside one another; Python's parser is recursive
+MAX_LEVELS = 32  # parts of a dotted key; parsing time is quadratic in this
+MAX_LENGTH = 1_000  # characters of a key or number; Python refuses to convert or print much longer numbers
+
+MARKS = (
+    (codecs.BOM_UTF8, "utf-8"),
+    (codecs.BOM_UTF32_LE, "utf-32-le"),  # before UTF-16, whose mark it begins with
+    (codecs.BOM_UTF32_BE, "utf-32-be"),
+    (codecs.BOM_UTF16_LE, "utf-16-le"),
+    (codecs.BOM_UTF16_BE, "utf-16-be"),
+)
+# Possessive patterns and closing quotes that may be missing: nothing here takes quadratic time.
+TEXTS = re.compile(
+    r'"""(?:[^"\\]|\\.|"(?!""))*+(?:""")?+' r"|'''(?:[^']|'(?!''))*+(?:''')?+"
+    r'|"(?:[^"\\\n]|\\.)*+"?' r"|'[^'\n]*+'?" r"|#[^\n]*+",
+    re.DOTALL,
+)  # fmt: skip
+WORD = re.compile(rf"(?<![\w-])[\w-]{{{MAX_LENGTH + 1},}}+")
+LEVELS = re.compile(rf"(?<![\w-])(?:[\w-]++[ \t]*+\.[ \t]*+){{{MAX_LEVELS}}}")
+BRACKETS = re.compile(r"[\[{]++|[\]}]++")
+SWITCH = re.compile(r"[=\[,]\s*(true|yes|on|false|no|off)\s*(?:[\],#}]|$)", re.IGNORECASE)
+COMMA = re.compile(r"=\s*[+-]?(\d+),(\d+)\s*(?:[#},]|$)")
+SEMICOLON = re.compile(r"\[[^\]]*\d\s*;")
+NUMBERS = re.compile(r"\[([\s\d,+-]*+)\]")
+DECIMAL = re.compile(r"[+-]?\d+(?:,\d+)?")
+KEY = re.compile(r"""((?:[\w.-]|"[^"\n]*"|'[^'\n]*')++)\s*=\s*$""")
+LONGEST_KEY = 200  # characters before a list that are searched for its key
+CURLY = dict.fromkeys("“”„‟″«»", '"') | dict.fromkeys("‘’‚‛′", "'")
+
+
+def is_toml(text: str | os.PathLike[str]) -> bool:
+    """Return whether a file name ends in ``.toml``, ignoring case."""
+    return os.fspath(text).lower().endswith(".toml")
+
+
+def read_toml(path: Path, where: str | None = None) -> dict[str, Any]:
+    """Read a TOML file into nested dictionaries. On failure, raise a `BadInput` that names `where` or the path."""
+    return parse_toml(read_text(path, where), str(path) if where is None else where)
+
+
+def read_text(path: Path, where: str | None = None) -> str:
+    """Read a text file; raise `BadInput` if it is unreadable, too large, badly encoded or not a regular file."""
+    where = str(path) if where is None else where
+    note_input(path)
+    try:
+        if not stat.S_ISREG(path.stat().st_mode):  # a pipe or device could be read for ever
+            raise BadInput("file", path.name, "a regular file, not a folder or device", where=where)
+        with path.open("rb") as file:
+            content = file.read(MAX_BYTES + 1)
+    except (OSError, ValueError) as fault:
+        reason = getattr(fault, "strerror", None) or str(fault)
+        raise BadInput("file", path.name, f"a file that can be read ({reason})", where=where) from None
+    if len(content) > MAX_BYTES:
+        raise BadInput("file", "more than 1 MB", "a file of at most 1 MB", where=where)
+    return _decoded(content, where)
+
+
+def _decoded(content: bytes, where: str) -> str:
+    mark, encoding = next((pair for pair in MARKS if content.startswith(pair[0])), (b"", "utf-8"))
+    try:
+        text = content[len(mark) :].decode(encoding)
+    except UnicodeDecodeError as fault:
+        before = content[len(mark) : len(mark) + fault.start].decode(encoding, errors="replace")
+        line = len(before.splitlines() or [""]) + before.endswith(("\n", "\r"))
+        allowed = "text in UTF-8 (in an editor: Save as, Encoding: UTF-8)"
+        position = f"line {line}: byte 0x{content[len(mark) + fault.start]:02X}"
+        raise BadInput("file", position, allowed, where=where) from None
+    if "\0" in text:
+        allowed = "text in UTF-8 (in an editor: Save as, Encoding: UTF-8)"
+        raise BadInput("file", "null bytes, as in UTF-16 without a byte-order mark", allowed, where=where)
+    return text
+
+
+def parse_toml(text: str, where: str) -> dict[str, Any]:
+    """Parse TOML text into nested dictionaries; raise `BadInput` if it is invalid or exceeds a size limit."""
+    text = text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
+    _check_limits(text, where)
+    try:
+        return tomllib.loads(text)
+    except tomllib.TOMLDecodeError as fault:
+        raise _no_toml(text, str(fault), where) from None
+    except (RecursionError, ValueError) as fault:
+        raise BadInput("file", str(fault), "valid TOML", where=where) from None
+
+
+class DecimalCommas(NamedTuple):
+    """A list whose commas are most likely decimal: ``[7,5, 24]``, which TOML reads as 7, 5 and 24."""
+
+    key: str
+    """The list's key without quotes; empty for a nested list."""
+    written: str
+    read: list[str]
+    meant: list[str]
+
+
+def decimal_commas(text: str) -> list[DecimalCommas]:
+    """Find TOML lists that seem to use decimal commas, because only some commas are followed by a space."""
+    plain = TEXTS.sub(lambda found: re.sub(r"[^\n]", " ", found[0]), text)
+    lists = []
+    for match in NUMBERS.finditer(plain):
+        items = re.split(r"\s*,\s+", match[1].strip().rstrip(","))
+        if len(items) < 2 or not any("," in item for item in items) or not all(map(DECIMAL.fullmatch, items)):
+            continue
+        before = text[max(0, match.start() - LONGEST_KEY) : match.start()]
+        key = KEY.search(before.rpartition("\n")[2])
+        read = [number for item in items for number in item.split(",")]
+        meant = [item.replace(",", ".") for item in items]
+        name = re.sub("[\"']", "", key[1]) if key else ""
+        lists.append(DecimalCommas(name, " ".join(match[0].split()), read, meant))
+    return lists
+
+
+def _check_limits(text: str, where: str) -> None:
+    """Raise `BadInput` if TOML text is too large or too deeply nested to parse quickly."""
+    if text.count("\n") + text.count(",") > MAX_VALUES:
+        raise BadInput("file", "too many values", f"at most {MAX_VALUES:,} lines and values", where=where)
+    plain = TEXTS.sub("''", text)
+    if match := WORD.search(plain):
+        before = plain[plain.rfind("\n", 0, match.start()) + 1 : match.start()]
+        key = before.partition("=")[0].strip() if "=" in before else "file"
+        allowed = f"keys and numbers of at most {MAX_LENGTH:,} characters"
+        raise BadInput(key, match[0], allowed, where=where)
+    if levels := LEVELS.search(plain):
+        raise BadInput("file", levels[0], f"keys of at most {MAX_LEVELS} levels", where=where)
+    depth = 0
+    for brackets in BRACKETS.finditer(plain):
+        size = len(brackets[0])
+        depth = depth + size if brackets[0][0] in "[{" else max(0, depth - size)
+        if depth > MAX_DEPTH:
+            allowed = f"tables and lists of at most {MAX_DEPTH} levels"
+            raise BadInput("file", "too many levels of nesting", allowed, where=where)
+
+
+def _no_toml(text: str, fault: str, where: str) -> BadInput:
+    """Return the error for invalid TOML, with the offending line and a suggested correction."""
+    place = re.search(r"line (\d+)", fault)
+    lines = text.split("\n")
+    if place is None:
+        last_line = next((line.strip() for line in reversed(lines) if line.strip()), "an empty file")
+        return BadInput("file", last_line, f"valid TOML ({fault})", where=where)
+    line = lines[int(place[1]) - 1].strip()
+    hint = BACKSLASH if re.search("Unescaped|hex value", fault) else _hint(line)
+    return BadInput("file", line, f"valid TOML ({fault}){hint}", where=where)
+
+
+def _hint(line: str) -> str:
+    """Return a hint for a common mistake in an invalid TOML line, or an empty string if none is recognised."""
+    if line.startswith("```"):
+        return "; leave out the ``` around copied text"
+    plain = TEXTS.sub("''", line)
+    odd = next((c for c in plain if c in CURLY or (c.isspace() and c not in " \t")), None)
+    if odd in CURLY:
+        return f"; write the straight quote {CURLY[odd]} instead of {odd}"
+    if odd is not None:
+        return f"; write a plain space instead of U+{ord(odd):04X}"
+    if switch := SWITCH.search(plain):
+        return f"; write {'true' if switch[1].lower() in ('true', 'yes', 'on') else 'false'}"
+    if number := COMMA.search(plain):
+        return f"; write a decimal point: {number[1]}.{number[2]}"
+    if SEMICOLON.search(plain):
+        return "; in a list write a comma between values and a decimal point in numbers: [0.25, 0.5]"
+    if "%" in plain:
+        return "; write a share as a number: 0.22, not 22%"
+    if re.search(r"=\s*[^\W\d][\w -]*$", plain):
+        return '; write text in quotes: "..."'
+    return ""

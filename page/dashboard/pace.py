@@ -1,0 +1,78 @@
+"""Make each step of Mesa's Play button wait until the browser has drawn the previous one.
+
+SolaraViz steps in a thread of its own. If steps come faster than drawings, Solara never finishes rendering and fails
+with "Too many renders".
+"""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+from typing import Any
+
+import ipyvue
+import solara
+import traitlets
+from mesa.visualization.utils import update_counter
+
+from environment.model import CeasefireModel
+from page.dashboard.model import MODEL_LOCK
+
+LONGEST_WAIT = 30.0
+"""Seconds after which a step goes ahead although the browser has not answered, as after a lost connection."""
+
+
+class Echo(ipyvue.VueTemplate):  # type: ignore[misc]  # ipyvue ships no types
+    """An invisible widget through which the browser reports the number of the last update that it has drawn."""
+
+    sent = traitlets.Int(0).tag(sync=True)
+    drawn = traitlets.Int(-1).tag(sync=True)
+    template = traitlets.Unicode("""
+        <template><span hidden></span></template>
+        <script>
+        module.exports = {
+          watch: { sent: { immediate: true, handler() { this.$nextTick(() => { this.drawn = this.sent; }); } } },
+        };
+        </script>""").tag(sync=True)
+
+
+class PacedStep:
+    """A replacement for a model's ``step`` that first waits for the browser."""
+
+    def __init__(self, step: Callable[[], None]) -> None:
+        self.step = step
+        self._drawn = update_counter.peek()
+        self._answered = threading.Condition()
+        self._receiver = threading.current_thread()
+
+    def on_drawn(self, update: int) -> None:
+        """Note that the browser has drawn an update."""
+        with self._answered:
+            self._drawn, self._receiver = update, threading.current_thread()
+            self._answered.notify_all()
+
+    def __call__(self) -> None:
+        """Take a step. The Step button does not wait, because its thread is the one that receives the answer."""
+        if threading.current_thread() is not self._receiver:
+            update = update_counter.peek()
+            with self._answered:
+                self._answered.wait_for(lambda: self._drawn >= update, LONGEST_WAIT)
+        with MODEL_LOCK:
+            self.step()
+
+    def __reduce__(self) -> Any:
+        """Give a copy of the model, which nobody draws, its ordinary step."""
+        return self.step.__reduce__()
+
+
+@solara.component
+def pace(model: CeasefireModel) -> None:
+    """Make a model's steps wait for the browser while this component is shown."""
+    paced = solara.use_memo(lambda: PacedStep(model.step), [model])
+
+    def install() -> Callable[[], None]:
+        model.__dict__.update(step=paced)
+        return lambda: model.__dict__.update(step=paced.step)
+
+    solara.use_effect(install, [paced])
+    Echo.element(sent=update_counter.value, on_drawn=paced.on_drawn)

@@ -1,0 +1,1 @@
+"""Turn an event log into a replay on the map, for the web app and the Mesa dashboard."""

@@ -1,0 +1,91 @@
+"""Describe every setting for the web app's forms."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import Any
+
+from analysis.wording.labels import framework_title
+from analysis.wording.setting_words import setting_label, value_words
+from environment.data import tables
+from environment.frameworks import framework as frameworks
+from environment.parameters import Spec
+from experiments.settings.explaining import RELATED
+from experiments.settings.scenario import shipped, title_and_summary
+from experiments.settings.table import Setting, all_settings
+from experiments.settings.what_ifs import PARTNER_RULES
+from experiments.uncertainty.parameter_sets import ordered_draws
+from page.request import MOST_DAYS
+
+MAIN = (
+    "violator",
+    "arrival_hours",
+    "reliability.coalition",
+    "reliability.usa",
+    "reliability.ukraine",
+    "us.initial_stance",
+    "verification.delay_hours",
+    "verification.success",
+    "monitoring.night",
+    "opportunities.russia_per_day",
+    "rules.russia",
+    "rules.ukraine",
+    "scenario.days",
+)
+"""Parameters that the form shows before anything is searched."""
+
+
+def settings() -> dict[str, Any]:
+    """Return every setting's label, range and source, and the titles of built-in frameworks and scenarios."""
+    rows = [row for row in all_settings() if _fits_a_form(row)]
+    specs = {row.key: row.spec for row in rows if row.has_default}
+    specs["scenario.days"] = replace(specs["scenario.days"], max=MOST_DAYS)
+    titles = {name: framework_title(name) for name in frameworks.shipped()}
+    return {
+        "parameters": [_described(spec) for spec in specs.values()],
+        "optional": [_without_default(row) for row in rows if not row.has_default],
+        "states": _partners(),
+        "related": RELATED,
+        "frameworks": titles,
+        "caveats": {name: frameworks.caveats([name]) for name in titles},
+        "scenarios": {name: title_and_summary(name)[0] for name in shipped()},
+    }
+
+
+def _described(spec: Spec) -> dict[str, Any]:
+    return {
+        "key": spec.key,
+        "label": setting_label(spec.key),
+        "choice_labels": {choice: value_words(spec.key, choice) for choice in spec.choices},
+        "value": spec.value,
+        "unit": spec.unit,
+        "meaning": spec.meaning,
+        "choices": list(spec.choices),
+        "allowed": spec.allowed,
+        "min": spec.min if math.isfinite(spec.min) else None,
+        "max": spec.max if math.isfinite(spec.max) else None,
+        "range": None if spec.low is None else [spec.low, spec.high],
+        "source": f"{spec.status}; {spec.source}",
+        "main": spec.key in MAIN,
+        "calibrated": spec.key == "violator" or spec.key in ordered_draws()[0],
+    }
+
+
+def _partners() -> dict[str, str]:
+    """Return the names of Ukraine's partners by their codes, in alphabetical order."""
+    states = sorted(tables.states(), key=lambda state: state.name)
+    return {state.iso3: state.name for state in states if state.group != "ukraine"}
+
+
+def _fits_a_form(row: Setting) -> bool:
+    """Return whether the form offers a setting. Lists and states need the framework editor, and classes need files."""
+    if row.key in (*PARTNER_RULES.values(), "model_version") or row.kind is tuple:
+        return False
+    return row.has_default or row.kind is not str or bool(row.choices)
+
+
+def _without_default(row: Setting) -> dict[str, Any]:
+    """Describe a setting of a single state, of the form's one scheduled change, or of a framework."""
+    meaning = row.spec.meaning.replace("changes called NAME", "scheduled changes")
+    return _described(row.spec) | {"value": None, "choices": [*row.choices], "meaning": meaning}
