@@ -13,6 +13,7 @@ import pandas as pd
 
 from analysis.effects import deterrence
 from analysis.effects.study_tables import headline_rows
+from analysis.estimation import paired_runs
 from analysis.estimation.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
 from analysis.formats.point_columns import joined, with_parameters
 from analysis.formats.table_files import csv_text, with_copies
@@ -32,7 +33,7 @@ def relative_fall(
     treated: Floats, control: Floats, confidence: float = CONFIDENCE, bounded: bool | None = None
 ) -> Estimate:
     """Estimate the relative reduction ``1 - mean(treated) / mean(control)`` from paired runs."""
-    return deterrence.relative_fall(treated, control, bounded, confidence=confidence)
+    return paired_runs.relative_fall(treated, control, bounded, confidence=confidence)
 
 
 def share_of(upper: Floats, lower: Floats, control: Floats, confidence: float = CONFIDENCE) -> Estimate:

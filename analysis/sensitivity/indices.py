@@ -128,7 +128,8 @@ class _Products:
             return weights @ (self.squares / 2 - self.ab)
         mean = weights @ self.sums / 2
         bias = weights @ self.excess / (4 * weights.shape[1])
-        return weights @ self.squares / 2 - mean**2 + bias
+        variance: Floats = weights @ self.squares / 2 - mean**2 + bias
+        return variance
 
     def indices(self, weights: Floats) -> tuple[Floats, Floats, Floats]:
         """Return first-, total- and second-order indices for (resamples, rows) weights whose rows sum to 1."""
