@@ -112,12 +112,14 @@ def rank_in_analysis(module: str) -> int:
     return ANALYSIS_ORDER.index(name if name in ANALYSIS_ORDER else name.partition(".")[0])
 
 
+@pytest.mark.slow
 def test_imports_run_one_way_between_the_folders_of_the_analysis() -> None:
     edges = [edge for edge in import_graph().edges if all(name.startswith("analysis.") for name in edge)]
     assert len(edges) > 100
     assert [(user, used) for user, used in edges if rank_in_analysis(user) < rank_in_analysis(used)] == []
 
 
+@pytest.mark.slow
 def test_the_support_modules_know_nothing_of_the_model() -> None:
     used = {used for user, used in import_graph().edges if user.startswith("environment.support.")}
     assert {name.split(".")[1] for name in used if name.startswith("environment.")} == {"support", "errors"}
