@@ -35,7 +35,8 @@ class SweepAnswer(StudyAnswer):
     def answer(self) -> Answer:
         """Return the general answer or, for a single factor, its finding with the table of a comparison."""
         if self.is_crossed:
-            return replace(self.general.answer(), question=self.question, sentences=self.sentences())
+            general = self.general.answer_with(varying_baselines=False)
+            return replace(general, question=self.question, sentences=self.sentences())
         answer = super().answer()
         return replace(answer, notes=[note for note in answer.notes if note not in answer.sentences])
 

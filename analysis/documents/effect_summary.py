@@ -134,7 +134,8 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     if len(estimated) == 1:
         return f"{finding}."
     if cases.best is not None:
-        is_best = effect.is_substantial and effect.value > 0 and not TOTALS.fullmatch(outcome)
+        is_neutral = TOTALS.fullmatch(outcome) or outcome in results.reported_outcomes
+        is_best = effect.is_substantial and effect.value > 0 and not is_neutral
         return f"{finding}, the best setting." if is_best else f"{finding}."
     rival = cases.rivals[0]
     tie = phrases.tie(cases.lead(point, rival), "this effect", f"the effect {results.wording.at(rival)}")

@@ -188,11 +188,14 @@ def _paired(runs: pd.DataFrame, acts: pd.DataFrame | None) -> Iterator[tuple[int
             yield point, common_replications([arms[point][FULL], own, arms[point][OBSERVE_ONLY]])
 
 
-def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame | None) -> pd.DataFrame:
+def effect_columns(
+    effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame | None, neutral: tuple[str, ...] = ()
+) -> pd.DataFrame:
     """Return columns that divide each effect between Ukraine and its partners. Positive values are improvements.
 
     ``improvement`` compares the framework with monitoring only, ``partners`` compares it with Ukraine alone, and
     ``ukraine_acts`` compares Ukraine alone with monitoring only. Each has ``_low`` and ``_high``.
+    The `neutral` outcomes have no better direction: they get no ``improvement``, and the other two are reductions.
     """
     paired, rows = dict(_paired(runs, acts)), []
     for point, outcome in zip(effects["point"], effects["outcome"], strict=True):
@@ -213,6 +216,7 @@ def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame
         )
     names = {"effect": "improvement", "low": "improvement_low", "high": "improvement_high"}
     better = as_improvements(effects)[[*names]].rename(columns=names)
+    better.loc[effects["outcome"].isin(neutral)] = float("nan")
     return better.join(pd.DataFrame(rows, index=effects.index)) + 0.0  # no negative zero
 
 

@@ -53,7 +53,7 @@ class EffectAnalyses(StudyRuns):
 
     def partner_effects(self, effects: pd.DataFrame) -> pd.DataFrame:
         """Return further columns for rows of `all_effects`: the effect of Ukraine alone, and the effect over it."""
-        return effect_columns(effects, self.core_runs, self.without_partners)
+        return effect_columns(effects, self.core_runs, self.without_partners, self.reported_outcomes)
 
     def attacks_halved(self) -> pd.DataFrame:
         """Return the value of each swept numeric parameter at which major attacks fall by half; see `reach`."""
@@ -70,7 +70,8 @@ class EffectAnalyses(StudyRuns):
         Parameters
         ----------
         outcome : str, optional
-            A numeric column of `runs`. The default is all of the study's outcomes.
+            A numeric column of `runs`, or a quantity that has one, such as "incursions" for ``violations_4``.
+            The default is all of the study's outcomes.
 
         Returns
         -------
@@ -80,7 +81,8 @@ class EffectAnalyses(StudyRuns):
             ``general``, ``immediate`` and ``denial`` are its parts if the sweep used ``split``.
             ``direct_war_risk`` is the added risk of direct war. Three columns are signed so that positive is
             always better: ``improvement`` (framework against monitoring only), ``partners`` (framework against
-            Ukraine alone) and ``ukraine_acts`` (Ukraine alone against monitoring only).
+            Ukraine alone) and ``ukraine_acts`` (Ukraine alone against monitoring only). An outcome of your own agent
+            has no better direction, so its ``improvement`` is NaN and the other two are reductions.
 
         Raises
         ------
@@ -102,14 +104,13 @@ class EffectAnalyses(StudyRuns):
         >>> bool((effects["improvement"] == -effects["effect"]).all())
         True
         """
+        outcome = None if outcome is None else self._outcome(outcome)
         runs = self.core_runs if outcome is None or outcome in self.outcomes else self.runs
-        table = effect_rows(
-            runs, self.parameters, self.outcomes if outcome is None else (self._outcome(outcome),)
-        )
+        table = effect_rows(runs, self.parameters, self.outcomes if outcome is None else (outcome,))
         ukraine_alone = self.without_partners
         if outcome and ukraine_alone is not None and outcome not in ukraine_alone and self._reread:
             ukraine_alone = self._reread(outcome)[1]
-        more = effect_columns(table, runs, ukraine_alone)
+        more = effect_columns(table, runs, ukraine_alone, self.reported_outcomes)
         labels = table["outcome"].map(effect_label)
         return append_columns(with_parameters(table, self.study), more).assign(effect_label=labels)
 

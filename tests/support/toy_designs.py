@@ -32,7 +32,7 @@ def toy_results(design, mean, runs=48, seed=0, noise=0.5, calibrated=False, surv
             "replication": np.arange(runs),
             "status": "failed" if expected is None else "done",
             "ending": np.where(lasts, "survived", "collapse"),
-            "days_survived": np.where(lasts, 365.0, 100.0),
+            "days_survived": np.where(lasts, study.days or 365.0, 100.0),
             "war_risk": counts[0] / 2000 * (arm == "full"),
             "prefers_war": np.arange(runs) % 2,
         }

@@ -59,10 +59,10 @@ def test_every_column_behind_a_yearly_rate_is_known_to_be_a_total():
     assert {column for column in columns if not TOTALS.fullmatch(column)} == {"days_survived", "ending"}
 
 
-def test_a_quantity_in_place_of_an_outcome_gets_the_call_that_takes_it(results):
+def test_a_quantity_without_a_single_column_gets_the_call_that_takes_it(results):
     for method in (results.effects, results.slopes):
-        with pytest.raises(ceasefire.BadInput, match=r'about\("incursions"\)'):
-            method("incursions")
+        with pytest.raises(ceasefire.BadInput, match=r'about\("shelling"\)'):
+            method("shelling")
 
 
 @pytest.mark.parametrize(
