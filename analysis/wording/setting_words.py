@@ -5,6 +5,7 @@ All the words come from `experiments.settings.labels`.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Mapping
 from pathlib import PureWindowsPath
 from typing import Any
@@ -20,7 +21,7 @@ from environment.support.plain_values import plain
 from environment.support.spellings import as_kind, class_name
 from experiments.designs.study import Study, load_study, shipped_studies
 from experiments.settings.keys import DAYS, TALKS_DAYS, rule_file
-from experiments.settings.labels import ANY_VALUE, Label, label_of, level_words, part_words
+from experiments.settings.labels import ANY_VALUE, Label, label_of, level_words, part_words, spelled_out
 from experiments.settings.ranges import ends_of
 from experiments.settings.what_ifs import with_code
 
@@ -29,16 +30,18 @@ SWITCHES = ("yes/no", "1 = yes")
 LISTS = ("states", "state", "parties", "measures", "issues", "options")
 """The kinds of value that name one or several things."""
 MULTIPLES = {"0.5": "half", "1": "exactly", "2": "twice"}
+NEARLY_EQUAL = 0.06
+"""The relative distance from a default within which a rounded multiple would hide the change."""
 WHOLE_YEARS = {str(round(years * length)): years for years in range(2, 101) for length in (365, 365.25)}
 """The periods, in days, that a sentence gives in years."""
 TAKES_PART, WITHDRAWAL = "state.{state}.takes_part", "state.{state}.withdrawal_day"
 SCHEDULED_DAY = "schedule.{name}.day"
 
 
-def describe_settings(settings: Mapping[str, Any], remarks: Mapping[str, str] | None = None) -> Clauses:
+def describe_settings(settings: Mapping[str, Any], reworded: Mapping[str, str] | None = None) -> Clauses:
     """Return settings, in order of time, as clauses that fit after "What if" or "if"; empty if there are none.
 
-    `remarks` are added in brackets to the clauses of their keys.
+    `reworded` has clauses to use instead for some keys, such as those of `compared_with_defaults`.
 
     Examples
     --------
@@ -52,7 +55,7 @@ def describe_settings(settings: Mapping[str, Any], remarks: Mapping[str, str] | 
     changing = {label_of(key.split(".", 2)[-1]).phrase for key in settings if key.startswith(schedules)}
     return Clauses.of(
         [
-            *_initial_clauses(initial, changing, remarks or {}),
+            *_initial_clauses(initial, changing, reworded or {}),
             *(_dated_clause(settings, key) for key in dated),
         ]
     )
@@ -82,14 +85,44 @@ def describe_study(study: Study) -> Clauses:
     )
 
 
+def what_if(condition: str) -> str:
+    """Return the question about some clauses.
+
+    >>> what_if("tier 2 decides by quorum")
+    'What if the second tier of the response decides by quorum?'
+    """
+    return f"What if {spelled_out(condition)}?"
+
+
+def compared_with_defaults(settings: Mapping[str, Any]) -> dict[str, str]:
+    """Return a clause that refers to the default for each setting whose scale means little by itself.
+
+    Most of these clauses leave out the value, so an answer that uses them must include `exact_value_notes`.
+
+    >>> compared_with_defaults({"reply.relief": 8, "reliability": 0.5})
+    {'reply.relief': 'Ukraine values retaliation twice as much as assumed by default'}
+    """
+    stated = {key: _clause(key, settings[key], remark) for key, remark in usual_values(settings).items()}
+    return stated | {key: clause for key, x in settings.items() if (clause := _relative_clause(key, x))}
+
+
+def exact_value_notes(settings: Mapping[str, Any]) -> list[str]:
+    """Return a sentence for each value that `compared_with_defaults` leaves out."""
+    return [
+        f"In the model's terms, {setting_name(key)} is set to {value_words(key, value)} "
+        f"({_default_name(key)}: {tick_words(key, _defaults()[with_code(key)])})."
+        for key, value in settings.items()
+        if _relative_clause(key, value)
+    ]
+
+
 def usual_values(settings: Mapping[str, Any]) -> dict[str, str]:
     """Return a comparison with the usual value for each setting whose scale means little by itself.
 
     >>> usual_values({"measures.sanctions.punishment": 12, "state.DEU.strength": 10, "reliability": 0.5})
     {'measures.sanctions.punishment': 'twice the default', 'state.DEU.strength': '40% of the default'}
     """
-    defaults = {key: spec.value for key, spec in schema().items() if spec.value != spec.unset}
-    defaults |= {f"state.{state.iso3}.strength": state.weight for state in tables.states()}
+    defaults = _defaults()
     return {
         key: _comparison(key, as_kind(float, plain(value)), float(defaults[with_code(key)]))
         for key, value in settings.items()
@@ -97,9 +130,48 @@ def usual_values(settings: Mapping[str, Any]) -> dict[str, str]:
     }
 
 
+def _defaults() -> dict[str, Any]:
+    defaults: dict[str, Any] = {key: spec.value for key, spec in schema().items() if spec.value != spec.unset}
+    return defaults | {f"state.{state.iso3}.strength": state.weight for state in tables.states()}
+
+
+def _is_calibrated(key: str) -> bool:
+    return key in schema() and schema()[key].status == "fitted"
+
+
+def _default_name(key: str) -> str:
+    return "calibrated median" if _is_calibrated(key) else "default"
+
+
+def _relative_clause(key: str, value: object) -> str:
+    """Return the clause that compares a value with its default in place of stating it; empty if there is none."""
+    label, number, usual = label_of(key), as_kind(float, plain(value)), _defaults().get(with_code(key))
+    if not isinstance(number, int | float) or not isinstance(usual, int | float):
+        return ""
+    times = ""
+    if number == 0:
+        case = "0"
+    elif usual == 0 and number > 0:
+        case = "introduced"
+    elif number * usual > 0 and abs(number / usual - 1) > NEARLY_EQUAL:
+        case, times = ANY_VALUE, _multiple(number / usual)
+    else:
+        return ""
+    default = "in the model's central estimate" if _is_calibrated(key) else "assumed by default"
+    return label.comparisons.get(case, "").format(times=times, default=default, **label.parts)
+
+
+def _multiple(ratio: float) -> str:
+    """Return a ratio as it stands before "as much": "twice", "40%" or "about 1.7 times"."""
+    rounded = float(f"{ratio:.2g}")
+    figure = _number(rounded, 2)
+    words = MULTIPLES.get(figure, f"{figure} times" if rounded > 1 else f"{_number(100 * rounded, 2)}%")
+    return words if math.isclose(ratio, rounded) else f"about {words}"
+
+
 def _comparison(key: str, value: object, usual: float) -> str:
     """Return a value as a multiple of the usual one or, if a multiple would say little, the usual value itself."""
-    name = "calibrated median" if key in schema() and schema()[key].status == "fitted" else "default"
+    name = _default_name(key)
     ratio = value / usual if isinstance(value, int | float) and usual else 0.0
     if ratio <= 0 or abs(ratio - 1) < 0.1 or not label_of(key).unit:
         return f"{name}: {tick_words(key, usual)}"
@@ -238,7 +310,7 @@ def _earliest_day(value: object) -> float:
 
 
 def _initial_clauses(
-    settings: Mapping[str, Any], changing: set[str], remarks: Mapping[str, str]
+    settings: Mapping[str, Any], changing: set[str], reworded: Mapping[str, str]
 ) -> Iterator[str]:
     """Yield a clause for each setting, but only one for all absent states. `changing` names what changes later."""
     absent = [
@@ -253,7 +325,7 @@ def _initial_clauses(
         elif setting_name(key) in changing:
             yield f"{_clause(key, value)} at first"
         else:
-            yield _clause(key, value, remarks.get(key, ""))
+            yield reworded.get(key) or _clause(key, value)
 
 
 def _dated_clause(settings: Mapping[str, Any], day_key: str) -> str:
@@ -280,6 +352,7 @@ def _clause(key: str, value: object, remark: str = "") -> str:
         label=label.phrase,
         value=words,
         number=words.removesuffix(f" {label.unit}"),
+        percent=words.removesuffix(label.unit.removeprefix("%")),
         times=MULTIPLES.get(stored, f"{words} times"),
         when=words if ends_of(value) else f"on {words}",
         **label.parts,

@@ -36,6 +36,8 @@ class Label:
     """The words for the variable parts of the key, such as its state or tier."""
     form: str = ""
     """The entry of ``labels.toml`` that the key matches. Empty for a name that a user gave to a factor."""
+    comparisons: Mapping[str, str] = field(default_factory=dict)
+    """Templates of clauses that compare a value with the default."""
 
     @property
     def text(self) -> str:
@@ -81,12 +83,12 @@ def label_of(key: str) -> Label:
     key = wording["same"].get(key, key)
     for form in [key] if key in wording["labels"] else _templates():
         if (parts := _parts(form, key)) is not None:
-            clauses = wording["clauses"].get(form, {})
             return Label(
                 phrase=wording["labels"][form].format(**parts),
                 kind=wording["shown_as"].get(form) or _schema_unit(key),
                 values=wording["values"].get(form, {}),
-                clauses={ANY_VALUE: clauses} if isinstance(clauses, str) else clauses,
+                clauses=_clauses("clauses", form),
+                comparisons=_clauses("comparisons", form),
                 parts=parts,
                 form=form,
             )
@@ -114,6 +116,17 @@ def level_words(level: int) -> str:
     """Return the name of a level of violation, from "none" for 0 to "a major attack" for 5."""
     names = dict(enumerate(["none", *_wording()["parts"]["level"].values()]))
     return str(names.get(level, level))
+
+
+def spelled_out(text: str) -> str:
+    """Return a text with its first short term, such as "tier 2", in words that explain themselves."""
+    terms: dict[str, str] = _wording()["spelled_out"]
+    return re.sub(rf"\b({'|'.join(terms)})\b", lambda match: terms[match[0]], text, count=1)
+
+
+def _clauses(table: str, form: str) -> dict[str, str]:
+    entry = _wording()[table].get(form, {})
+    return {ANY_VALUE: entry} if isinstance(entry, str) else dict(entry)
 
 
 @cache

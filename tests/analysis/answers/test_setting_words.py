@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from analysis.answers.without_effect import study_notes
-from analysis.wording.setting_words import describe_settings, usual_values, value_words
+from analysis.wording.setting_words import compared_with_defaults, exact_value_notes, describe_settings, usual_values, value_words
 from environment.frameworks import framework as frameworks
 from environment.talks.parameters import schema as talks_schema
 from experiments.designs.study import load_study
@@ -79,7 +79,7 @@ def test_every_entry_of_the_labels_belongs_to_a_setting():
     wording = tomllib.loads(Path(inspect.getfile(Label)).with_suffix(".toml").read_text("utf-8"))
     others = ("framework", "scenario", "model_version", "incentive", "reliability", "us.stance", "usa.nerve")
     used = {label_of(key).form for key in (*example_values(), *others)}
-    assert {form for table in ("labels", "shown_as", "values", "clauses") for form in wording[table]} == used
+    assert {form for table in ("labels", "shown_as", "values", "clauses", "comparisons") for form in wording[table]} == used
 
 
 def test_each_value_has_its_own_clause_without_keys():
@@ -100,6 +100,23 @@ def test_only_abstract_values_are_compared_with_the_usual_ones():
         "payoff.collapse": "default: 20",
         "payoff.peace_russia": "3 times the calibrated median",
     }
+
+
+@pytest.mark.parametrize(
+    ("key", "value", "in_question", "in_note"),
+    [
+        ("reply.relief", "1", ["25%"], ["1", "4"]),
+        ("reply.relief", 0, [], ["0", "4"]),
+        ("reply.relief", 4.1, ["4.1", "4"], []),
+        ("reply.relief", "1..3", ["1", "3", "4"], []),
+        ("payoff.direct_war", -100, ["25%"], ["-100", "-400"]),
+        ("measures.sanctions.war_weight", 0.3, [], ["0.3", "0"]),
+    ],
+)
+def test_the_exact_value_is_in_the_question_or_in_a_note(key, value, in_question, in_note):
+    numbers = re.compile(r"-?\d[\d.]*%?").findall
+    assert numbers(compared_with_defaults({key: value})[key]) == in_question
+    assert numbers(" ".join(exact_value_notes({key: value}))) == in_note
 
 
 def test_the_switch_for_renewed_war_points_to_the_setting_that_withholds_help():
