@@ -15,6 +15,7 @@ from typing import Any
 from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
 from analysis.one_run.summary import ending_sentence
+from analysis.wording.setting_words import describe_settings, describe_setup
 from api.sweeps import comparison
 from environment.data import tables
 from environment.errors import BadInput, nearest
@@ -23,6 +24,7 @@ from environment.frameworks.framework import Framework, short_title
 from environment.frameworks.names import PLAN
 from environment.log import record
 from environment.parameters import Value
+from environment.support.formatting import listed
 from experiments.compiled import run, simulate_many
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study, override
@@ -242,6 +244,12 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
         "days": round(float(outcomes["days_survived"]), 2),
         **Playback(map(record, rows)).as_json(tiers),
     }
+
+
+def described_playback(request: CeasefireRequest) -> dict[str, Any]:
+    """Return `playback` with the visitor's scenario and settings, if any, as clauses (``assumed``)."""
+    clauses = [*describe_setup({}, request.scenario).items, *describe_settings(request.settings).items]
+    return playback(request) | ({"assumed": listed(clauses)} if clauses else {})
 
 
 def _counterfactual(request: CeasefireRequest) -> str:

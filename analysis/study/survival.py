@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -19,8 +20,10 @@ from analysis.survival.curves import (
 )
 from analysis.survival.hazards import hazard_table
 from analysis.survival.restraint import Restraint, restraint_from_logs
-from analysis.wording.labels import framework_title, labelled_value
+from analysis.wording.labels import describe_value, framework_title, labelled_value
+from analysis.wording.setting_words import setting_name
 from environment.errors import BadInput, CeasefireError
+from environment.support.formatting import listed
 from environment.support.plain_values import whole_number
 from experiments.designs.study import as_run
 from experiments.sweep import scenario_at
@@ -40,15 +43,29 @@ class SurvivalAnalyses(StudyRuns):
     @cached_property
     def _titled_arms(self) -> pd.DataFrame:
         """The runs with self-explanatory arm names for figures: ``partners' reliability = 50%`` instead of ``0.5``."""
+        panel = self.panel()
+        titles = [self._title(values) for values in panel.values.itertuples(index=False)]
+        are_distinct = len({*titles}) == len(titles)  # arms of one name would be pooled
+        by_label = dict(zip(panel.labels, titles, strict=True)) if are_distinct else {}
 
         def named(arm: str) -> str:
-            if arm.startswith(COMPARISON_ARM):
-                return arm.replace(COMPARISON_ARM, "monitoring only")
-            if self.parameters == ("framework",):
-                return framework_title(arm, self.study)
-            return labelled_value(self.parameters[0], arm) if len(self.parameters) == 1 else arm
+            return by_label.get(arm) or arm.replace(COMPARISON_ARM, "monitoring only")
 
         return self._arms.assign(**{name: self._arms[name].map(named) for name in ("arm", "reference")})
+
+    def _title(self, values: Iterable[object]) -> str:
+        """Return a design point in words. Several factors are named once, in `_arms_note`, to keep labels short."""
+        describe = labelled_value if len(self.parameters) == 1 else describe_value
+        return ", ".join(
+            framework_title(str(value), self.study) if key == "framework" else describe(key, value)
+            for key, value in zip(self.parameters, values, strict=True)
+        )
+
+    @property
+    def _arms_note(self) -> str:
+        """The opening of a caption, which names the factors if `_titled_arms` has only their values."""
+        names = [*map(setting_name, self.parameters)]
+        return f"Labels give {listed(names)}. " if len(names) > 1 else ""
 
     def survival(self) -> pd.DataFrame:
         """Summarise how long cease-fires last in each arm, and how they end.

@@ -30,6 +30,7 @@ SWITCHES = ("yes/no", "1 = yes")
 LISTS = ("states", "state", "parties", "measures", "issues", "options")
 """The kinds of value that name one or several things."""
 MULTIPLES = {"0.5": "half", "1": "exactly", "2": "twice"}
+FRACTIONS = {1 / 10: "a tenth", 1 / 5: "a fifth", 1 / 4: "a quarter", 1 / 3: "a third", 2 / 3: "two-thirds"}
 NEARLY_EQUAL = 0.06
 """The relative distance from a default within which a rounded multiple would hide the change."""
 WHOLE_YEARS = {str(round(years * length)): years for years in range(2, 101) for length in (365, 365.25)}
@@ -163,6 +164,9 @@ def _relative_clause(key: str, value: object) -> str:
 
 def _multiple(ratio: float) -> str:
     """Return a ratio as it stands before "as much": "twice", "40%" or "about 1.7 times"."""
+    for fraction, name in FRACTIONS.items():
+        if math.isclose(ratio, fraction):
+            return name
     rounded = float(f"{ratio:.2g}")
     figure = _number(rounded, 2)
     words = MULTIPLES.get(figure, f"{figure} times" if rounded > 1 else f"{_number(100 * rounded, 2)}%")

@@ -153,7 +153,11 @@ def _parts(form: str, key: str) -> dict[str, str] | None:
         return None
     names = match.groupdict()
     parts = {part: words for part, name in names.items() if (words := part_words(part, name))}
-    return parts if len(parts) == len(names) else None
+    if len(parts) < len(names):
+        return None
+    for part, name in names.items():
+        parts |= {synonym: table[name] for synonym, table in _wording()["synonyms"].get(part, {}).items()}
+    return parts
 
 
 def _schema_unit(key: str) -> str:

@@ -99,7 +99,7 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
     from page.article.answers import quick_answer
     from page.ask import more as ask_more
     from page.exercise import Parts
-    from page.request import CeasefireRequest, alone, explanation, next_replication, playback
+    from page.request import CeasefireRequest, alone, described_playback, explanation, next_replication
     from page.tools import analysts, folders, negotiation, seat
     from page.tools.design_comparison import compare_design
 
@@ -108,7 +108,7 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         **{name: Endpoint(handler) for name, handler in seat.ENDPOINTS.items()},
         "exercise": Endpoint(parts.quick),
         "exercise-estimates": Endpoint(parts.simulated, slow=True),
-        "run": Endpoint(lambda data: playback(CeasefireRequest.parse(data))),
+        "run": Endpoint(lambda data: described_playback(CeasefireRequest.parse(data))),
         "why": Endpoint(lambda data: explanation(CeasefireRequest.parse(data))),
         "next": Endpoint(
             lambda data: next_replication(CeasefireRequest.parse(data), str(data.get("ending", "")))

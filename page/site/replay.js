@@ -1,7 +1,7 @@
 // The replay section: which cease-fire is shown, why it ended, and its reruns.
 
-import { OPENING, USUAL, isUsual, one } from "./address.js";
-import { assumptions, assumptionsText, plainSetting } from "./assumptions.js";
+import { OPENING, isUsual, one } from "./address.js";
+import { assumptions, assumptionsText } from "./assumptions.js";
 import { $, api, files, json, link, make } from "./dom.js";
 import { downloads } from "./download.js";
 import { stage } from "./stage.js";
@@ -78,8 +78,7 @@ export function replay(view, { remember, follow }) {
   /** Describe the cease-fire that is shown. */
   function which() {
     const model = run.parameter_set === null ? "fixed parameters" : `parameter set ${run.parameter_set}`;
-    const changed = Object.entries({ ...(view.scenario === USUAL.scenario ? {} : { scenario: view.scenario }), ...view.settings }).map((pair) => plainSetting(pair).join(" = "));
-    const custom = isAssumed() ? "Simulated under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${changed.length ? `, with ${changed.join(", ")}` : ""}`;
+    const custom = isAssumed() ? "Simulated under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${run.assumed ? `, assuming that ${run.assumed}` : ""}`;
     const rerun = isUsual({ ...view, settings: {}, fixed_parameters: false }) ? `The same cease-fire if ${run.changed}` : `The same cease-fire if ${run.changed}. ${custom}`;
     const words = run.changed ? rerun : usual() ? "With the plan" : custom;
     const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked for its events and is not typical." : "";

@@ -15,6 +15,7 @@ from analysis.estimation.estimates import CONFIDENCE
 from analysis.formats.named_numbers import NamedEstimate, numbers_json, numbers_tex
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
+from analysis.wording.setting_words import setting_label
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, nearest
 from environment.parameters import VIOLATORS
@@ -207,7 +208,7 @@ def _studies(results: PaperResults, studies: Mapping[str, Results]) -> Table:
     rows = [
         (
             name,
-            ", ".join(each.study.varied()),
+            "; ".join(map(setting_label, each.study.varied())),
             str(len(each.study.rows())),
             f"{pairs_of(each):,}",
             f"{runs_of(each):,}",

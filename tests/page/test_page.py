@@ -271,7 +271,7 @@ def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, se
         and page.input_value("[name=partners]:checked") == "0.9"
     )
     assert (
-        "with reliability.usa = 1, scenario.days = 20 (" in page.inner_text("#which")
+        "United States is 100% and the simulated period is 20 days (" in page.inner_text("#which")
         and "run=1-0&hour=480" in page.url
     )
     assert all(name in page.inner_text("#notice") for name in ("day", "tempted", "nothing", "framework"))
@@ -285,7 +285,7 @@ def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_p
     opened.get_by_label("Search settings").fill("incentive")
     opened.locator("#fields label:has-text('incentive ·') select").select_option("high")
     opened.get_by_role("button", name="Run this cease-fire").click()
-    opened.wait_for_selector("#which:has-text('incentive = high')")
+    opened.wait_for_selector("#which:has-text('incentive to attack is high')")
     visit(opened, "analysts").get_by_role("button", name="How often does it last?").click()
     opened.wait_for_selector("#more-status:has-text('simulated on request')")
     opened.locator("[data-share]").first.click()

@@ -76,7 +76,7 @@ def test_a_link_without_a_model_version_shows_the_cease_fire_of_version_9(
     assert page.inner_text("#stage-title").endswith(
         "collapses on day 14"
     )  # the opening replay of release 0.4.0
-    assert "model_version = 9" in page.inner_text("#which") and not page.inner_text("#notice")
+    assert "model version 9" in page.inner_text("#which") and not page.inner_text("#notice")
     page.wait_for_selector("#command:has-text('model_version=9')")
     assert open_page(context.new_page(), page.url).inner_text("#which") == page.inner_text("#which")
 

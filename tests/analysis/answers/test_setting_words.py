@@ -11,7 +11,13 @@ from pathlib import Path
 import pytest
 
 from analysis.answers.without_effect import study_notes
-from analysis.wording.setting_words import compared_with_defaults, exact_value_notes, describe_settings, usual_values, value_words
+from analysis.wording.setting_words import (
+    compared_with_defaults,
+    describe_settings,
+    exact_value_notes,
+    usual_values,
+    value_words,
+)
 from environment.frameworks import framework as frameworks
 from environment.talks.parameters import schema as talks_schema
 from experiments.designs.study import load_study
@@ -79,7 +85,11 @@ def test_every_entry_of_the_labels_belongs_to_a_setting():
     wording = tomllib.loads(Path(inspect.getfile(Label)).with_suffix(".toml").read_text("utf-8"))
     others = ("framework", "scenario", "model_version", "incentive", "reliability", "us.stance", "usa.nerve")
     used = {label_of(key).form for key in (*example_values(), *others)}
-    assert {form for table in ("labels", "shown_as", "values", "clauses", "comparisons") for form in wording[table]} == used
+    assert {
+        form
+        for table in ("labels", "shown_as", "values", "clauses", "comparisons")
+        for form in wording[table]
+    } == used
 
 
 def test_each_value_has_its_own_clause_without_keys():
@@ -105,11 +115,11 @@ def test_only_abstract_values_are_compared_with_the_usual_ones():
 @pytest.mark.parametrize(
     ("key", "value", "in_question", "in_note"),
     [
-        ("reply.relief", "1", ["25%"], ["1", "4"]),
+        ("reply.relief", "3", ["75%"], ["3", "4"]),
         ("reply.relief", 0, [], ["0", "4"]),
         ("reply.relief", 4.1, ["4.1", "4"], []),
         ("reply.relief", "1..3", ["1", "3", "4"], []),
-        ("payoff.direct_war", -100, ["25%"], ["-100", "-400"]),
+        ("payoff.direct_war", -300, ["75%"], ["-300", "-400"]),
         ("measures.sanctions.war_weight", 0.3, [], ["0.3", "0"]),
     ],
 )
