@@ -3,7 +3,7 @@
 Read in this order:
 
 1. `russia`: whether to violate the cease-fire, to escalate, or to renounce it.
-2. `ukraine`: the same decisions, and whether to retaliate.
+2. `ukraine`: the same questions, with its own reasons to renounce, and whether to retaliate.
 3. `leadership`: the decision process that both share. Its calculations are in `reasoning`.
 4. `coalition`: whether a state that is asked to respond declines, gives support or uses force.
 5. `united_states`: how the United States differs from the other states.

@@ -9,7 +9,7 @@ Read in this order:
 5. `loop` and `model`: the event loop, and the Mesa model around it.
 6. `outcomes` and `log`: what a run records. `narration` puts the log into words.
 
-`talks` is a separate model of the negotiations. `engine`, `mesa_support`, `support` and `errors` are machinery.
+`talks` simulates the negotiations before a cease-fire. `engine`, `mesa_support`, `support` and `errors` are machinery.
 """
 
 from packaging_support.names import FormerNames, install

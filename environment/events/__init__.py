@@ -1,6 +1,6 @@
 """Event handlers, which change the state of a run. `environment.loop.handle` passes each event to its handler.
 
-A Russian breach takes this path under the plan (``environment/data/frameworks/multi-tier.toml``):
+A Russian breach takes this path while the plan is in force (``environment/data/frameworks/multi-tier.toml``):
 
 1. Russia takes an opportunity to violate the cease-fire (`violations.on_opportunity`, `attacks`).
 2. Monitors detect an *incident*, verify it and attribute it (`monitoring.on_detect`, `monitoring.on_verify`).
@@ -11,7 +11,8 @@ A Russian breach takes this path under the plan (``environment/data/frameworks/m
    - tier 2, the coalition's forces, from 24 hours if the monitors report that hostilities continue;
    - tier 3, led by the United States, from 72 hours if they report a major attack.
 
-5. Each state of the tier declines, gives support or uses force (`commitments.ask_states`, `agents.coalition`).
+5. The tier's states are asked in turn (`commitments.ask_states`). Each declines, gives support or uses force
+   (`agents.coalition`), but if a lead state declines, the others are not asked.
 6. Responses arrive after a delay, and may halt the violation (`responses.on_arrival`). Russia learns from them, and
    stops, continues or escalates (`violations.on_review`).
 7. The case closes after a quiet period (`cases.on_quiet`). The cease-fire ends instead if a major attack lasts too
@@ -22,7 +23,7 @@ A Russian breach takes this path under the plan (``environment/data/frameworks/m
 Handlers take two records: ``world`` is the scenario, and ``state`` is the run. A prefix says what a field describes:
 
 ================  ======================================  ===============================================
-Prefix            Describes                               Declared in
+Prefix            Describes                               Declared, without the prefix, in
 ================  ======================================  ===============================================
 ``state.v_``      a violation, as it really is            `environment.state.Violations`
 ``state.i_``      an incident, as the monitors see it     `environment.state.Incidents`
