@@ -132,7 +132,7 @@ def build_sections(
     # A section has its own note on what the effect means, and may reverse its sign.
     made = ((name, frames[name]().drop(columns="effect_label", errors="ignore")) for name in names)
     sections = [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
-    caution = filled(outcome_note(results.wording, results.effects(measured)))
+    caution = filled(outcome_note(results.wording, results.effects(measured))) if sections else ""
     return [
         replace(each, note=f"{each.note}\n{caution}")
         if caution and each.name not in WITHOUT_OUTCOME

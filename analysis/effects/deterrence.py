@@ -193,7 +193,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
         For an outcome that no run has.
     """
     for number, outcome in enumerate(outcomes):
-        if outcome not in runs.columns:
+        if outcome not in runs.columns or not _is_numeric(runs[outcome]):
             known = [str(name) for name in runs.select_dtypes("number").columns]
             suggestion = nearest(outcome, known)
             raise BadInput(f"outcomes.{number}", outcome, ", ".join(known), where="study", nearest=suggestion)
@@ -217,6 +217,11 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
             for point, arms in if_long(points.items(), f"estimating effects on {outcome}", "point")
         ]
     )
+
+
+def _is_numeric(column: pd.Series) -> bool:
+    """Return whether a column holds no text. That of an outcome is empty if every run has failed."""
+    return pd.api.types.infer_dtype(column) not in ("string", "categorical")
 
 
 def missing_interval_note(table: pd.DataFrame, calibrated: bool = False) -> str:

@@ -11,9 +11,10 @@ from importlib.metadata import requires
 from importlib.util import find_spec
 from pathlib import Path
 
-from environment.engine.sources import ROOT
 from environment.support.platforms import has_posix_shell, python_command, shell_join, shell_quote
 from packaging_support.names import PACKAGE, PREFIX
+
+ROOT = Path(__file__).resolve().parents[2]
 
 
 def how_to_install(extra: str, command: str = "") -> str:

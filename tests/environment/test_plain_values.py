@@ -182,7 +182,7 @@ def test_compare_events_takes_timestamps_rows_and_numpy_counts():
 def test_methods_of_results_take_numpy_values(monkeypatch):
     results = object.__new__(ceasefire.Results)
     results.study, results._provenance = parse_study({"parameters": {"reliability": [0.1, 0.9]}}, "test"), {}
-    monkeypatch.setattr("analysis.study.survival.is_reproducible", lambda provenance: True)
+    monkeypatch.setattr("analysis.study.survival.as_run", lambda study, provenance: study)
     results.core_runs = pd.DataFrame()
     monkeypatch.setattr(
         "experiments.direct_runs.restraint_runs.restraint_logs",

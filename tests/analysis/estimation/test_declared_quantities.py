@@ -139,7 +139,7 @@ def test_the_answer_reads_no_further_columns_and_a_complete_table_needs_no_folde
     assert "war_risk" in read and read.isdisjoint(columns_needed(["missed", "comes"]))
     results.table.read_all_columns()
     shutil.rmtree(tmp_path / "copy")
-    assert pickle.loads(pickle.dumps(results.table)).row("strikes", 0).is_known
+    assert pickle.loads(pickle.dumps(results.table)).row("missed", 0).is_known
 
 
 def test_further_columns_come_from_the_same_runs_wherever_the_program_has_moved(
@@ -149,10 +149,10 @@ def test_further_columns_come_from_the_same_runs_wherever_the_program_has_moved(
     monkeypatch.chdir(tmp_path)
     first, second = Results("copy").table, Results("copy").table
     monkeypatch.chdir(tmp_path / "copy")
-    assert first.row("strikes", 0).is_known
+    assert first.row("missed", 0).is_known
     shutil.copytree(folders[8], tmp_path / "copy", dirs_exist_ok=True)
     with pytest.raises(CeasefireError, match="now holds other runs"):
-        second.row("strikes", 0)
+        second.row("missed", 0)
 
 
 def test_results_in_memory_keep_their_main_estimates_when_the_folder_is_removed(folders, tmp_path, capsys):
@@ -163,7 +163,7 @@ def test_results_in_memory_keep_their_main_estimates_when_the_folder_is_removed(
     assert results.estimate("attacks").value == whole.estimate("attacks").value
     assert capsys.readouterr().err.count("some quantities are left out") == 1
     with pytest.raises(BadInput, match="the runs cannot be read again"):
-        results.estimate("strikes")
+        results.estimate("missed")
 
 
 def test_the_partners_effect_on_any_outcome_is_read_from_the_folder(folders):
