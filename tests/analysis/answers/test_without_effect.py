@@ -132,3 +132,9 @@ def test_a_fixed_setting_is_named_beside_a_varied_one_that_has_no_effect_either(
     ]
     [note] = scenario_notes(*scenarios)
     assert percentages(note) == [20, 80] and "36" in note
+
+
+@pytest.mark.parametrize(("patience", "notes"), [(3, 1), (9, 0)])
+def test_a_change_to_an_own_parameter_is_already_assumed_only_at_the_same_value(patience, notes):
+    study = compare_study(["multi-tier"], {"rules.russia": "mine.py:Mine", "russia.patience": 3})
+    assert len(study_notes(study, {"russia.patience": patience})) == notes

@@ -99,3 +99,10 @@ def test_an_answer_with_bad_faith_does_not_claim_good_faith():
 )
 def test_the_search_finds_everyday_words(word, key):
     assert key in printed("run", "--explain", word)
+
+
+def test_changes_are_listed_under_names_that_have_labels():
+    _, [listed] = changed_study(
+        comparison((), {}), {"days": 60, "russia": "quantal", "incentive": "high"}, False
+    )
+    assert listed == {"scenario.days": 60, "rules.russia": "quantal", "incentive": "high"}
