@@ -42,8 +42,8 @@ SPECIAL = {
     "\N{THIN SPACE}": r"\,",
 }
 """Replacements for characters that pdfLaTeX reads as commands, prints as something else, or does not know."""
-MARKS = re.compile(r"""[\\`*_{}\[\]<>#|~^$@&'"]|(?<=-)-|(?<=\.)\.""")
-"""Matches the characters that Markdown or Pandoc would interpret as markup."""
+MARKS = re.compile(r"""[\\`*_{}\[\]<>#|~^$@&"]|(?!(?<=\w)'\w|(?<=s)' \w)'|(?<=-)-|(?<=\.)\.""")
+"""Matches the characters that Markdown or Pandoc would interpret as markup. An apostrophe is left alone."""
 HEAD_WIDTH, NARROWEST, WIDEST_LABEL = 18, 14, 24  # characters
 
 type Columns = Mapping[str, Callable[[Row], str]]

@@ -20,7 +20,7 @@ from analysis.effects.study_tables import (
     effect_columns,
 )
 from analysis.estimation.estimates import blank_unreliable
-from analysis.estimation.vocabulary import vocabulary
+from analysis.estimation.vocabulary import column_of, vocabulary
 from analysis.formats.point_columns import with_parameters
 from analysis.study.runs import StudyRuns
 from analysis.wording.labels import effect_label
@@ -234,7 +234,8 @@ class EffectAnalyses(StudyRuns):
         target : float, default 0.5
             The improvement over monitoring only, above 0 and at most 1.
         outcome : str, optional
-            A numeric column of `runs`. The default is both major attacks per year and the primary outcome.
+            As for `effects`, so a count is a total per run; `ceasefire.threshold` solves for a yearly rate.
+            Only "major_attacks" is per year. The default is both that and the primary outcome.
 
         Returns
         -------
@@ -253,14 +254,17 @@ class EffectAnalyses(StudyRuns):
         >>> results.reach(0.3, "violence").loc[0, ["outcome", "parameter", "target"]].to_dict()
         {'outcome': 'violence', 'parameter': 'reliability', 'target': 0.3}
         """
-        if not 0 < target <= 1:
+        if not (isinstance(target, int | float) and 0 < target <= 1):
             raise BadInput("target", target, "a share above 0 and up to 1")
         if outcome in ("survival", "contribution"):
             raise BadInput(
                 "outcome", outcome, f"a column of runs; use ceasefire.threshold(SETTING, {outcome}=...)"
             )
-        if outcome is not None:
+        if outcome in (ATTACKS, "major_attacks"):
+            outcome = ATTACKS
+        elif outcome is not None:
             known = outcomes_in(self.runs, self.parameters)
+            outcome = outcome if outcome in known else column_of(outcome)
             if outcome not in known and outcome in vocabulary():
                 call = f'ceasefire.threshold(SETTING, quantity="{outcome}", at_most=...)'
                 raise BadInput("outcome", outcome, f"a column of runs; use {call}, or at_least")
@@ -311,6 +315,7 @@ class EffectAnalyses(StudyRuns):
             One row per design point: ``effect`` and ``risk`` with intervals, whether it is ``on_front``, the
             bootstrap ``chance`` of that, and the points that clearly dominate it (``beaten_by``). The effect is a
             reduction, as ``effect_label`` says, so a lower one is better for an outcome such as days survived.
+            An outcome of your own agent has no better direction; the front is that of its reduction.
 
         Examples
         --------

@@ -291,3 +291,16 @@ def test_rows_of_a_framework_from_a_file_have_their_other_parameters():
     study = study.model_copy(update={"files": {"ours.toml": {"name": "mine"}}})
     rows = pd.DataFrame({"parameter": "framework;reliability", "value": ["article-5;0.2", "mine;0.2"]})
     assert with_parameters(rows, study)["reliability"].tolist() == [0.2, 0.2]
+
+
+@pytest.mark.slow
+def test_reach_takes_the_name_of_a_quantity(results):
+    pd.testing.assert_frame_equal(results.reach(0.3, "incursions"), results.reach(0.3, "violations_4"))
+    assert {*results.reach(0.3, "major_attacks")["outcome"]} == {"attacks"}  # per year, as by default
+    with pytest.raises(BadInput, match="target"):
+        results.reach("incursions")
+
+
+@pytest.mark.slow
+def test_the_front_labels_its_points_with_units(results):
+    assert "50%, 24 hours" in results.figure("front").files["front.svg"].decode()

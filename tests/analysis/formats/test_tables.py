@@ -194,3 +194,8 @@ def test_any_table_of_a_folder_is_reported(stored_sweep):
     found = Selector.parse(first.source).find(csv.DictReader(text.splitlines()))
     assert found == "0.5" and table.csv() == text
     assert "0.500 [0.400, 0.600]" in latex(table, "little")
+
+
+def test_markdown_keeps_apostrophes_and_escapes_quotes():
+    table = markdown_table(["partners' reliability"], [["Russia's 'forces'"]], "l")
+    assert "partners' reliability" in table and r"Russia's \'forces\'" in table
