@@ -163,11 +163,14 @@ def _relative_clause(key: str, value: object) -> str:
 
 
 def _multiple(ratio: float) -> str:
-    """Return a ratio as it stands before "as much": "twice", "40%" or "about 1.7 times"."""
+    """Return a ratio as it stands before "as much": "twice", "40%", "about a third" or "about 1.7 times"."""
     for fraction, name in FRACTIONS.items():
         if math.isclose(ratio, fraction):
             return name
     rounded = float(f"{ratio:.2g}")
+    for fraction, name in {**FRACTIONS, 1 / 2: "half"}.items():
+        if math.isclose(ratio, fraction, rel_tol=0.1) and not math.isclose(ratio, rounded):
+            return f"about {name}"
     figure = _number(rounded, 2)
     words = MULTIPLES.get(figure, f"{figure} times" if rounded > 1 else f"{_number(100 * rounded, 2)}%")
     return words if math.isclose(ratio, rounded) else f"about {words}"

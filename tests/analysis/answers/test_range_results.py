@@ -72,7 +72,7 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     words += [word for key, text in settings.items() for word in ("--set", f"{key}={text}")]
     text = " ".join(printed(*words, "--runs", "6").split())
     unranked = ceasefire.Results(folder).what_matters()
-    assert not unranked.effects and unranked.sentences()[0] in text
+    assert not unranked.effects and unranked.answer().sentences[0] in text
     said = json.loads(printed(*words, "--runs", "400", "--resume", "--format", "json"))["ranges"][0]
     assert said["setting"] == "truce.unmeant" and said["clear"] and said["change"] < -0.3
     assert pd.read_csv(folder / "ranges.csv")["change"][0] == pytest.approx(said["change"])

@@ -123,7 +123,11 @@ def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
 
     expected = theirs.summary()
     assert ours.summary()[expected.columns].set_axis(expected.index).equals(expected)
-    printed = [row[1:3] + row[4:] for row in ours.answer().rows], [row[1:] for row in theirs.answer().rows]
+    # Each table has one column that the other lacks.
+    printed = (
+        [row[1:3] + row[4:] for row in ours.answer().rows],
+        [row[1:3] + row[4:] for row in theirs.answer().rows],
+    )
     mine, compared = (re.findall(r"[-+]?[\d.]+%?", " ".join(map(" ".join, rows))) for rows in printed)
     assert mine == compared and len(mine) >= 9
     assert output["basis"] == theirs.basis and Path(output["folder"]) == ours.folder.parent
