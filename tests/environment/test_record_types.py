@@ -47,7 +47,7 @@ def test_mypy_rejects_misspelled_fields_in_agents_decisions(tmp_path: Path) -> N
     # Checking only these files, without third-party libraries, takes seconds instead of a minute.
     arguments = ["--follow-imports=skip", "--no-site-packages", f"--cache-dir={tmp_path / 'cache'}"]
     files = ["agents/party.py", "agents/leadership.py", *MISSPELLINGS]
-    files += [f"environment/{name}.py" for name in ("array_types", "record_types", "parties")]
+    files += [f"environment/{name}.py" for name in ("engine/array_types", "engine/record_types", "parties")]
     expected = set()
     for name, fields in MISSPELLINGS.items():
         text, copy = (ROOT / name).read_text("utf-8"), tmp_path / Path(name).name

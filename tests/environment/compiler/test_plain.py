@@ -32,6 +32,7 @@ def test_plain_python_gives_the_event_logs_of_the_compiled_model(frameworks):
 
 ELSEWHERE = (
     "environment.engine.questions._side_decides",  # only for games and custom agents: test_complying_side.py
+    "environment.engine.questions._overridden",
     "agents.coalition.State.fatigue_at",  # explanations of a decision, for the web app
     "agents.coalition.State.probability",
     "agents.coalition.State.force_probability",

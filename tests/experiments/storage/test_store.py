@@ -260,7 +260,7 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
     for rows in (table.head(2), stored):
         assert varied(rows).to_dict("list") == {"reliability": ["0.5", "0.5"], "stance": stances}
     assert "firm;late" in effect_table(table).split()
-    assert "0.5, firm;late" in (folder / "figures" / "effect.svg").read_text("utf-8")
+    assert "50%, firm;late" in (folder / "figures" / "effect.svg").read_text("utf-8")
     source = Selector("effect.csv", (("reliability", "0.5"), ("stance", stances[0])), "value")
     assert source.find(stored[["parameter", "value"]].to_dict("records")) == "0.5;firm;late"
 
