@@ -31,7 +31,7 @@ def test_a_sweep_reaches_the_margin_equals_one_of_that_size_and_resumes():
     assert sweep(GRID, "grown", margin=5, resume=True, **SMALL).study.runs == runs
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_in_a_what_if_the_margin_is_that_of_the_change():
     what_if = compare(changes={"reliability": 0.5}, margin=0.9, **SMALL)
     before, _, change = (row.estimate for row in what_if.selected("survival"))

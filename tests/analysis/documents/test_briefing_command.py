@@ -218,6 +218,7 @@ def test_annexes_of_every_framework_can_be_simulated(name):
         assert len(design_of(studies[key]).points) == len(studies[key].named["case"]) >= least
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("in_process", "headline_only")
 def test_a_full_briefing_has_annexes_whose_numbers_trace(place, monkeypatch):
     monkeypatch.chdir(place)

@@ -84,7 +84,7 @@ def test_an_interval_that_leaves_the_range_is_open():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("size", "trials"), [(200, 100), pytest.param(300, 1500, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(("size", "trials"), [(200, 100), pytest.param(300, 1500, marks=pytest.mark.long)])
 def test_intervals_have_nominal_coverage(size, trials):
     """With true coverage of .95, the share among 100 is below .87 in fewer than one case in a thousand."""
     answers = [find_target_value(population(size, 100 + trial), 0.5) for trial in range(trials)]

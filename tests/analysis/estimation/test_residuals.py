@@ -187,7 +187,7 @@ ESTIMATES = ["effect", "added war", "days gained", "war under plan"]
 ESTIMATES += map(" under ".join, product(("holds", "attacks", "intensity"), ("plan", "observe-only")))
 
 
-@pytest.fixture(scope="module", params=[100, 300, 1000])
+@pytest.fixture(scope="module", params=long_except([100, 300, 1000], 300))
 def trials(population, request):
     """A size of samples, and the estimates of many samples of that size."""
     size, random = request.param, np.random.default_rng(request.param)
