@@ -10,13 +10,11 @@ from collections.abc import Iterator, Mapping
 from pathlib import PureWindowsPath
 from typing import Any
 
-import numpy as np
-
 from analysis.wording.assumptions import Clauses
 from environment.data import tables
 from environment.engine.what_ifs import SCHEDULE
 from environment.parameters import schema
-from environment.support.formatting import exact, listed, significant
+from environment.support.formatting import exact, listed, positional, significant
 from environment.support.plain_values import plain
 from environment.support.spellings import as_kind, class_name
 from experiments.designs.study import Study, load_study, shipped_studies
@@ -171,8 +169,8 @@ def _multiple(ratio: float) -> str:
     for fraction, name in {**FRACTIONS, 1 / 2: "half"}.items():
         if math.isclose(ratio, fraction, rel_tol=0.1) and not math.isclose(ratio, rounded):
             return f"about {name}"
-    figure = _number(rounded, 2)
-    words = MULTIPLES.get(figure, f"{figure} times" if rounded > 1 else f"{_number(100 * rounded, 2)}%")
+    figure = positional(rounded, 2)
+    words = MULTIPLES.get(figure, f"{figure} times" if rounded > 1 else f"{positional(100 * rounded, 2)}%")
     return words if math.isclose(ratio, rounded) else f"about {words}"
 
 
@@ -182,10 +180,12 @@ def _comparison(key: str, value: object, usual: float) -> str:
     ratio = value / usual if isinstance(value, int | float) and usual else 0.0
     if ratio <= 0 or abs(ratio - 1) < 0.1 or not label_of(key).unit:
         return f"{name}: {tick_words(key, usual)}"
-    if multiple := MULTIPLES.get(_number(ratio, 2)):
+    if multiple := MULTIPLES.get(positional(ratio, 2)):
         return f"{multiple} the {name}"
     return (
-        f"{_number(ratio, 2)} times the {name}" if ratio > 1 else f"{_number(100 * ratio, 2)}% of the {name}"
+        f"{positional(ratio, 2)} times the {name}"
+        if ratio > 1
+        else f"{positional(100 * ratio, 2)}% of the {name}"
     )
 
 
@@ -236,8 +236,8 @@ def tick_words(key: str, value: float, digits: int = 6) -> str:
     ('60%', '1,200')
     """
     if is_share(key):
-        return f"{_number(100 * value, min(digits, 4))}%"
-    return _number(value, digits) if label_of(key).form else significant(value, digits)
+        return f"{positional(100 * value, min(digits, 4))}%"
+    return positional(value, digits) if label_of(key).form else significant(value, digits)
 
 
 def value_words(key: str, value: object, digits: int = 6) -> str:
@@ -271,14 +271,6 @@ def _stored(label: Label, value: object) -> str:
     if (label.kind in SWITCHES or isinstance(value, bool)) and as_kind(bool, number) in (0, 1):
         return "yes" if as_kind(bool, number) else "no"
     return exact(number) if isinstance(number, int | float) else str(value)
-
-
-def _number(value: float, digits: int) -> str:
-    """Format a number without an exponent. Its whole part is never rounded."""
-    digits = max(digits, len(f"{abs(value):.0f}"))
-    if abs(value) >= 1:
-        return f"{value:,.{digits}g}"
-    return np.format_float_positional(float(value), digits, fractional=False, trim="-")
 
 
 def _amount(key: str, number: float, digits: int) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import math
 import textwrap
 from collections.abc import Callable, Iterable, Sequence
+from decimal import Decimal
 from itertools import zip_longest
 
 from environment.support.platforms import printable, terminal_width, text_width
@@ -74,6 +75,17 @@ def significant(value: float, digits: int, signed: bool = False) -> str:
     ('0.703', '+12')
     """
     return f"{value:+.{digits}g}" if signed else f"{value:.{digits}g}"
+
+
+def positional(value: float, digits: int) -> str:
+    """Format a number with the given significant digits and no exponent. Its whole part is never rounded.
+
+    >>> positional(1234.56, 2), positional(0.0000123, 2)
+    ('1,235', '0.000012')
+    """
+    if not 0 < abs(value) < 1:
+        return f"{value:,.{max(digits, len(f'{abs(value):.0f}'))}g}"
+    return f"{Decimal(significant(value, digits)):f}"
 
 
 def exact(value: float) -> str:
