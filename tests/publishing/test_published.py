@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import io
-import json
-import lzma
 import re
 import shutil
 from dataclasses import replace
@@ -16,17 +14,18 @@ import pytest
 from api.sweeps import sweep
 from commands import findings, regeneration
 from environment.engine.sources import ROOT
-from publishing.findings import anchor, cited_numbers
+from packaging_support.names import VERSION
+from publishing.findings import cited_numbers
 from publishing.findings_downloads import step_files
 from publishing.paper import committed
 from publishing.paper.claims import HOLDS, judge, load_claims
 from publishing.paper.committed import CommittedEstimates
 from publishing.paper.committed_study import NotCommitted
-from publishing.paper.exhibits import paper_tables
 from publishing.paper.plan import SOURCES, PaperResults, load_plan
 from publishing.paper.table_numbers import publishable_talks
 from publishing.paper.working_paper import build_parts
 from tests.project.test_recipes import needs_git, tree
+from tests.released.published import RECORDED_RELEASES, published_by, published_now
 from tests.support.command_line import ceasefire, python
 from tests.support.stored_sweeps import rendering_nothing
 
@@ -92,20 +91,18 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
 
 
 @pytest.mark.slow
-def test_released_numbers_tables_downloads_and_anchors_still_exist(paper):
-    released = json.loads(lzma.decompress((ROOT / "tests/released/0.6.0/findings.json.xz").read_bytes()))
-    assert {*released["numbers"]} <= paper.numbers.keys()
-    assert {*released["tables"]} <= {
-        "claims",
-        "studies",
-        *paper_tables(PUBLISHED, paper.studies, paper.numbers),
-    }
-    listed = pd.read_csv(committed.FOLDER / "numbers.csv", index_col="name")["estimate"]
-    assert listed[[*released["cited"]]].to_dict() == pytest.approx(released["cited"])
+@pytest.mark.parametrize("release", RECORDED_RELEASES)
+def test_released_numbers_tables_downloads_and_anchors_still_exist(paper, release):
+    released, now = published_by(release), published_now(PUBLISHED, paper)
+    for kind in ("numbers", "tables", "anchors"):
+        assert {*released[kind]} <= {*now[kind]}, kind
+    assert {name: now["cited"][name] for name in released["cited"]} == pytest.approx(released["cited"])
     assert [name for name in released["files"] if not (ROOT / "docs" / name).is_file()] == []
-    page = (ROOT / "docs/findings.md").read_text("utf-8")
-    anchors = [*map(anchor, re.findall(r"(?m)^#+ (.*)", page)), *re.findall(r'<a id="([^"]+)"', page)]
-    assert {*released["anchors"]} <= {*anchors} and len({*anchors}) == len(anchors)
+    assert len({*now["anchors"]}) == len(now["anchors"])
+
+
+def test_the_current_release_has_a_record_of_what_it_published():
+    assert VERSION in RECORDED_RELEASES
 
 
 def test_the_passage_to_quote_and_the_findings_stay_short():

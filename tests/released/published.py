@@ -1,0 +1,52 @@
+"""Record what a release publishes, so that readers' citations and links keep working.
+
+Usage: ``python -m tests.released.published tests/released/VERSION``
+"""
+
+from __future__ import annotations
+
+import json
+import lzma
+import re
+import sys
+from pathlib import Path
+
+import pandas as pd
+
+from environment.engine.sources import ROOT
+from publishing.findings import anchor
+from publishing.paper import committed
+from publishing.paper.exhibits import paper_tables
+from publishing.paper.plan import load_plan
+from publishing.paper.working_paper import build_parts
+
+FILE = "findings.json.xz"
+RECORDED_RELEASES = sorted(path.parent.name for path in Path(__file__).parent.glob(f"*/{FILE}"))
+
+
+def published_now(estimates, paper):
+    """Return the findings' anchors, files and cited values, and the names of the paper's numbers and tables."""
+    page = (ROOT / "docs/findings.md").read_text("utf-8")
+    return {
+        "anchors": [*map(anchor, re.findall(r"(?m)^#+ (.*)", page)), *re.findall(r'<a id="([^"]+)"', page)],
+        "files": sorted({*re.findall(r"\]\(([^):]+\.(?:csv|png))\)", page)}),
+        "cited": pd.read_csv(committed.FOLDER / "numbers.csv", index_col="name")["estimate"].to_dict(),
+        "numbers": [*paper.numbers],
+        "tables": sorted({"claims", "studies", *paper_tables(estimates, paper.studies, paper.numbers)}),
+    }
+
+
+def published_by(release):
+    """Return the record in the folder of a release."""
+    return json.loads(lzma.decompress((ROOT / "tests/released" / release / FILE).read_bytes()))
+
+
+def main(folder):
+    """Write the record of this checkout to a folder."""
+    estimates = committed.CommittedEstimates(load_plan(), committed.FOLDER)
+    paper = build_parts(estimates, [*estimates.plan.studies], figures=False)
+    (folder / FILE).write_bytes(lzma.compress(json.dumps(published_now(estimates, paper)).encode()))
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))
