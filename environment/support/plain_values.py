@@ -61,6 +61,8 @@ def plain(value: Any, name: str = "argument") -> Any:
     if isinstance(value, Mapping):
         return {plain(key): plain(item, str(key)) for key, item in value.items()}
     if type(value) in (list, tuple):
+        if BUILT_IN.issuperset(map(type, value)):  # far faster for a long list
+            return value[:]
         return type(value)(plain(item, name) for item in value)
     if isinstance(value, range | Iterator) and not isinstance(value, io.IOBase):
         items = list(islice(value, MOST_VALUES + 1))
@@ -150,6 +152,8 @@ def _from_numpy(value: Any, np: Any) -> Any:
         return math.nan
     if isinstance(value, np.ndarray):
         array = np.asarray(value) if isinstance(value, np.matrix) else value  # rows of a matrix stay 2-d
+        if type(array) is np.ndarray and array.dtype in (np.int64, np.float64):
+            return array.tolist()
         return [plain(item) for item in array] if array.ndim else plain(array[()])
     if value.dtype.names:
         return {name: plain(value[name]) for name in value.dtype.names}
