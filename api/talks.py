@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, nullcontext
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -18,12 +18,12 @@ from api.running import check_outcomes, results_folder
 from environment.errors import BadInput, nearest
 from environment.frameworks.names import PLAN
 from environment.support.plain_values import plain_arguments, whole_number
-from experiments.running.progress import bar
+from experiments.running.progress import bar, say
 from experiments.running.warmup import warm
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.keys import TALKS_DAYS
 from experiments.talks import shipped
-from experiments.talks.engine import ENGINES, course, prepare
+from experiments.talks.engine import ENGINES, course, prepare, worth_of
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, resolve_talks
 from experiments.talks.worth import PackageValues, ProgressCallback
@@ -126,6 +126,7 @@ def sweep_talks(
     cluster: str | None = None,
     engine: str | None = None,
     progress: bool = True,
+    figures: bool = True,
 ) -> TalksResults:
     """Run a study of talks into a results folder and return its results. `ceasefire.sweep` calls this.
 
@@ -133,7 +134,7 @@ def sweep_talks(
     ----------
     study : Study
         A study of kind ``"talks"``.
-    out, workers, resume, cluster, engine, progress
+    out, workers, resume, cluster, engine, progress, figures
         As for `ceasefire.sweep`.
 
     Returns
@@ -148,15 +149,16 @@ def sweep_talks(
     """
     from analysis.talks.conclusion import conclude_talks
     from experiments.designs.design import build_design
-    from experiments.sweep import claimed_folder, run_sweep
+    from experiments.sweep import checked_workers, claimed_folder, run_sweep
 
     simulate = ENGINES[_checked_engine(engine)]
     _check_study(study)
+    threads = checked_workers(workers, cluster)
     design = build_design(study, resolve_talks)  # type: ignore[arg-type]
     with claimed_folder(out, study, resume) as folder:
         results_folder(folder, study, resume)  # refuse it before simulating package values for minutes
         warm()
-        _simulate_package_values([point.scenario for point in design.points], progress)  # type: ignore[misc]
+        _simulate_package_values([point.scenario for point in design.points], threads, progress)  # type: ignore[misc]
         concluded: list[tuple[Study, pd.DataFrame, int]] = []
         run_sweep(
             study,
@@ -164,7 +166,7 @@ def sweep_talks(
             workers=workers,
             progress=progress,
             resume=resume,
-            finish=lambda held: concluded.append(conclude_talks(held)),
+            finish=lambda held: concluded.append(conclude_talks(held, figures)),
             simulate=simulate,
             resolve=resolve_talks,  # type: ignore[arg-type]
             cluster=cluster,
@@ -190,12 +192,27 @@ def _check_study(study: Study) -> None:
         )
 
 
-def _simulate_package_values(settings: Sequence[Setting], progress: bool) -> None:
-    """Simulate the package values of each design point on all cores. Workers then read them from the cache."""
+def _simulate_package_values(settings: Sequence[Setting], threads: int, progress: bool) -> None:
+    """Simulate the package values of each design point. Workers then read them from the cache."""
+    if progress:
+        _announce_package_runs(settings)
     with progress_bar() if progress else nullcontext(lambda done, of: None) as report_progress:
-        total = len(settings)
+
+        def report_point(number: int, done: int, of: int) -> None:
+            report_progress(number * of + done, len(settings) * of)
+
         for number, setting in enumerate(settings):
-            prepare(setting, lambda done, of, number=number: report_progress(number * of + done, total * of))  # type: ignore[misc]
+            prepare(setting, partial(report_point, number), threads)
+
+
+def _announce_package_runs(settings: Sequence[Setting]) -> None:
+    """Say how many cease-fires value the packages. It is an upper bound, since equal or cached runs are reused."""
+    runs = sum(len(worth_of(each).missing_codes()) * int(each.values["worth.runs"]) for each in settings)
+    if runs:
+        say(
+            f"valuing the packages first takes up to {runs:,} simulated cease-fires; "
+            "the setting worth.runs gives the number for each package"
+        )
 
 
 @contextmanager

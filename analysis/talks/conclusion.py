@@ -29,23 +29,29 @@ def stored_talks(folder: Path) -> tuple[pd.DataFrame, int]:
     return runs, failed
 
 
-def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
-    """Write talks.csv, effect.csv and the figures of a results folder from its stored negotiations.
+def conclude_talks(folder: Path, figures: bool = True) -> tuple[Study, pd.DataFrame, int]:
+    """Write talks.csv and effect.csv from a folder's negotiations, and the figures unless `figures` is false.
 
     Returns
     -------
     tuple
         The study, its rows (`analysis.talks.agreement.talks_rows`) and the number of failed runs.
     """
-    from analysis.figures.sweep import marks_of
-    from analysis.talks.charts import draw_talks
-
     study = stored_study(folder)
     runs, failed = stored_talks(folder)
     effect = effect_rows(runs, study.varied(), study.outcomes)
     store_table(folder, "effect.csv", effect_file(effect), study)
     table = talks_rows(runs, study.varied())
     store_table(folder, "talks.csv", table, study)
+    if figures:
+        _store_figures(folder, study, effect, table)
+    return study, with_cells(table), failed
+
+
+def _store_figures(folder: Path, study: Study, effect: pd.DataFrame, table: pd.DataFrame) -> None:
+    from analysis.figures.sweep import marks_of
+    from analysis.talks.charts import draw_talks
+
     caption = (
         f"{study.title}. {replications(study, effect)} negotiations per point on the same random numbers; "
         f"95% intervals; seed {study.seed}. A party accepts a package that it prefers to war. Package values are "
@@ -54,7 +60,6 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
     caption = " ".join([caption, *caveats(guarantees_of(study))])
     for name, data in draw_talks(table, caption, study.figure.x_label, marks_of(study)).items():
         store_file(folder, f"figures/{name}", data)
-    return study, with_cells(table), failed
 
 
 def _worth_runs(study: Study) -> str:
