@@ -6,6 +6,7 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from analysis.estimation.quantity_names import SURVIVAL_NAMES, name_of, released_name
 from commands.output import print_json
 from environment.frameworks import framework as frameworks
 from environment.support.platforms import text_width
@@ -28,18 +29,30 @@ FOLDERS = {
 
 
 class Entry(NamedTuple):
-    """A built-in study, scenario, framework or quantity. The description of a study is its question."""
+    """A built-in study, scenario, framework or quantity. The description of a study is its question.
+
+    Only a quantity has a topic and a key.
+    """
 
     name: str
     title: str
     description: str
     caveats: Sequence[str]
+    topic: str = ""
+    key: str = ""
+
+    def as_json(self) -> dict[str, object]:
+        """Return the entry for programs, which know a quantity by its released name."""
+        texts = {"title": self.title, "description": self.description, "caveats": self.caveats}
+        if not self.key:
+            return {"name": self.name, **texts}
+        return {"name": released_name(self.key), **texts, "preferred_name": self.name, "topic": self.topic}
 
 
 def built_ins(kind: str) -> list[Entry]:
-    """Return the built-ins of one of the `KINDS`, sorted by name."""
+    """Return the built-ins of one of the `KINDS`: quantities by topic, and the others by name."""
     if kind == "quantities":
-        return sorted(_quantities())
+        return [*_quantities()]
     entries = []
     for path in FOLDERS[kind].glob("*.toml"):
         table = read_toml(path)
@@ -50,23 +63,26 @@ def built_ins(kind: str) -> list[Entry]:
 
 
 def _quantities() -> Iterator[Entry]:
-    from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES, SURVIVAL_NAMES  # loads NumPy
+    from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES  # loads NumPy
 
-    for name, words in SURVIVAL_NAMES.items():
-        yield Entry(name, words, "Unit: %." if name == "survival" else "Unit: percentage points.", [])
-    for each in QUANTITIES.values():
-        unit = (each.unit or "number") + (" per year in force" if each.yearly else "")
-        yield Entry(each.name, each.words.format(year="a year"), f"Unit: {unit}. {each.note}".strip(), [])
-    for name, relative in RELATIVE_QUANTITIES.items():
-        baseline = "Ukraine alone" if relative.kind == "split" else "monitoring only"
-        yield Entry(name, relative.words, f"Unit: {relative.unit}. The baseline is {baseline}.", [])
+    for topic, keys in KEYS_BY_TOPIC.items():
+        for key in keys:
+            if level := QUANTITIES.get(key):
+                title, note = level.words.format(year="a year"), level.note
+                unit = (level.unit or "number") + (" per year in force" if level.yearly else "")
+            elif relative := RELATIVE_QUANTITIES.get(key):
+                baseline = "Ukraine alone" if relative.kind == "split" else "monitoring only"
+                title, unit, note = relative.words, relative.unit, f"The baseline is {baseline}."
+            else:
+                title, unit, note = SURVIVAL_NAMES[key], "%" if key == "survival" else "percentage points", ""
+            yield Entry(name_of(key), title, f"Unit: {unit}. {note}".strip(), [], topic, key)
 
 
 def list_command(kind: str | None, form: str) -> None:
     """Print the built-ins of one kind with their descriptions or, if `kind` is None, the titles of all."""
     listed = {each: built_ins(each) for each in KINDS if kind in (None, each)}
     if form == "json":
-        records = {each: [entry._asdict() for entry in entries] for each, entries in listed.items()}
+        records = {each: [entry.as_json() for entry in entries] for each, entries in listed.items()}
         print_json(records)
         return
     sections = ["\n".join(_lines(each, entries, kind is not None)) for each, entries in listed.items()]
@@ -79,7 +95,11 @@ def _lines(kind: str, entries: Sequence[Entry], described: bool) -> Iterator[str
     """Yield the heading of one kind of built-in, then its names with their wrapped texts."""
     yield f"{kind.capitalize()} ({KINDS[kind]}):"
     indent = 4 + max(len(entry.name) for entry in entries)
+    topic = ""
     for entry in entries:
+        if entry.topic != topic:
+            topic = entry.topic
+            yield f"\n {topic}"
         label = f"  {entry.name}"
         title = frameworks.short_title(frameworks.load(entry.name)) if kind == "frameworks" else entry.title
         for text in (title, entry.description if described else "", *entry.caveats):

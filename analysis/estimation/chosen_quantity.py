@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from analysis.estimation.quantities import VIOLENCE
+from analysis.estimation.quantity_names import released_name
 from analysis.estimation.vocabulary import quantity_of_column, vocabulary
 from experiments.designs.study import Study
 
@@ -23,4 +24,4 @@ def _only_outcome(study: Study) -> str:
     if others or outcome == VIOLENCE or study.target or study.figure.ranking:
         return ""
     quantity = quantity_of_column(outcome)
-    return quantity.name if quantity else outcome
+    return released_name(quantity.key) if quantity else outcome

@@ -10,7 +10,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 import click
 
 import ceasefire
-from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES, SURVIVAL_NAMES
+from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES, SURVIVAL_COLUMNS
+from analysis.estimation.quantity_names import SURVIVAL_NAMES, name_of
 from docs._site.subpages import Subpage
 from environment import parameters
 from environment.frameworks import framework as frameworks
@@ -135,24 +136,21 @@ def studies() -> Iterator[str]:
 
 
 def quantities() -> Iterator[str]:
-    """Yield tables of the quantities that are estimated for an arm, and of those that compare two arms."""
-    yield table(["Quantity", "Meaning"], ((f"`{name}`", words) for name, words in SURVIVAL_NAMES.items()))
+    """Yield a table of the quantities of each topic."""
     yield "Where a quantity has two names, both work. `Results.estimates` and reports use the second."
-    rows = (
-        (
-            ticked([each.name, key]),
-            each.words.format(year="a year"),
-            each.unit,
-            ticked(each.columns),
-        )
-        for key, each in QUANTITIES.items()
-    )
-    yield table(["Quantity", "Meaning", "Printed in", "Columns of the runs"], rows)
-    yield "These quantities exist only in comparison with a baseline:"
-    relative = (
-        (f"`{key}`", each.words, each.unit, f"`{each.of}`") for key, each in RELATIVE_QUANTITIES.items()
-    )
-    yield table(["Quantity", "Meaning", "Printed in", "Needs"], relative)
+    for topic, keys in KEYS_BY_TOPIC.items():
+        yield f"### {topic}"
+        rows = ((ticked([name_of(key), key]), *_quantity_cells(key)) for key in keys)
+        yield table(["Quantity", "Meaning", "Printed in", "Columns of the runs"], rows)
+
+
+def _quantity_cells(key: str) -> tuple[str, str, str]:
+    """Return a quantity's meaning, its unit and the columns that it needs."""
+    if level := QUANTITIES.get(key):
+        return level.words.format(year="a year"), level.unit, ticked(level.columns)
+    if relative := RELATIVE_QUANTITIES.get(key):
+        return relative.words, relative.unit, f"as for `{name_of(relative.of)}`"
+    return SURVIVAL_NAMES[key], "%" if key == "survival" else "percentage points", ticked(SURVIVAL_COLUMNS)
 
 
 def links(headings: list[str], pages: Iterable[Subpage]) -> Iterator[str]:

@@ -101,7 +101,8 @@ export async function read(address) {
 
   async function quantityAndTarget() {
     const known = given.has("quantity") ? (await json("data/settings.json")).quantities : [];
-    const quantity = among("quantity", given.get("quantity"), known.map(({ key }) => key), SURVIVAL);
+    const named = known.find(({ name }) => name === given.get("quantity"));
+    const quantity = among("quantity", named?.key ?? given.get("quantity"), known.map(({ key }) => key), SURVIVAL);
     const found = optional(() => JSON.parse(given.get("target")));
     const goal = typeof found?.setting === "string" && [...Object.keys(FORMER_GOALS), "at_least", "at_most", "matches"].find((key) => key in found);
     if (!goal) return { quantity, target: kept("target", given.get("target"), null) };

@@ -6,7 +6,8 @@ import math
 from dataclasses import replace
 from typing import Any
 
-from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, RELATIVE_QUANTITIES
+from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS
+from analysis.estimation.quantity_names import name_of, released_name
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import framework_title
 from analysis.wording.setting_words import setting_label, value_words
@@ -50,12 +51,12 @@ def settings() -> dict[str, Any]:
     rows = [row for row in all_settings() if _fits_a_form(row)]
     specs = {row.key: row.spec for row in rows if row.has_default}
     specs["scenario.days"] = replace(specs["scenario.days"], max=MOST_DAYS)
-    levels = [each.name for key, each in QUANTITIES.items() if key not in (HOLDS, LASTS)]
+    quantities = [key for keys in KEYS_BY_TOPIC.values() for key in keys if key not in (HOLDS, LASTS)]
     titles = {name: framework_title(name) for name in frameworks.shipped()}
     return {
         "parameters": [_described(spec) for spec in specs.values()],
         "optional": [_without_default(row) for row in rows if not row.has_default],
-        "quantities": [*map(_quantity, (*SURVIVAL_LABELS, *levels, *RELATIVE_QUANTITIES))],
+        "quantities": [*map(_quantity, quantities)],
         "states": _partners(),
         "related": RELATED,
         "frameworks": titles,
@@ -83,11 +84,13 @@ def _described(spec: Spec) -> dict[str, Any]:
     }
 
 
-def _quantity(name: str) -> dict[str, Any]:
+def _quantity(key: str) -> dict[str, Any]:
+    name = released_name(key)
     measure = Measure.named(name)
     least, most = (end if math.isfinite(end) else None for end in measure.bounds)
     return {
         "key": name,
+        "name": name_of(key),
         "label": SURVIVAL_LABELS.get(name, measure.noun),
         "meaning": measure.axis,
         "unit": measure.unit.strip(),

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from analysis.estimation.vocabulary import vocabulary
+from analysis.estimation import quantity_names
 from environment.frameworks import framework as frameworks
 from experiments.designs import study
 from experiments.settings import scenario
@@ -15,9 +15,7 @@ NAMES = {
     "studies": [*study.shipped_studies()],
     "scenarios": [*scenario.shipped()],
     "frameworks": [*frameworks.shipped()],
-    "quantities": sorted(
-        {name for name, each in vocabulary().items() if not each.arm} - {"holds", "attacks", "war"}
-    ),
+    "quantities": [*quantity_names.NAMES.values()],
 }
 
 
@@ -37,10 +35,20 @@ def test_the_list_has_every_name_that_the_other_commands_accept():
 def test_one_kind_is_listed_with_the_same_descriptions_in_text_and_json(kind):
     text, values = printed("list", kind), json.loads(printed("list", kind, "--format", "json"))
     assert [*values] == [kind]
-    assert names_in(text) == [entry["name"] for entry in values[kind]] == NAMES[kind]
+    assert (
+        names_in(text)
+        == [entry.get("preferred_name", entry["name"]) for entry in values[kind]]
+        == NAMES[kind]
+    )
     for entry in values[kind]:
         assert entry["description"].strip()
         assert " ".join(entry["description"].split()) in " ".join(text.split())
+
+
+def test_quantities_are_listed_by_topic_and_keep_their_released_names_in_json():
+    assert re.findall(r"^ (\S.*)", printed("list", "quantities"), re.MULTILINE) == [*quantity_names.TOPICS]
+    entries = json.loads(printed("list", "quantities", "--format", "json"))["quantities"]
+    assert {"strikes", "war-by", "spared", "gain", "major_attacks"} <= {entry["name"] for entry in entries}
 
 
 def test_frameworks_are_listed_with_their_caveats():

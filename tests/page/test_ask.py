@@ -237,7 +237,7 @@ def test_the_cache_drops_the_shard_that_was_used_longest_ago():
         ({"target": {"setting": "reliability", "matches": "own.toml"}}, "snapback"),
         ({"target": {"setting": "reliability", "survival": 0.8, "out": "folder"}}, "war_risk"),
         ({"target": {"setting": "speed", "survival": 0.8}}, "numeric setting"),
-        ({"quantity": "outage"}, "outages"),
+        ({"quantity": "outage"}, "power_outage_hours"),
         ({"quantity": "war_risk", "target": {"setting": "reliability", "at_most": 5}}, "at most 1"),
     ],
 )

@@ -1,19 +1,21 @@
 """Every name of a quantity selects the same numbers, whichever function it is given to."""
 
 import pickle
+import re
 import tarfile
 
 import numpy as np
 import pytest
 
+from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.estimation.estimators import level
 from analysis.estimation.quantities import Arm
+from analysis.estimation.quantity_names import NAMES
 from analysis.estimation.vocabulary import Measure, vocabulary
 from analysis.results import Results
 from environment.errors import BadInput
+from environment.support.spellings import OWN_KEY
 from tests.support.command_line import ROOT
-
-NAMES = [name for name, selection in vocabulary().items() if not selection.arm]
 
 
 @pytest.fixture(scope="module")
@@ -24,9 +26,29 @@ def results(tmp_path_factory):
     return Results(next(into.rglob("provenance.json")).parent)
 
 
+def test_every_quantity_has_a_name_in_one_style_that_selects_what_its_key_does():
+    known = vocabulary()
+    assert {name for name, selection in known.items() if not selection.arm} == {*NAMES, *NAMES.values()}
+    for key, name in NAMES.items():
+        assert re.fullmatch("[a-z]+(_[a-z]+)*", name) and known[name] == known[key]
+        if name.endswith(("_share", "_risk", "_change")):
+            assert Measure.named(name).unit == "%"
+
+
+def test_no_name_hides_a_stored_column_or_an_outcome_of_a_users_agent(results):
+    names = {*NAMES.values()} - {*NAMES, "war_risk"}
+    assert not names & {*results.runs}
+    assert not [name for name in names if OWN_KEY.fullmatch(name.replace("_", ".", 1))]
+
+
+def test_tables_keep_the_name_that_was_typed_or_else_the_released_one(results):
+    assert results.tidy("strikes", "deep_strikes")["quantity"][:2].tolist() == ["strikes", "deep_strikes"]
+    assert chosen_quantity(results.study.model_copy(update={"outcomes": ("violations_3",)})) == "strikes"
+
+
 def test_a_contrast_is_the_difference_between_the_estimates_of_two_points(results):
     table, last, compared = results.table, max(results.table.points), 0
-    for measure in map(Measure.named, NAMES):
+    for measure in map(Measure.named, NAMES.values()):
         expected = measure.estimate(table, last).value - measure.estimate(table, 0).value
         if np.isfinite(expected) and not measure.quantity.share:  # the level of a share is cut at 0 and 1
             assert measure.contrast([(table, last)], [(table, 0)]).value == pytest.approx(expected), (
@@ -58,6 +80,7 @@ def test_counts_are_per_year_in_force(results, name, columns):
         ("responder_cost", "cost"),
         ("days_survived", "days_in_force"),
         ("cost_alone", "cost_ukraine_alone"),
+        ("strike", "deep_strikes"),
         (7, None),
     ],
 )
