@@ -27,13 +27,16 @@ class StoredPoint:
 
 
 def points_csv(study: Study) -> str:
-    """Return the text of points.csv, with the number, row, role and parameter values of each sampled point."""
+    """Return the text of points.csv, with the number, row, role and parameter values of each sampled point.
+
+    A parameter that the study sets itself has no column, because its draws are not used.
+    """
     assert study.sample is not None
-    drawn = draw(study.sample, study.model_version())
+    drawn, points = draw(study.sample, study.model_version()), study.sampled_points()
     sink = io.StringIO()
     writer = csv.writer(sink, lineterminator="\n")
-    writer.writerow([*HEAD, *drawn.points[0]])
-    for number, (point, row, moved) in enumerate(zip(drawn.points, drawn.rows, drawn.moved, strict=True)):
+    writer.writerow([*HEAD, *points[0]])
+    for number, (point, row, moved) in enumerate(zip(points, drawn.rows, drawn.moved, strict=True)):
         writer.writerow([number, row, moved, *map(_text, point.values())])
     return sink.getvalue()
 
