@@ -93,7 +93,7 @@ def _estimates(study: Study, execution: Execution, changes: Mapping[str, Any] | 
     from api.changes import changed_study, run_changes
 
     changed = changed_study(study, changes, assumptions=False) if changes else None
-    results = Sweep(study, execution).run(figures=False)
+    results = Sweep(study, execution).run(figures=False, answered_by=lambda _: None)
     check_complete(results.folder, results.failed)
     table = results.table
     if changed:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, nullcontext
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
@@ -25,12 +25,10 @@ from experiments.settings.keys import TALKS_DAYS
 from experiments.talks import shipped
 from experiments.talks.engine import ENGINES, course, prepare, worth_of
 from experiments.talks.outcomes import OUTCOMES
-from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, resolve_talks
+from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package_settings, resolve_talks
 from experiments.talks.worth import PackageValues, ProgressCallback
 
 if TYPE_CHECKING:
-    import pandas as pd
-
     from experiments.designs.study import Study
 
 __all__ = ["Negotiation", "TalksResults", "sweep_talks", "talks"]
@@ -102,6 +100,7 @@ def talks(
     given = merged_settings(settings, keywords, scenario, TALKS_DAYS)
     refuse_two_names(given, days, TALKS_DAYS)
     setting = resolve_talks(framework, name_or_path("scenario", scenario), given, days)
+    refuse_package_settings(setting)
     warm()
     with progress_bar() if progress else nullcontext() as report_progress:
         worth = prepare(setting, report_progress)
@@ -147,6 +146,7 @@ def sweep_talks(
     BadInput
         If the study, the engine or the folder cannot be used. Nothing is written then.
     """
+    from analysis.conclusions.answer_files import store_answer
     from analysis.talks.conclusion import conclude_talks
     from experiments.designs.design import build_design
     from experiments.sweep import checked_workers, claimed_folder, run_sweep
@@ -155,23 +155,31 @@ def sweep_talks(
     _check_study(study)
     threads = checked_workers(workers, cluster)
     design = build_design(study, resolve_talks)  # type: ignore[arg-type]
+    settings = cast("list[Setting]", [point.scenario for point in design.points])
+    for setting in settings:
+        refuse_package_settings(setting)
+    finished: list[TalksResults] = []
+
+    def finish(folder: Path) -> None:
+        finished.append(TalksResults(folder, conclude_talks(folder, figures)))
+        store_answer(folder, finished[0])
+
     with claimed_folder(out, study, resume) as folder:
         results_folder(folder, study, resume)  # refuse it before simulating package values for minutes
         warm()
-        _simulate_package_values([point.scenario for point in design.points], threads, progress)  # type: ignore[misc]
-        concluded: list[tuple[Study, pd.DataFrame, int]] = []
+        _simulate_package_values(settings, threads, progress)
         run_sweep(
             study,
             folder,
             workers=workers,
             progress=progress,
             resume=resume,
-            finish=lambda held: concluded.append(conclude_talks(held, figures)),
+            finish=finish,
             simulate=simulate,
             resolve=resolve_talks,  # type: ignore[arg-type]
             cluster=cluster,
         )
-    return TalksResults(folder, concluded[0])
+    return finished[0]
 
 
 def _checked_engine(engine: str | None) -> str:

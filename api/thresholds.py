@@ -30,6 +30,7 @@ def threshold(
     war_risk: float | None = None,
     matches: str | Path | Framework | None = None,
     quantity: str | None = None,
+    baseline: str | None = None,
     at_least: float | None = None,
     at_most: float | None = None,
     within: tuple[float, float] | str | None = None,
@@ -55,6 +56,8 @@ def threshold(
         A framework whose survival is the target. It keeps the default of `setting`; all other settings apply to both.
     quantity : str, optional
         Any other quantity that has a target, such as "violations". ``ceasefire list`` shows the names.
+    baseline : {"Ukraine alone", "monitoring only"}, optional
+        What `quantity` is compared with. The target is then for the difference, or for the relative change.
     at_least, at_most : float, optional
         The smallest or the largest acceptable value of `quantity`. A percentage is given as a share: 0.1 is 10%.
     within : (float, float), optional
@@ -85,7 +88,7 @@ def threshold(
     target |= {"quantity": quantity, "at_least": at_least, "at_most": at_most}
     try:
         study = threshold_study(setting, target, within, framework)
-        return cast("Results", sweep(study, settings=settings, **keywords))
+        return cast("Results", sweep(study, settings=settings, baseline=baseline, **keywords))
     except BadInput as fault:
         if fault.where != WHERE:
             raise

@@ -177,7 +177,13 @@ replication_option = option(
 )
 quantity_option = option(
     "--quantity",
-    help="Answer about this quantity, such as violations or cost; `ceasefire list` shows all.",
+    help="Answer about this quantity, such as major_attacks, violations, war_risk or cost, instead of survival. "
+    "`ceasefire list quantities` shows all.",
+    metavar="NAME",
+)
+baseline_option = option(
+    "--baseline",
+    help="Compare the quantity with ukraine-alone, which shows what the partners add, or with monitoring-only.",
     metavar="NAME",
 )
 fixed_parameters_option = option(
@@ -293,3 +299,4 @@ class Options:
     fixed_parameters: bool = False
     margin: float | None = None
     quantity: str | None = None
+    baseline: str | None = None

@@ -5,10 +5,14 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from commands.options import check_out
 from environment.support.platforms import prints_unicode
 from environment.support.user_files import write_files
+
+if TYPE_CHECKING:
+    from analysis.answers.result import Result
 
 
 class Output:
@@ -48,6 +52,15 @@ class Output:
             print_json(values(), self._escaped)
         else:
             print(text())
+
+
+def print_place(folder: Path, result: Result, everything: bool) -> None:
+    """Print the last line of a sweep, which says where its answer is stored."""
+    from analysis.conclusions.answer_files import describe_place, stored_chart
+
+    if not everything:
+        print("Add --all to print every table.")
+    print(describe_place(folder, stored_chart(folder, result)))
 
 
 def print_json(values: object, escaped: bool = True) -> None:

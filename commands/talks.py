@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from environment.support.formatting import for_terminal
 from packaging_support.deferred import deferred
 
 DEFERRED_MODULES = (
@@ -23,7 +22,7 @@ with deferred(*DEFERRED_MODULES):
     from analysis.talks.negotiation import about
     from api.talks import Negotiation, TalksResults, sweep_talks, talks
     from commands.options import Options, figure_names
-    from commands.output import Output, print_json
+    from commands.output import Output, print_json, print_place
     from commands.stopping import resumable, stoppable
     from environment.errors import BadInput
     from environment.frameworks.framework import caveats
@@ -158,5 +157,4 @@ def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> Non
         print(results, end="\n\n")
         if everything:
             print(study.title, format_talks(results.table), sep="\n", end="\n\n")
-        more = "" if everything else " Add --all to print every table."
-        print(for_terminal(f"Runs, tables and figures/zone.png are in {folder}.{more}"))
+        print_place(folder, results, everything)

@@ -24,7 +24,7 @@ from experiments.versioning.earlier_versions import selected_version
 if TYPE_CHECKING:
     from analysis.answers.reproduction import Reproduction
 
-WITHOUT_EFFECT = frozenset({"workers", "mapped", "progress", "callback", "out"})
+WITHOUT_EFFECT = frozenset({"workers", "mapped", "progress", "figures", "callback", "out"})
 """The arguments that do not affect a result."""
 EVENTS_FILE = "events.csv"
 """What a memo calls event data that were given as a data frame."""

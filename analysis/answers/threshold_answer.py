@@ -56,12 +56,12 @@ class ThresholdAnswer(StudyAnswer):
     @cached_property
     def measure(self) -> Measure:
         """The wording and the unit of `quantity`."""
-        return Measure.of(self.table, self.quantity)
+        return Measure.of(self.table, self.quantity, self.study.baseline)
 
     def answer(self) -> Answer:
         """Return the answer. Its table gains a column for a quantity that it does not usually show."""
         usual = super().answer()
-        if self.quantity in MAIN:
+        if self.quantity in MAIN and not self.study.baseline:
             return usual
         heads = [
             usual.heads[0],
@@ -292,7 +292,7 @@ class ThresholdAnswer(StudyAnswer):
         (first, *_, last), (low, high) = self.tested, self._tested_words(0, -1)
         if self.setting == RELIABILITY:
             low, high = f"{low} reliability", f"{high} reliability"
-        noun = SHORT_NOUNS.get(self.quantity, "It")
+        noun = "It" if self.study.baseline else SHORT_NOUNS.get(self.quantity, "It")
         ends = f"{self._amount(first)} at {low} and {self._amount(last)} at {high}"
         if self.rival is None:
             return f"{noun} is {ends}."

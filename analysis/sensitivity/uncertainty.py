@@ -179,11 +179,11 @@ class Uncertainty(Result):
     def _reproduction(self) -> Reproduction:
         return Reproduction.of_folder(self._source) if self._source else super()._reproduction()
 
-    def files(self) -> dict[str, bytes]:
-        """Return the tables and the figure by their names in a results folder."""
+    def files(self, figures: bool = True) -> dict[str, bytes]:
+        """Return the tables and, with `figures`, the figure by their names in a results folder."""
         tables = {NAME: self.table, "harm-endings": self.endings, "harm-parameters": self.markers}
         files = {f"{name}.csv": csv_text(table).encode() for name, table in tables.items()}
-        if self._draws.empty:
+        if self._draws.empty or not figures:
             return files
         with house_style():
             figure = Figure(SIZE, layout="constrained")

@@ -19,6 +19,7 @@ from experiments.storage.checksums import LedgerEntry, Scan, describe_damage, sc
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import is_ours, read_provenance
 from experiments.storage.layout import (
+    ANSWER_FILES,
     BESIDE,
     CHANGED,
     FAILURES,
@@ -34,7 +35,7 @@ from experiments.storage.manifest import REPORT, manifest_flaws, results_digest
 from experiments.storage.store import failure_file
 
 EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
-FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *(f"{name}.csv" for name in TABLES)}
+FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *ANSWER_FILES, *(f"{name}.csv" for name in TABLES)}
 OWN_ENTRIES = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
 MOVE = "move it elsewhere"
 TORN = "its last line is cut short"

@@ -17,8 +17,10 @@ ASSESSMENT = "assessment.json"
 LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
 """Files with a sweep's posterior estimates and with its Ukraine-alone runs."""
 BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
+ANSWER_WORDS, ANSWER_NUMBERS = ANSWER_FILES = ("answer.md", "answer.csv")
+"""Files with the printed answer."""
 NAME = re.compile(
-    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE))}|({'|'.join(TABLES)})\.csv"
+    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE + ANSWER_FILES))}|({'|'.join(TABLES)})\.csv"
     r"|(runs|baselines)/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
 )
 """Matches the relative paths that a sweep may record. None of them can point outside the folder."""

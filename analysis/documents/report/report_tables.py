@@ -60,7 +60,7 @@ NOTE = (
     "Major attacks, violence and the risk of direct war are counted until the cease-fire ends. With monitoring only "
     "nobody responds, so the risk of direct war is 0. Violence of 100% is open war along the whole line."
 )
-OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv")
+OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv", "answer.csv")
 """CSV files that `csv_tables` skips, because they have a dedicated table or list only settings."""
 LABELS = ("parameter", "value")
 """Columns that are always treated as row labels, even if their values are numeric."""

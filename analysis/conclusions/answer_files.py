@@ -1,0 +1,94 @@
+"""Write a printed answer as answer.md and answer.csv."""
+
+from __future__ import annotations
+
+import os
+from dataclasses import replace
+from pathlib import Path
+
+from analysis.answers.answer import Answer
+from analysis.answers.changes import ChangeResults
+from analysis.answers.range_results import ranged_points
+from analysis.answers.result import Result
+from analysis.conclusions.answer_table import answer_table
+from analysis.formats.table_files import csv_text
+from analysis.formats.tables import MARKS, markdown_table
+from analysis.results import Results
+from analysis.wording.assumptions import long_list
+from environment.errors import notice
+from environment.support.formatting import listed
+from experiments.storage.checksums import describe_damage, scan_ledger
+from experiments.storage.folder import store_files
+from experiments.storage.layout import ANSWER_FILES, ANSWER_NUMBERS, ANSWER_WORDS, CHANGED
+from experiments.storage.resume import quarantine
+
+CHARTS = ("estimates", "indices", "quantity", "uncertainty", "drivers", "screening", "over-sample", "zone")
+"""The figures that can show an answer. A folder's chart is the first of these that it has."""
+
+
+def answer_files(result: Result, chart: str) -> dict[str, bytes]:
+    """Return the contents of answer.md and answer.csv. `chart` is a path beside them, or empty if there is none."""
+    parts = _markdown(result._displayed(), "#")
+    if isinstance(result, Results) and (ranges := ranges_answer(result, has_chart=False)):
+        parts += _markdown(ranges, "##")
+    parts.append(f"The numbers are in [{ANSWER_NUMBERS}]({ANSWER_NUMBERS}).")
+    if chart:
+        parts.append(f"![The chart, {chart}]({chart})")
+    numbers = csv_text(answer_table(result))
+    encoding = "ascii" if numbers.isascii() else "utf-8-sig"  # Excel recognises UTF-8 only by its signature
+    return {ANSWER_WORDS: ("\n\n".join(parts) + "\n").encode(), ANSWER_NUMBERS: numbers.encode(encoding)}
+
+
+def store_answer(folder: Path, result: Result) -> None:
+    """Store an answer in a locked results folder. A user's own or edited file of the same name goes to quarantine."""
+    files, entries = answer_files(result, stored_chart(folder, result)), scan_ledger(folder).entries
+    for name, content in files.items():
+        path = folder / name
+        is_ours = name in entries and describe_damage(folder, entries[name]) is None
+        if os.path.lexists(path) and not (is_ours or (path.is_file() and path.read_bytes() == content)):
+            notice(f"your own {path} is now {folder / str(quarantine(folder, name))}")
+    store_files(folder, files)
+
+
+def store_pooled_chart(folder: Path, pooled: Results) -> None:
+    """Store the chart of an answer that pools complete parameter sets, unless it is that of their spread."""
+    if pooled.table.points and (pooled.chosen or not pooled.uncertainty):
+        store_files(folder, {f"figures/{name}": data for name, data in pooled.main_figure().items()})
+
+
+def stored_chart(folder: Path, result: Result) -> str:
+    """Return the path of an answer's chart within its results folder; empty if none was drawn."""
+    if isinstance(result, ChangeResults):
+        paths = [f"{CHANGED}/figures/{result.file_stem}.png"]
+    else:
+        paths = [f"figures/{name}.png" for name in CHARTS]
+    return next((path for path in paths if (folder / path).is_file()), "")
+
+
+def describe_place(folder: Path, chart: str) -> str:
+    """Return the line that points to the files of an answer."""
+    return f"Saved in {folder}: {listed([*ANSWER_FILES, *filter(None, [chart])])}"
+
+
+def ranges_answer(results: Results, has_chart: bool) -> Answer | None:
+    """Return the ranking of the user's ranges that follows an answer about survival; None if there is none."""
+    if results.chosen or not ranged_points(results.wording):
+        return None
+    ranking, already_said = results.what_matters(), results.answer().notes
+    answer, notes = ranking.answer(), [*ranking.notes()[:2]] if ranking.effects else []
+    if ranking.effects and has_chart:
+        notes.append("The chart is figures/ranges.png.")
+    sentences = [sentence for sentence in answer.sentences if sentence not in already_said]
+    return replace(answer, sentences=sentences, settings="", notes=notes)
+
+
+def _markdown(answer: Answer, heading: str) -> list[str]:
+    """Return the paragraphs of an answer, in which no text is read as markup."""
+    settings = "\n".join(f"- {_escaped(item)}" for item in long_list(answer.settings))
+    table = markdown_table(answer.heads, answer.rows, "l" * len(answer.heads)).rstrip() if answer.rows else ""
+    parts = [f"{heading} {_escaped(answer.question)}", _escaped(answer.lead), settings, table]
+    return [*filter(None, parts), *map(_escaped, answer.notes)]
+
+
+def _escaped(text: str) -> str:
+    return MARKS.sub(r"\\\g<0>", " ".join(text.split()))
