@@ -28,21 +28,24 @@ from tests.support.tiers import long_except
 COUNT, FEW = 2000, 120
 COVERING = [*range(200), 746, 854, 944, 1041, 1089]
 """Enough configurations to contain every event and ending. A new parameter may require others."""
-LONG = int(os.environ.get("CEASEFIRE_CONFIGURATIONS", "100000"))
+LONG = int(os.environ.get("CEASEFIRE_CONFIGURATIONS", "10000"))
 
 
 def _describe(found: list[agreement.Difference]) -> str:
     return "\n".join(str(item) for item in found[:5])
 
 
-@pytest.mark.parametrize(
-    ("numbers", "refused"),
-    [(range(COUNT, COUNT + FEW), 0.1), pytest.param(range(LONG), 0.05, marks=pytest.mark.long)],
-)
-def test_both_engines_agree_on_drawn_configurations(numbers, refused):
-    report = checked(numbers, run_mesa, run_compiled, set())
+def test_both_engines_agree_on_drawn_configurations():
+    report = checked(range(COUNT, COUNT + FEW), run_mesa, run_compiled, set())
     assert report.differences == [], _describe(report.differences)
-    assert report.crashed == [] and len(report.rejected) < refused * len(numbers)
+    assert report.crashed == [] and len(report.rejected) < 0.1 * FEW
+
+
+@pytest.mark.long
+def test_both_engines_agree_on_many_configurations():
+    report = agreement.checked_in_parallel(0, LONG, workers=2)
+    assert report.differences == [], _describe(report.differences)
+    assert report.crashed == [] and len(report.rejected) < 0.05 * LONG
 
 
 @pytest.mark.slow

@@ -235,8 +235,8 @@ def _show(number: int) -> None:
             print(f"{name}: mesa {mesa[1].get(name)!r}, compiled {compiled[1].get(name)!r}")
 
 
-def drive(first: int, count: int, workers: int, what: str) -> bool:
-    """Compare many configurations, print the progress, and return whether all agree."""
+def checked_in_parallel(first: int, count: int, workers: int, what: str = "text") -> Report:
+    """Compare many configurations in several processes, print the progress, and return the combined report."""
     start, done, seen, totals = time.monotonic(), 0, set[str](), Report([], [], [], frozenset())
     tasks = [(range(n, min(n + CHUNK, first + count)), what) for n in range(first, first + count, CHUNK)]
     with multiprocessing.get_context("spawn").Pool(workers) as pool:
@@ -254,8 +254,14 @@ def drive(first: int, count: int, workers: int, what: str) -> bool:
                 f" {crashed} raised, {len(seen & WANTED)} of {len(WANTED)} reached",
                 flush=True,
             )
-    print("not reached:", ", ".join(sorted(WANTED - seen)) or "nothing")
-    whole = seen >= WANTED or count < ENOUGH
+    return totals._replace(seen=frozenset(seen))
+
+
+def drive(first: int, count: int, workers: int, what: str) -> bool:
+    """Compare many configurations, and return whether all agree."""
+    totals = checked_in_parallel(first, count, workers, what)
+    print("not reached:", ", ".join(sorted(WANTED - totals.seen)) or "nothing")
+    whole = totals.seen >= WANTED or count < ENOUGH
     return not totals.differences and not totals.crashed and len(totals.rejected) <= count // 20 and whole
 
 
