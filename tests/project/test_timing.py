@@ -25,10 +25,12 @@ def test_ends_the_server():
     time.sleep(0.2)
 """
 CONFTEST = """
-from tests.support.timing import SecondsPerFile
+from tests.support import timing
+
+timing.LONG = 0.5
 
 def pytest_configure(config):
-    config.pluginmanager.register(SecondsPerFile())
+    config.pluginmanager.register(timing.SecondsPerFile())
 """
 
 
@@ -40,3 +42,5 @@ def test_the_work_of_a_child_counts_once_and_waiting_does_not_count(tmp_path):
     words = ("-m", "pytest", "-p", "xdist", "-n", "1")
     done = python(*words, cwd=tmp_path, PYTHONPATH=str(ROOT), PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
     assert re.findall(r"\d  (test_\w+)\n", done.stdout) == ["test_leaves_a_server_running"]
+    assert re.findall(r"over 0.5 s: .*::(\w+)", done.stdout) == ["test_leaves_a_server_running"]
+    assert done.returncode == 0
