@@ -68,7 +68,23 @@ with tempfile.TemporaryDirectory() as empty, contextlib.chdir(empty):
         print(seconds(what_if, turn), statistics.median(seconds(model, 20 * turn + k) for k in range(20)))
 """
 """After a first what-if and a first model, prints the elapsed time of further ones, with new values and seeds."""
+EXAMPLE = """
+import contextlib, inspect, sys, tempfile
+import psutil
+import ceasefire
+
+options = {"figures": False} if "figures" in inspect.signature(ceasefire.sweep).parameters else {}
+with tempfile.TemporaryDirectory() as empty, contextlib.chdir(empty):
+    grid = {"reliability": [0.2, 0.5, 0.8], "arrival_hours": [18, 72]}
+    attacks = ceasefire.sweep(grid, runs=int(sys.argv[1]) or None, **options).about("major_attacks")
+    str(attacks)
+    attacks.plot().figure.savefig("attacks.png")
+own = psutil.Process()
+print(sum(sum(each.cpu_times()[:4]) for each in (own, *own.children(recursive=True))))
+"""
+"""Prints the processor time of the README's Python example, without stored figures if the checkout can skip them."""
 PARTS = {
+    "example": ("example_seconds_cpu",),
     "run": ("run_ms",),
     "first-line": ("first_line_seconds",),
     "command": ("command_seconds", "peak_mb"),
@@ -173,6 +189,11 @@ class Checkout:
         what_if, model = map(float, self._session.stdout.readline().split())
         return {"second_what_if_seconds": what_if, "second_model_ms": 1000 * model}
 
+    def example(self, runs: int | None = None) -> Figures:
+        """Measure the processor time of the README's Python example, including its workers."""
+        words = ["-c", EXAMPLE, str(runs or self.runs or 0)]
+        return {"example_seconds_cpu": float(watch(words, self.folder, self.cache).line)}
+
     def sweep(self) -> Figures:
         """Time ``sweep reliability`` with the model already compiled."""
         took = self.reliability(self.cache, self.runs)
@@ -195,6 +216,7 @@ class Checkout:
 
 
 MEASURES: dict[str, Callable[[Checkout], Figures]] = {
+    "example": Checkout.example,
     "run": Checkout.run,
     "first-line": Checkout.sweep,
     "command": Checkout.sweep,
@@ -256,6 +278,8 @@ def benchmark(
         for each in both:
             if {"first-line", "command", "cold"} & set(parts):
                 each.reliability(cache, 4)
+            if "example" in parts:
+                each.example(4)
             if "talks" in parts:
                 each.talks()
         for measure in dict.fromkeys(MEASURES[part] for part in parts):
