@@ -8,7 +8,7 @@ from experiments.designs.design import SHARD_RUNS, Design, runs_of_arm
 from experiments.running.progress import say
 
 # Measured on the files of one-year cease-fires. Each varied setting adds a column to every file.
-FILE_BYTES, COLUMN_BYTES, RUN_BYTES = 35_000, 330, 150
+FILE_BYTES, COLUMN_BYTES, RUN_BYTES = 35_000, 330, 200
 LARGE_BYTES = 100_000_000
 """The size from which a study announces it."""
 

@@ -131,8 +131,9 @@ def test_estimates_under_their_earlier_names_take_the_confidence_third():
 @pytest.mark.skipif(not hasattr(os, "sched_setaffinity"), reason="processes are bound to processors on Linux")
 def test_a_process_bound_to_one_processor_has_one_worker():
     one = str(min(os.sched_getaffinity(0)))
-    asked = "import os; os.sched_setaffinity(0, {int(os.environ['ONE'])}); from experiments.sweep import _workers; "
-    assert python("-c", asked + "print(_workers(None, None))", ONE=one).stdout == "1\n"
+    asked = "import os; os.sched_setaffinity(0, {int(os.environ['ONE'])}); "
+    asked += "from experiments.sweep import checked_workers; "
+    assert python("-c", asked + "print(checked_workers(None, None))", ONE=one).stdout == "1\n"
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,11 @@
-"""The script `run` finds or installs uv. Python, venv and pip are real; uv is a local stand-in that prints its call."""
+"""The script `run` finds or installs uv. Python, venv and pip are real.
+
+Tests of the environment use the real uv, offline. In the others, uv is a stand-in that prints its call.
+"""
 
 from __future__ import annotations
 
+import os
 import shlex
 import shutil
 import subprocess
@@ -109,3 +113,62 @@ def test_a_failed_installation_says_what_is_needed_and_leaves_nothing(machine, p
     done = machine.run()
     assert (done.returncode, done.stdout) == (1, "") and advice in done.stderr.splitlines()[-1]
     assert not list(machine.clone.glob(".uv/*"))
+
+
+def test_git_bash_without_uv_gets_the_windows_command(machine):
+    (machine.programs / "uname").unlink()
+    machine.add("uname", "echo MINGW64_NT-10.0")
+    done = machine.run()
+    assert done.returncode == 1 and "py -m uv run" in done.stderr and "connection" not in done.stderr
+
+
+def test_pyenv_without_the_preferred_python_gets_its_global_version(machine):
+    machine.add("pyenv", '[ "$PWD" = / ] && echo 3.13.0')
+    machine.add("uv", 'echo "version $PYENV_VERSION"')
+    assert machine.run().stdout == "version 3.13.0\n"
+
+
+@pytest.fixture
+def start_tool(machine):
+    """A function that runs a tool of a tiny project with the real uv. The tool prints its environment's folder."""
+    uv = os.environ.get("UV") or shutil.which(ROOT / ".uv" / "uv") or shutil.which("uv")
+    if not uv:
+        (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)("needs uv")
+    (machine.programs / "uv").symlink_to(uv)
+    (machine.programs / "python3").symlink_to(Path(sys.executable).resolve())
+    with zipfile.ZipFile(file := machine.home / "tool-1-py3-none-any.whl", "w") as wheel:
+        wheel.writestr("tool.py", "import sys\ndef main():\n    print(sys.prefix)\n")
+        wheel.writestr("tool-1.dist-info/METADATA", "Metadata-Version: 2.1\nName: tool\nVersion: 1\n")
+        wheel.writestr("tool-1.dist-info/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\n")
+        wheel.writestr("tool-1.dist-info/entry_points.txt", "[console_scripts]\ntool = tool:main\n")
+        wheel.writestr("tool-1.dist-info/RECORD", "")
+    project = (
+        f'name = "tiny"\nversion = "1"\nrequires-python = ">=3.12"\ndependencies = ["tool @ {file.as_uri()}"]'
+    )
+    (machine.clone / "pyproject.toml").write_text(f"[project]\n{project}\n", "utf-8")
+    variables = {"PATH": str(machine.programs), "HOME": str(machine.home), "UV_OFFLINE": "1"}
+
+    def start(clone):
+        done = subprocess.run(
+            ["./run", "tool"], cwd=clone, env=variables, capture_output=True, encoding="utf-8"
+        )
+        assert done.stdout.strip() == str(clone.resolve() / ".venv"), done.stderr
+        return done.stderr
+
+    return start
+
+
+def test_a_copied_or_renamed_clone_gets_its_own_environment_once(machine, start_tool):
+    start_tool(machine.clone)
+    copy = shutil.copytree(machine.clone, machine.home / "the class's copy", symlinks=True)
+    assert "rebuilding" in start_tool(copy)
+    (link := machine.home / "link").symlink_to(copy)
+    assert "rebuilding" not in start_tool(copy) + start_tool(link) + start_tool(machine.clone)
+    assert "rebuilding" in start_tool(machine.clone.rename(machine.home / "renamed"))
+
+
+def test_any_supported_python_replaces_a_missing_preferred_one(machine, start_tool):
+    missing = "3.13" if sys.version_info[:2] == (3, 12) else "3.12"
+    (machine.clone / ".python-version").write_text(missing, "utf-8")
+    start_tool(machine.clone)
+    assert start_tool(machine.clone) == ""
