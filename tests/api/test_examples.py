@@ -2,29 +2,20 @@
 
 import doctest
 import inspect
-from importlib import import_module
 
 import pytest
 from matplotlib import pyplot
 
 import ceasefire
 
-RETURNED = {
-    "ChangeResults": "analysis.answers.changes",
-    "Comparison": "analysis.evidence.comparison",
-    "Negotiation": "analysis.talks.results",
-    "OutlookResults": "analysis.answers.outlook_results",
-    "QuantityResults": "analysis.answers.quantity_results",
-    "RangeResults": "analysis.answers.range_results",
-    "PatternValidation": "analysis.evidence.pattern_result",
-    "SampledResults": "analysis.sensitivity.sampled_results",
-    "SensitivityResults": "analysis.sensitivity.sensitivity_results",
-    "Uncertainty": "analysis.sensitivity.uncertainty",
-}
-"""Result classes that public functions return, with their modules."""
+SHOWN_ELSEWHERE = {
+    "Result", "ExperimentResults", "BriefingResult", "DesignResult", "DirectionValidation", "LearningResult",
+    "PackageResults", "SolveResult", "Russia", "Ukraine", "State", "UnitedStates",
+}  # fmt: skip
+"""Classes that users never call. Their examples are with the function that returns them, or in the tutorials."""
 PARTS = ("analysis.study.", "analysis.answers.experiment_results")
-"""The modules of the base classes whose examples run with those of a class."""
-NAMES = ["ceasefire", *ceasefire.__all__, *RETURNED]
+"""The modules of the base classes whose examples run with those of `Results`."""
+NAMES = ["ceasefire", *(name for name in ceasefire.__all__ if name not in SHOWN_ELSEWHERE)]
 QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}
 EXTRAS = {"design": "pymoo", "learn": "cma"}
 """The optional library that an example needs."""
@@ -32,11 +23,10 @@ EXTRAS = {"design": "pymoo", "learn": "cma"}
 
 def docstrings(name):
     """Return the parsed docstring of a public name, followed by those of its methods."""
-    public = (
-        ceasefire if name == "ceasefire" else getattr(import_module(RETURNED.get(name, "ceasefire")), name)
-    )
+    public = ceasefire if name == "ceasefire" else getattr(ceasefire, name)
     finder = doctest.DocTestFinder(recurse=inspect.isclass(public), exclude_empty=False)
     parts = [base for base in getattr(public, "__mro__", ()) if base.__module__.startswith(PARTS)]
+    parts = parts if name == "Results" else []  # once is enough
     return [docstring for owner in (public, *parts) for docstring in finder.find(owner, name)]
 
 

@@ -33,7 +33,7 @@ def test_every_route_to_a_reopened_what_if_shows_it_or_says_how_to_open_it(tmp_p
         " ".join(each.text for each in memo.paragraphs),
         printed("effects", str(folder)),
     ):
-        assert WHAT_IF in " ".join(text.split()) and "ChangeResults.load" in text
+        assert WHAT_IF in " ".join(text.split()) and "ceasefire.load" in text
     assert all(RULED_OUT in " ".join(str(each).split()) for each in (changed, reopened))
 
 
@@ -41,7 +41,7 @@ def test_every_route_to_a_reopened_what_if_shows_it_or_says_how_to_open_it(tmp_p
 def test_the_json_of_effects_names_a_what_if(tmp_path):
     ceasefire.compare(changes={"reliability": 0.9}, out=tmp_path / "more", **SMALL)
     assert (
-        "ChangeResults.load"
+        "ceasefire.load"
         in json.loads(printed("effects", str(tmp_path / "more"), "--format", "json"))["what_if"]
     )
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import json
 import math
-import shutil
 import warnings
 from dataclasses import replace
 from pathlib import Path
@@ -173,15 +172,16 @@ def test_reversals_find_where_better_attribution_raises_violence(attributed):
 
 
 @pytest.mark.slow
-def test_no_reversal_is_reported_where_attribution_always_helps(attributed, tmp_path):
+def test_no_reversal_is_reported_where_attribution_always_helps(attributed):
     folder, concluded = attributed
     points, grid = pd.DataFrame(read_points(folder)), concluded.study.grid()
     found = outputs(load(folder), points, grid, list(KEYS), "violence")
-    copy = Path(shutil.copytree(folder, tmp_path / "copy"))
-    lines = _regions(copy, [each.select((each.values["war.intensity"] < 1.9).to_numpy()) for each in found])
-    assert not pd.read_csv(copy / "reversals.csv")["weakens"].any()
+    lines, tables, _ = _regions(
+        [each.select((each.values["war.intensity"] < 1.9).to_numpy()) for each in found]
+    )
+    assert not tables["reversals.csv"]["weakens"].any()
     assert any("No significant increase" in line for line in lines)
-    assert not any("No significant increase" in line for line in _regions(copy, found))
+    assert not any("No significant increase" in line for line in _regions(found).lines)
     assert "Holm" in "".join(lines)
 
 
