@@ -4,113 +4,120 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise, takewhile
 
 import click
 
 from commands.typed_study import VARY, typed_study
 from environment.errors import BadInput
-from environment.frameworks import framework as frameworks
 from environment.support.platforms import shell_join
 from experiments.designs.study import shipped_studies
 from experiments.designs.targets import values_to_try
-from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, stored_framework
+from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS
 from experiments.settings.table import setting
 
 SEPARATORS = re.compile(r"[\s,;=\[\]]+")
 ASSIGNMENTS = ("--set", "--change", VARY)
 SPAN = re.compile(r"(?:--(?:from|min|start) )?(\d*\.?\d+)(?:[:-]| --(?:to|max|stop) | to )(\d*\.?\d+)\b.*")
 """Matches two ends in place of a list of values, as in "0:1:0.1" and "--from 0 --to 1"."""
-NUMBERS = re.compile(r"[\d.]+(,[\d.]+)+")
+NUMBER = re.compile(r"\[?\.?\d")
+
+
+@dataclass
+class Guess:
+    """A refused command line, sorted into the parts of a sweep.
+
+    Attributes
+    ----------
+    names
+        The words before the first setting, which may be a study or frameworks.
+    factors
+        The words that follow each setting, unless ``--vary`` gave them correctly.
+    options
+        The words that a sweep can keep.
+    """
+
+    names: list[str] = field(default_factory=list)
+    factors: dict[str, list[str]] = field(default_factory=dict)
+    options: list[str] = field(default_factory=list)
+
+    def add(self, text: str) -> None:
+        """Add the settings, values and names in a text."""
+        for word in filter(None, SEPARATORS.split(text)):
+            if setting(key := word.removeprefix("--").replace("-", "_")) or key == "framework":
+                self.factors[key] = self.factors.pop(key, [])
+            elif self.factors:
+                [*self.factors.values()][-1].append(word)
+            elif not word.startswith("--"):
+                self.names.append(word)
 
 
 def intended_sweep(words: Sequence[str], command: click.Command, sweep: click.Command) -> str:
     """Return a command line with ``--vary`` for the words that a command refused; empty if none would be valid."""
-    loose, options = _loose_words(words, command, sweep)
-    names: list[str] = []
-    given: dict[str, list[str]] = {}
-    current = names
-    for word in loose:
-        if setting(key := word.removeprefix("--").replace("-", "_")) or key == "framework":
-            current = given.setdefault(key, [])
-        else:
-            current.append(word)
-    names = [name for name in names if not name.startswith("--")]
-    source = next((name for name in names if command is sweep and _is_study(name)), None)
-    compared = [name for name in names if name != source]
-    if not all(stored_framework(name) in frameworks.shipped() or name.endswith(".toml") for name in compared):
+    guess = _sorted(words, command, sweep)
+    source = next((name for name in guess.names if command is sweep and _is_study(name)), None)
+    compared = [name for name in guess.names if name != source]
+    typed = [value for flag, value in pairwise(guess.options) if flag == VARY]
+    if not guess.factors and not (typed and (compared or command is not sweep)):
         return ""
-    if command is sweep and not any(given.values()) and all(map(_is_study, given)):
-        return ""  # it names a study, and was refused for another reason
     try:
-        grid = {key: _values(key, texts) for key, texts in given.items()}
-        varied = [f"{key}={','.join(values)}" for key, values in grid.items() if len(values) > 1]
-        if not varied or (command is sweep and not compared and _are_typed(varied, words)):
+        grid = {key: _values(key, texts) for key, texts in guess.factors.items()}
+        if any(len(values) < 2 for values in grid.values()):
             return ""
-        options += [
-            word
-            for key, values in grid.items()
-            if len(values) == 1
-            for word in ("--set", f"{key}={values[0]}")
-        ]
-        if len(compared) > 1:
-            varied.insert(0, f"framework={','.join(compared)}")
-        elif compared:
-            options += ["--framework", *compared]
-        _check(source, varied)
+        varied = [f"{key}={','.join(values)}" for key, values in grid.items()]
+        frameworks = [f"framework={','.join(compared)}"] if compared else []
+        _check(source, [*frameworks, *varied, *typed])
     except BadInput:
         return ""
+    if len(compared) == 1:
+        guess.options += ["--framework", *compared]
+    else:
+        varied = [*frameworks, *varied]
     factors = [word for pair in varied for word in (VARY, pair)]
-    return shell_join(["ceasefire", "sweep", *filter(None, [source]), *factors, *options])
+    return shell_join(["ceasefire", "sweep", *filter(None, [source]), *factors, *guess.options])
 
 
-def _loose_words(
-    words: Sequence[str], command: click.Command, sweep: click.Command
-) -> tuple[list[str], list[str]]:
-    """Split a command line into the names and values that it may vary, and the options that a sweep can keep."""
-    of_sweep = _options(sweep)
+def _sorted(words: Sequence[str], command: click.Command, sweep: click.Command) -> Guess:
+    of_sweep, guess = _options(sweep), Guess()
     known = _options(command) | of_sweep
-    loose: list[str] = []
-    kept: list[str] = []
     rest = [part for word in words for part in (word.split("=", 1) if word.startswith("--") else [word])]
     while rest:
         word = rest.pop(0)
-        if word not in known:
-            loose += [word] if word.endswith(".toml") else SEPARATORS.split(word)
-            continue
-        values = [rest.pop(0)] if rest and not known[word].is_flag else []
-        value = "".join(values)
-        if word == "--days" and NUMBERS.fullmatch(value):
-            loose += [word, *value.split(",")]
-        elif word == "--set" and not _may_be_varied(value, rest):
-            kept += [word, *values]
-        elif word in ASSIGNMENTS:
-            loose += SEPARATORS.split(value)
+        values = [rest.pop(0)] if rest and word in known and not known[word].is_flag else []
+        unclaimed = takewhile(lambda later: later not in known, rest)
+        numbers_follow = any(NUMBER.match(later) for later in unclaimed)
+        if _is_study(word) and not (setting(word) and numbers_follow):
+            guess.names.append(word)
+        elif word not in known:
+            guess.add(word)
+        elif values and _lists_values(word, values[0], numbers_follow):
+            guess.add(values[0] if word in ASSIGNMENTS else f"{word}={values[0]}")
         elif word in of_sweep:
-            kept += [word, *values]
-    return [*filter(None, loose)], kept
+            guess.options += [word, *values]
+    return guess
 
 
 def _options(command: click.Command) -> dict[str, click.Option]:
     return {flag: each for each in command.params if isinstance(each, click.Option) for flag in each.opts}
 
 
-def _may_be_varied(pair: str, following: Sequence[str]) -> bool:
-    """Return whether ``--set`` gives several values to a setting that takes one."""
-    key, _, value = pair.partition("=")
-    row = setting(key)
-    continues = bool(following) and following[0][:1].isdecimal()
-    has_several = bool(SEPARATORS.search(value) or SPAN.fullmatch(value)) or continues
-    return has_several and row is not None and row.kind is not tuple
+def _lists_values(flag: str, text: str, numbers_follow: bool) -> bool:
+    """Return whether an option gives a setting several values in a way that does not work."""
+    if flag not in ASSIGNMENTS:
+        return flag in ("--days", "--framework") and ("," in text or numbers_follow)
+    key, _, value = text.partition("=")
+    if not (row := setting(key)) or row.kind is tuple:
+        return False
+    if numbers_follow or SPAN.fullmatch(value):
+        return True
+    if flag == VARY:
+        return not value or any(mark.strip() != "," for mark in SEPARATORS.findall(value))
+    return bool(SEPARATORS.search(value))
 
 
 def _is_study(name: str) -> bool:
     return name in shipped_studies() or name.endswith(".toml")
-
-
-def _are_typed(varied: Sequence[str], words: Sequence[str]) -> bool:
-    """Return whether a command line already gives each of these factors to ``--vary``."""
-    line = " ".join([*words, ""]).replace(f"{VARY}=", f"{VARY} ")
-    return all(f"{VARY} {pair} " in line for pair in varied)
 
 
 def _values(key: str, texts: Sequence[str]) -> list[str]:

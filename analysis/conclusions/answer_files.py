@@ -5,6 +5,9 @@ from __future__ import annotations
 import os
 from dataclasses import replace
 from pathlib import Path
+from textwrap import wrap
+
+import pandas as pd
 
 from analysis.answers.answer import Answer
 from analysis.answers.changes import ChangeResults
@@ -24,6 +27,7 @@ from experiments.storage.resume import quarantine
 
 CHARTS = ("estimates", "indices", "quantity", "uncertainty", "drivers", "screening", "over-sample", "zone")
 """The figures that can show an answer. A folder's chart is the first of these that it has."""
+SHEET_LETTERS = 110
 
 
 def answer_files(result: Result, chart: str) -> dict[str, bytes]:
@@ -37,6 +41,16 @@ def answer_files(result: Result, chart: str) -> dict[str, bytes]:
     numbers = csv_text(answer_table(result))
     encoding = "ascii" if numbers.isascii() else "utf-8-sig"  # Excel recognises UTF-8 only by its signature
     return {ANSWER_WORDS: ("\n\n".join(parts) + "\n").encode(), ANSWER_NUMBERS: numbers.encode(encoding)}
+
+
+def answer_sheets(result: Result) -> dict[str, pd.DataFrame]:
+    """Return the words and the numbers of an answer as the sheets of a workbook."""
+    answer = result._displayed()
+    lines = [line for text in (answer.paragraph, *answer.notes) for line in (*wrap(text, SHEET_LETTERS), "")]
+    return {
+        "answer": pd.DataFrame({"answer": [answer.question, "", *lines]}),
+        "numbers": answer_table(result),
+    }
 
 
 def store_answer(folder: Path, result: Result) -> None:
@@ -65,9 +79,9 @@ def stored_chart(folder: Path, result: Result) -> str:
     return next((path for path in paths if (folder / path).is_file()), "")
 
 
-def describe_place(folder: Path, chart: str) -> str:
-    """Return the line that points to the files of an answer."""
-    return f"Saved in {folder}: {listed([*ANSWER_FILES, *filter(None, [chart])])}"
+def describe_place(folder: Path, *further: str) -> str:
+    """Return the line that points to the files of an answer, and to any `further` ones."""
+    return f"Saved in {folder}: {listed([*ANSWER_FILES, *filter(None, further)])}"
 
 
 def ranges_answer(results: Results, has_chart: bool) -> Answer | None:

@@ -95,8 +95,8 @@ def test_every_table_has_a_numeric_column_for_each_parameter(results, tmp_path):
     assert invoke(str(results.folder), "--out", str(tmp_path)).exit_code == 0
     with zipfile.ZipFile(tmp_path / "effects.xlsx") as book:
         names = re.findall(r'sheet name="([^"]+)"', book.read("xl/workbook.xml").decode())
-        assert names[:2] == ["about", "headline"] and "contrasts" in names
-        assert "<v>0.5</v>" in book.read("xl/worksheets/sheet2.xml").decode()
+        assert names[:4] == ["answer", "numbers", "about", "headline"] and "contrasts" in names
+        assert "<v>0.5</v>" in book.read("xl/worksheets/sheet4.xml").decode()
 
 
 def test_old_columns_of_a_file_stay_and_new_ones_follow():
