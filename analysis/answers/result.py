@@ -156,8 +156,14 @@ class Result(ABC):
 
         return write_memo(path, self._memo_answer(), self.plot, self._reproduction(), self.limits)
 
-    def to_latex(self) -> str:
+    def to_latex(self, caption: str = "", label: str = "") -> str:
         r"""Return the table of the answer for a LaTeX document that loads the package ``booktabs``.
+
+        Parameters
+        ----------
+        caption, label : str, optional
+            Plain text, and a key for ``\ref``. With either, the table comes in a float, which spans both columns
+            of a page (``table*``) if it needs them.
 
         Returns
         -------
@@ -171,7 +177,10 @@ class Result(ABC):
         >>> print(ceasefire.compare(runs=8, days=30, workers=1).to_latex().splitlines()[0])
         \begin{tabular}{lr}
         """
-        return self.paper_table().narrow_tabular()
+        table = self.paper_table()
+        if caption or label:
+            return table.latex_float(str(caption or self.answer().question), str(label or ""))
+        return table.narrow_tabular()
 
     def to_markdown(self) -> str:
         """Return the table of `to_latex` as Markdown.

@@ -5,22 +5,25 @@ from __future__ import annotations
 import re
 import textwrap
 import unicodedata
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 import numpy as np
 import pandas as pd
 
+from analysis.formats.latex_signs import SIGNS
 from analysis.formats.named_numbers import NamedEstimate, finite
 from analysis.formats.point_columns import Row, joined
 from analysis.formats.table_files import csv_text
 from analysis.wording.setting_words import setting_label
+from environment.errors import BadInput
 from environment.support.formatting import aligned
 
 MOST_ROWS = 120
 """Maximum number of rows that a document shows of a table. Its CSV file has all rows."""
 SPECIAL = {
+    **SIGNS,
     "\\": r"\textbackslash{}",
     "&": r"\&",
     "%": r"\%",
@@ -34,7 +37,6 @@ SPECIAL = {
     "<": r"\textless{}",
     ">": r"\textgreater{}",
     "|": r"\textbar{}",
-    "₂": r"\textsubscript{2}",
     "\N{MODIFIER LETTER APOSTROPHE}": "'",  # the apostrophe of Ukrainian keyboards
     "\N{HRYVNIA SIGN}": "UAH",
     "\N{RUBLE SIGN}": "RUB",
@@ -45,6 +47,8 @@ SPECIAL = {
 MARKS = re.compile(r"""[\\`*_{}\[\]<>#|~^$@&"]|(?!(?<=\w)'\w|(?<=s)' \w)'|(?<=-)-|(?<=\.)\.""")
 """Matches the characters that Markdown or Pandoc would interpret as markup. An apostrophe is left alone."""
 HEAD_WIDTH, NARROWEST, WIDEST_LABEL = 18, 14, 24  # characters
+COLUMN_POINTS, LETTER_POINTS, GAP_POINTS = 225, 5.5, 12
+"""The widths in LaTeX of one of two columns, of a letter, and of the space around a table's column."""
 
 type Columns = Mapping[str, Callable[[Row], str]]
 """Maps each column heading to a function that formats the column's cell from a row."""
@@ -153,16 +157,36 @@ class Table:
 
     def narrow_tabular(self) -> str:
         """Return a ``tabular`` for a journal's column, in which headings and long labels take several lines."""
-        columns = []
-        for side, head, *cells in zip(self.align, self.heads, *self.body, strict=True):
-            longest = max(map(len, cells), default=0)
-            width = max(NARROWEST, longest if side == "r" else min(longest, WIDEST_LABEL))
-            columns.append(
-                [_stacked(head, width, side, "b"), *(_stacked(x, width, side, "t") for x in cells)]
-            )
+        columns = [
+            [_stacked(head, side, "b"), *(_stacked(cell, side, "t") for cell in cells)]
+            for side, (head, *cells) in zip(self.align, self._wrapped_columns(), strict=True)
+        ]
         top, *rows = (" & ".join(row) + r" \\" for row in zip(*columns, strict=True))
         begin = rf"\begin{{tabular}}{{{self.align}}}"
         return "\n".join([begin, r"\toprule", top, r"\midrule", *rows, r"\bottomrule", r"\end{tabular}", ""])
+
+    def latex_float(self, caption: str, label: str = "") -> str:
+        """Return `narrow_tabular` in a ``table`` or, if it may be too wide for one of two columns, a ``table*``."""
+        if re.search(r"[\\{}%#~\s]", label):
+            raise BadInput("label", label, 'a LaTeX label, such as "tab:attacks"')
+        longest = (
+            max((len(line) for cell in column for line in cell), default=0)
+            for column in self._wrapped_columns()
+        )
+        width = sum(LETTER_POINTS * letters + GAP_POINTS for letters in longest)
+        kind = "table*" if width > COLUMN_POINTS else "table"
+        lines = [rf"\begin{{{kind}}}", r"\centering", rf"\caption{{{latex_text(' '.join(caption.split()))}}}"]
+        if label:
+            lines.append(rf"\label{{{label}}}")
+        return "\n".join([*lines, self.narrow_tabular().rstrip(), rf"\end{{{kind}}}", ""])
+
+    def _wrapped_columns(self) -> Iterator[list[list[str]]]:
+        """Yield the lines of each column's heading and cells."""
+        for side, head, *cells in zip(self.align, self.heads, *self.body, strict=True):
+            longest = max(map(len, cells), default=0)
+            width = max(NARROWEST, longest if side == "r" else min(longest, WIDEST_LABEL))
+            wrap = textwrap.TextWrapper(width, break_long_words=False).wrap
+            yield [[line for part in text.split("\n") for line in wrap(part)] for text in (head, *cells)]
 
     def markdown(self) -> str:
         """Return the table as Markdown for Quarto or Pandoc, without its caption."""
@@ -218,12 +242,9 @@ def latex_text(text: object) -> str:
     )  # a row that begins with [ or * is an option of \\
 
 
-def _stacked(text: str, width: int, side: str, anchor: str) -> str:
-    """Return a LaTeX cell that is wrapped at `width` characters, and aligned at its top ("t") or bottom ("b")."""
-    lines = [
-        latex_text(x) for part in text.split("\n") for x in textwrap.wrap(part, width, break_long_words=False)
-    ]
-    content = r"\\ ".join(lines)
+def _stacked(lines: Sequence[str], side: str, anchor: str) -> str:
+    """Return a LaTeX cell of some lines, aligned at its top ("t") or bottom ("b")."""
+    content = r"\\ ".join(map(latex_text, lines))
     return (
         rf"\begin{{tabular}}[{anchor}]{{@{{}}{side}@{{}}}}{content}\end{{tabular}}" if lines[1:] else content
     )
