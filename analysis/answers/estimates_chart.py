@@ -47,7 +47,7 @@ def plot_estimates(answer: StudyAnswer, ax: Axes | None) -> Axes:
     if isinstance(answer, Ranking):
         cases = [*map(answer.case, answer.lines)]
         label = f"change in {answer.survival_name}, percentage points"
-        notes = [*answer.notes("Bars"), *settings]
+        notes = [note for note in answer.notes("Bars") if note not in answer.interval_limits] + settings
         return plot_cases(ax, cases, finding, label, notes, RANKING_HEADS, "change")
     notes = [*settings, answer.definitions, answer.basis_note("Bars"), *answer.interval_limits]
     if answer.interval(answer.table.row(answer.table.survival, answer.named))[0] >= 0:

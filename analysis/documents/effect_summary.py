@@ -37,7 +37,6 @@ if TYPE_CHECKING:
 MOST_POINTS_SHOWN = 10
 """The maximum number of rows printed. Larger studies show the design points with the largest and smallest effects."""
 HEAD_LETTERS = 20
-SIGNIFICANCE = 0.05
 WHO_EARLIER = (
     "In that model version, reliability applies to everyone who is asked to respond, Ukraine included."
 )
@@ -62,7 +61,7 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
         wording.sentences()[0],
         _effect_sentence(results, table, name),
         explain_total(wording, name, best),
-        "" if estimated.empty else _differences_sentence(results, name),
+        "" if estimated.empty else _differences_sentence(_cases(results, estimated, name)),
     ]
     shown, left_out = strongest_and_weakest(table, MOST_POINTS_SHOWN, "design points")
     heads = [
@@ -175,21 +174,19 @@ def _change(improvement: Estimate, outcome: str) -> str:
     return phrases.amount_trend(change)
 
 
-def _differences_sentence(results: Results, outcome: str) -> str:
-    pairs = results.contrasts("pairs", outcome)
-    if pairs.empty:
+def _differences_sentence(cases: Cases[int]) -> str:
+    """Return a sentence that counts the cases which clearly differ from the leading one, by the rule of its ties."""
+    first, *others = cases.ranked
+    if not others:
         return ""
-    tested = pairs[pairs["p_holm"].notna()]
-    if tested.empty:
+    leads = [cases.lead(first, other) for other in others]
+    if all(np.isnan(lead.low) for lead in leads):
         return "There are too few runs to compare the design points with each other."
-    differing, untested = int((tested["p_holm"] < SIGNIFICANCE).sum()), len(pairs) - len(tested)
-    finding = (
-        f"The effect differs in {differing} of {len(pairs):,} pairs of design points "
-        f"(p < {SIGNIFICANCE:g} after Holm's correction)"
-    )
-    if untested:
-        return f"{finding}; {untested:,} pairs have too few runs."
-    return f"{finding}."
+    if len(others) == 1:  # the sentence on the effect has the verdict
+        return ""
+    clear = sum(lead.is_clear for lead in leads) or "none"
+    place = cases.cases[first].in_sentence
+    return f"The effect {place} clearly differs from that in {clear} of the {len(others):,} other cases."
 
 
 def _precision_note(results: Results, effects: pd.DataFrame, outcome: str | None, width: float) -> str:

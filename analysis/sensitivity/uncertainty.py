@@ -139,7 +139,9 @@ class Uncertainty(Result):
             own, others = self._arms[arm], [self._arms[baseline]] if baseline else []
             row = difference(key, own, *others) if others else level(key, own)
             draws = set_draws(key, [own], others)
-            median = np.clip(np.nanmedian(draws), row.p05, row.p95) if draws.size else math.nan
+            median = np.nanmedian(draws) if draws.size else math.nan
+            if not row.is_withheld:
+                median = np.clip(median, row.p05, row.p95)
             rows.append((name, row.value, row.low, row.high, median, row.p05, row.p95))
         for name, beyond in (("harm", self._draws < -MARGIN), ("help", self._draws > MARGIN)):
             chances = beyond.mean().to_numpy(float)
@@ -234,13 +236,12 @@ class Uncertainty(Result):
         ]
 
     def _finding(self) -> str:
-        mean, median, p05, p95 = map(
-            format_points, self.summary().loc["contribution"][["mean", "median", "p05", "p95"]]
-        )
-        return (
-            f"the partners add {mean} percentage points to {self._survival} on average "
-            f"(median {median}, 90% interval {p05} to {p95})"
-        )
+        row = self.summary().loc["contribution"]
+        mean, median, p05, p95 = map(format_points, row[["mean", "median", "p05", "p95"]])
+        finding = f"the partners add {mean} percentage points to {self._survival} on average"
+        if math.isnan(self._row("contribution")["p05"]):
+            return f"{finding} (median {median}; each parameter set has too few runs for a 90% interval)"
+        return f"{finding} (median {median}, 90% interval {p05} to {p95})"
 
     @property
     def _survival(self) -> str:

@@ -171,7 +171,7 @@ SHORT_NAMES = {
     "delegated-command": "delegated command",
     "forward-tripwire": "the forward tripwire",
     PLAN: "the plan",
-    "multi-tier-europe": "the plan without the United States",
+    "multi-tier-europe": "the plan with Europe replacing the US",
     "snapback": "snapback",
     "two-sided": "the two-sided plan",
 }

@@ -10,7 +10,8 @@ from typing import Any
 from analysis.estimation.reported import Estimate
 from analysis.wording import phrases
 from analysis.wording.limits import limit_notes
-from environment.support.formatting import fixed, format_points, told_apart
+from analysis.wording.rounding import agreeing, change_digits
+from environment.support.formatting import between, fixed, format_points, told_apart
 from experiments.settings.plain_names import PLAIN_LEVELS
 from page.article.explainer import survival_text
 from page.article.first_section import ARM_LABELS
@@ -91,6 +92,17 @@ def _paired(difference: Sequence[Any], runs: int = 0) -> Estimate:
     return Estimate.from_row({"estimate": value, "low": low, "high": high, "runs": runs})
 
 
+def _monte_carlo(difference: Estimate, digits: int) -> str:
+    """Return the Monte Carlo interval of a difference of shares in square brackets; empty if there is none."""
+    ends = between(difference.low, difference.high, change_digits(difference, digits), style=format_points)
+    return f" {ends}" if difference.low < difference.high else ""
+
+
+def _size(change: Estimate, digits: int) -> str:
+    """Return a change in a share with its Monte Carlo interval: "+12.8 points [11.5, 14.1]"."""
+    return f"{format_points(change.value, digits, signed=True)} points{_monte_carlo(change, digits)}"
+
+
 def _violations(numbers: Numbers, kind: str, before: Numbers, arm: str) -> str:
     """Return a sentence on the stored differences of a `kind`, relative to the rates of an `arm` in `before`."""
     attacks, lesser = (
@@ -108,7 +120,7 @@ def _effect(numbers: Numbers, runs: int) -> str:
         added, low, high = (
             None if each is None else format_points(each, digits) for each in numbers["added"]
         )
-        interval = "" if low == high else f" ({low} to {high})"
+        interval = _monte_carlo(survival, digits) if low == high else f" ({low} to {high})"
         lasting = f"The partners add {added} percentage points{interval} to survival."
     return f"{lasting} {_violations(numbers, 'effect', numbers, 'acts')}"
 
@@ -116,9 +128,18 @@ def _effect(numbers: Numbers, runs: int) -> str:
 def _change(numbers: Numbers, default: Numbers, runs: int) -> str:
     """Return the sentences on how survival, violations and the risk of direct war differ from the default's."""
     survival, war = _paired(numbers["survival_change"], runs), _paired(numbers["war_change"])
-    lasting = phrases.change("Survival", default["plan"][0], numbers["plan"][0], survival)
+    old, new = default["plan"][0], numbers["plan"][0]
+    is_slight = survival.is_clear and not survival.is_substantial
+    rounding = agreeing(old, survival, change_digits(survival, 1), least=int(is_slight))
+    lasting = phrases.change("Survival", old, new, survival, rounding.levels)
+    if is_slight:  # the clause already has the size
+        lasting += _monte_carlo(survival, 1)
+    else:
+        lasting += f": {_size(survival, rounding.change)}"
     danger = f"The risk of direct war {phrases.amount_trend(war)}"
+    rounding = agreeing(default["war"][0], war, change_digits(war, 2), least=1)
     if war.is_clear:
-        before, after = told_apart(default["war"][0], numbers["war"][0], 1)
+        before, after = told_apart(default["war"][0], numbers["war"][0], rounding.levels)
         danger = f"{danger} from {before} to {after} a year"
+    danger += f": {_size(war, rounding.change)}"
     return f"{lasting}. {_violations(numbers, 'change', default, 'plan')} {danger}."

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -83,7 +84,8 @@ def parts_picture(stored: Results) -> bytes:
     title = f"The timely response alone adds {timely} points of survival, and help in an open war {in_war}"
     caption = (
         f"Changes from Ukraine alone: means of {stored.study.runs:,} runs, with 90% intervals over "
-        f"parameter sets. {NOT_A_FORECAST}"
+        "parameter sets. Lines with caps are 95% Monte Carlo intervals, where a change is too small for a 90% "
+        f"interval. {NOT_A_FORECAST}"
     )
     with house_style():
         figure = Figure(figsize=(8.0, 3.2), layout="constrained")
@@ -107,7 +109,12 @@ def _parts(panels: Sequence[Axes], stored: Results) -> Seen:
             value = scale * row.value
             text = typeset(value, digits, signed=True)
             axes.barh(place, value, 0.36, color=Colour.PLAN)
-            axes.hlines(place, scale * row.p05, scale * row.p95, color=BLACK, lw=0.9)
+            if math.isnan(row.p05):
+                axes.plot(
+                    [scale * row.low, scale * row.high], [place, place], "|-", color=BLACK, lw=0.9, mew=0.7
+                )
+            else:
+                axes.hlines(place, scale * row.p05, scale * row.p95, color=BLACK, lw=0.9)
             offset, side = (3, "left") if key == "contribution" else (-3, "right")
             axes.annotate(text, (0, place - 0.25), (offset, 0), textcoords="offset points", ha=side, size=8)
             yield f"{title}, {label}, compared with {UKRAINE_ALONE}: {text} {unit}"

@@ -34,7 +34,7 @@ def test_a_run_has_plain_names(options):
 @pytest.mark.parametrize("command", ["list", "frameworks"])
 def test_the_list_of_frameworks_has_plain_titles(command):
     text = printed(command)
-    assert "The plan without the United States" in text and "24 h / 72 h" not in text
+    assert "The plan with Europe replacing the United States" in text and "24 h / 72 h" not in text
 
 
 @pytest.mark.slow

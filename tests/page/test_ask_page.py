@@ -195,7 +195,7 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     assert all(words in lead for words in ("Germany stays out", "between 20% and 70%", "36 hours"))
     memo = Document(io.BytesIO(downloaded(more, "Memo (Word)")))
     assert memo.paragraphs[0].text == more.inner_text("#more-answer h3")
-    assert any("Before the change, partners' reliability is 41%" in each.text for each in memo.paragraphs)
+    assert any("instead of 41%" in each.text for each in memo.paragraphs)
     assert b"'reliability': '0.2..0.7'" in downloaded(more, "Python code")
     colleague = open_page(more.context.new_page(), more.url)
     colleague.wait_for_selector("#more-answer img")

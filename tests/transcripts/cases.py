@@ -8,14 +8,12 @@ from __future__ import annotations
 
 from dataclasses import replace
 from typing import Any
-from unittest.mock import patch
 
 import pandas as pd
 from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.reproduction import Reproduction
-from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.without_effect import scenario_notes, study_notes
 from analysis.documents.effect_summary import _effect_sentence, summary_lines
 from analysis.estimation.estimates import Estimate
@@ -65,9 +63,6 @@ def comparisons() -> Entries:
     three = compared("ukraine-acts", "plan", "snapback", reliability=1, runs=100, days=730)
     yield "Two years: the leader, its risk, and a runner-up whose risk is zero by assumption", three
     yield "Survival curves, which assume good faith", three.plot_survival(Figure().subplots())
-    for heading, low in (("includes zero is qualified", -0.01), ("excludes zero is not qualified", 0.01)):
-        with patch.object(StudyAnswer, "interval", return_value=(low, 0.9)):
-            yield f"A lead whose 90% interval {heading}", three.wording.sentences()[1]
     yield "Equal frameworks have no leader", compared("plan", "snapback", reliability=0, runs=8, days=30)
     doubtful = compared(bad_faith=0.3, runs=8, days=30)
     yield (

@@ -8,6 +8,8 @@ import pandas as pd
 
 from analysis.answers.estimates_chart import NAME
 from analysis.answers.range_results import main_ranking
+from analysis.answers.ranking import Ranking
+from analysis.answers.study_answer import MONTE_CARLO
 from analysis.answers.totals import outcome_note
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
@@ -51,7 +53,8 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
     """Yield the main figure of the sweep, which plots the main table, and that of the user's ranges."""
     if data.has_estimates:
         wording = data.results.wording
-        yield Drawing(NAME, data.caption(interval=f"{wording.interval_name}s"), data.results.main_figure())
+        interval = MONTE_CARLO if isinstance(wording, Ranking) else wording.interval_name
+        yield Drawing(NAME, data.caption(interval=f"{interval}s"), data.results.main_figure())
         if ranking := main_ranking(wording):
             yield Drawing("ranges", " ".join(ranking.sentences()), ranking.figure_files())
 

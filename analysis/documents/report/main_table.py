@@ -115,6 +115,6 @@ def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: i
         digits=digits,
         in_percent=QUANTITIES[quantity].percent,
         runs=row.runs,
-        what=f"{what}; runs {wording.basis_words}, with the {wording.interval_name}",
+        what=f"{what}; runs {wording.basis_words}, with the {wording.name_of_interval(row)}",
         replay=data.commands.single_runs((groups[baseline] if baseline else []) + groups[arm]),
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from analysis.answers.changes import CHANGE, ChangeResults
+from analysis.answers.changes import CHANGE, DIFFERENCE, ChangeResults
 from analysis.answers.tidy import MAIN
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.content import Content
@@ -29,9 +29,11 @@ def change_table(data: ReportContext, changed: ChangeResults) -> Table:
     selected = [*changed.selected(*MAIN)]
     for place, quantity, row in selected:
         if row.is_known:
-            low, high = wording.interval(row)
+            is_change = place["case"] == DIFFERENCE
+            low, high = wording.interval(row, is_change)
+            interval = wording.name_of_interval(row, is_change)
             source = Selector(CHANGE_FILE, (("row", str(len(numbers))),), "estimate")
-            what = f"{quantity.replace('_', ' ')} ({', '.join(place.values())}), with the {wording.interval_name}"
+            what = f"{quantity.replace('_', ' ')} ({', '.join(place.values())}), with the {interval}"
             numbers.append(
                 data.number(
                     [f"{CHANGE}-{quantity}", *place.values()],

@@ -1,0 +1,89 @@
+"""Find the values that a what-if replaces, and state them beside the new ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from analysis.wording.setting_words import describe_settings, value_words
+from environment.data import tables
+from environment.errors import BadInput
+from environment.parameters import schema
+from experiments.designs.study import Study
+from experiments.settings.combining import merged
+from experiments.settings.labels import label_of
+from experiments.settings.plain_names import ARRIVAL, CALIBRATED, VIOLATOR
+from experiments.settings.scenario import Scenario
+from experiments.settings.table import CLAUSE, RESETS, SETS, key_of, parameters_of
+from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
+
+
+def old_values(study: Study, changes: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the value that each changed setting has in a comparison, if all its frameworks have the same one."""
+    from experiments.sweep import scenario_of_row  # slow to import
+
+    try:
+        scenarios = [scenario_of_row(study, row) for row in study.rows()]
+    except (BadInput, OSError):  # a stored study may have settings that this release no longer knows
+        return {}
+    values = {}
+    for name, new in changes.items():
+        old = _shared(_value(key_of(name), each, not study.fixed_parameters) for each in scenarios)
+        if old is not None and value_words(name, old) != value_words(name, new):
+            values[name] = old
+    return values
+
+
+def beside_old_values(changes: Mapping[str, Any], old: Mapping[str, Any]) -> dict[str, str]:
+    """Return a clause with both values for each change whose usual clause names the new value.
+
+    >>> beside_old_values({"reliability": 0.9}, {"reliability": 0.41})
+    {'reliability': "partners' reliability is 90% instead of 41%"}
+    """
+    clauses = {}
+    for key, value in old.items():
+        clause, new = describe_settings({key: changes[key]}), value_words(key, changes[key])
+        replaced = "its calibrated value" if value == CALIBRATED else value_words(key, value)
+        if clause.endswith(f" {new}"):
+            clauses[key] = f"{clause} instead of {replaced}"
+        elif f" {new} " in clause or value == CALIBRATED:
+            clauses[key] = f"{clause} (instead of {replaced})"
+    return clauses
+
+
+def _shared(values: Iterable[Any]) -> Any:
+    """Return the value that all have, or else None."""
+    first, *others = values
+    return first if all(other == first for other in others) else None
+
+
+def _value(key: str, scenario: Scenario, is_calibrated: bool) -> Any:
+    """Return the value of a setting in a scenario; None if it has no single one."""
+    for name, value in (merged(scenario.file_settings, scenario.settings) | scenario.ranges).items():
+        if key_of(name) == key:
+            return value
+    if any(parameters_of(key) & parameters_of(name) for name in scenario.ranges):
+        return None
+    if key.startswith(CLAUSE):
+        return scenario.canonical()["framework"].get(key.removeprefix(CLAUSE))
+    if label_of(key).form == "state.{state}.strength":
+        return next(state.weight for state in tables.states() if state.iso3 == key.split(".")[1])
+    if label_of(key).form == "state.{state}.reliability":
+        if any(_parameter(tier, scenario) is not None for tier in RESETS["reliability"]):
+            return None
+        group = "usa" if key == "state.USA.reliability" else "coalition"
+        return _value(f"reliability.{group}", scenario, is_calibrated)
+    parameters = SETS.get(key, (key,))
+    drawn = {*ordered_draws(scenario.model_version)[0]} - {*fixed_keys(scenario)}
+    if is_calibrated and parameters[0] in drawn:
+        return CALIBRATED
+    if key == VIOLATOR:  # the cost of an attack need not be that of any named level
+        return None
+    values = [_parameter(name, scenario) for name in parameters]
+    return sum(values) if key == ARRIVAL else _shared(values)
+
+
+def _parameter(key: str, scenario: Scenario) -> Any:
+    """Return the value of a parameter; None if it is not set."""
+    value = scenario.values.get(key)
+    return None if key in schema() and value == schema()[key].unset else value

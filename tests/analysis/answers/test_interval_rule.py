@@ -1,0 +1,80 @@
+"""Comparisons and what-ifs show the interval that the rule names, beside numbers that agree."""
+
+import random
+import re
+
+import pytest
+
+from analysis.answers.changes import ChangeResults
+from analysis.answers.old_values import old_values
+from analysis.estimation.estimate_table import UKRAINE_ALONE
+from analysis.estimation.reported import Estimate
+from analysis.estimation.withheld import WHY_WITHHELD
+from analysis.wording.rounding import agreeing, change_digits
+from api.changes import changed_study
+from api.in_memory import results_in_memory
+from api.running import configured
+from api.sweeps import comparison
+
+
+def study_of(*frameworks, **settings):
+    return configured(comparison(frameworks or ("plan",), settings), runs=200, days=180)
+
+
+def test_rounded_levels_give_the_rounded_change_and_a_clear_interval_excludes_zero():
+    draw = random.Random(1).uniform
+    for _ in range(2000):
+        before, change = draw(0.3, 0.7), Estimate.around(draw(-0.2, 0.2), draw(0.002, 0.05))
+        levels, digits = agreeing(before, change, change_digits(change, 1))
+        old, new = (round(100 * level, levels) for level in (before, before + change.value))
+        size, low, high = (round(100 * x, digits) for x in (change.value, change.low, change.high))
+        assert abs(new - old - size) < 0.501 * 10 ** -min(levels, digits)
+        assert (low > 0 or high < 0) == change.is_clear
+
+
+@pytest.mark.parametrize(
+    ("settings", "key", "new", "old"),
+    [
+        ({}, "reliability", 0.9, 0.41),
+        ({}, "reliability", 0.41, None),
+        ({}, "arrival_hours", 72, 18),
+        ({}, "violator", "strongly", "calibrated"),
+        ({}, "framework.tier_3.opens_hours", 48, 72),
+        ({"incentive": "low"}, "violator", "strongly", "hardly"),
+        ({"reliability": 0.2}, "state.Poland.reliability", 0.9, 0.2),
+        ({"reliability.usa": 0.2}, "reliability", 0.9, None),
+        ({"reliability": "0.2..0.6"}, "reliability.usa", 0.9, None),
+    ],
+)
+def test_the_old_value_is_that_of_the_comparison(settings, key, new, old):
+    assert old_values(study_of(**settings), {key: new}).get(key) == old
+
+
+@pytest.mark.slow
+def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences():
+    study, change = study_of("plan", "ad-hoc"), {"reliability": 0.9}
+    results = results_in_memory(study)
+    after = results_in_memory(changed_study(study, change, assumptions=False)[0])
+    what_if = ChangeResults(results, after.table, [change])
+    _, _, moved, *_ = (row.estimate for row in what_if.selected("survival"))
+    assert "90% instead of 41%" in what_if.answer().sentences[0]
+    for answer, expected in (
+        (results.answer(), results.table.between("holds", 0, 1)),
+        (what_if.answer(), moved),
+    ):
+        [ends] = re.findall(r"Monte Carlo interval (\S+) to (\S+)\)", answer.sentences[1])
+        digits = len(ends[0].partition(".")[2])
+        assert [*map(float, ends)] == [round(100 * end, digits) for end in (expected.low, expected.high)]
+        assert len(answer.sentences) <= 4 and " ".join(answer.notes).count("only simulation error") == 1
+        for sentence in answer.sentences:
+            assert len(sentence.split()) <= 36 and len(re.findall(r" to [-\d.]+[)\]]", sentence)) <= 1
+
+
+@pytest.mark.slow
+def test_a_withheld_gain_shows_its_monte_carlo_interval_and_the_reason(monkeypatch):
+    monkeypatch.setattr("analysis.estimation.withheld.NOISY_DIFFERENCES", {"holds"})
+    results = results_in_memory(study_of())
+    gain, answer = results.table.row("holds", 0, UKRAINE_ALONE), results.answer()
+    low, high = round(100 * gain.low), round(100 * gain.high)
+    assert f"95% Monte Carlo interval {low} to {high}" in answer.sentences[1]
+    assert answer.rows[-1][2].endswith(f"[{low}, {high}]") and WHY_WITHHELD in " ".join(answer.notes)
