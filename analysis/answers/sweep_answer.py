@@ -6,10 +6,11 @@ from dataclasses import replace
 from functools import cached_property
 
 from analysis.answers.answer import Answer
+from analysis.answers.effect_words import ONLY_ERROR, EffectWords
 from analysis.answers.layouts import study_layout
 from analysis.answers.quantity_results import Experiment, QuantityResults
 from analysis.answers.study_answer import StudyAnswer
-from analysis.estimation.estimate_table import MONITORING_ONLY
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.wording.phrases import capital
 
 
@@ -38,7 +39,20 @@ class SweepAnswer(StudyAnswer):
             general = self.general.answer_with(varying_baselines=False)
             return replace(general, question=self.question, sentences=self.sentences())
         answer = super().answer()
-        return replace(answer, notes=[note for note in answer.notes if note not in answer.sentences])
+        notes = [note for note in answer.notes if note not in answer.sentences]
+        if self.general.factorial.effects and not (self._is_gain or self.table.why_withheld):
+            notes = [f"{notes[0]} {ONLY_ERROR}", *notes[1:]]
+        return replace(answer, notes=notes)
+
+    @property
+    def _is_gain(self) -> bool:
+        """Whether a single factor starts at a baseline. Its effect is then a gain, whose interval is in the table."""
+        factorial = self.general.factorial
+        start = factorial.starting_point
+        own = factorial.baselines.get(UKRAINE_ALONE)
+        return bool(
+            own and UKRAINE_ALONE in self.shared_baselines and own[start].value == factorial.known[start]
+        )
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the main figure."""
@@ -57,4 +71,5 @@ class SweepAnswer(StudyAnswer):
         has_trend = self.axis and effect.change.is_substantial and effect.turn is None
         if not has_trend and (war := self.cases.war_clause()):
             risk = f"among the cases that are tied for the highest survival, {war}."
-        return [f"{self.opening}, {self.finding()}.", *map(capital, filter(None, [gain, risk]))]
+        finding = EffectWords(factorial).finding(with_interval=not self._is_gain)
+        return [f"{self.opening}, {finding}.", *map(capital, filter(None, [gain, risk]))]

@@ -1,0 +1,152 @@
+"""Round the levels of a quantity and the changes between them, alike for sentences, tables and charts."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from functools import cached_property
+from itertools import chain
+
+from analysis.effects.factorial import Effect, Factorial, extremes
+from analysis.estimation.quantities import WAR
+from analysis.estimation.reported import Estimate
+from analysis.wording import phrases
+from environment.support.formatting import MISSING, fixed, format_percent
+
+MOST_DIGITS = 6
+MOST_SIGNIFICANT = 4
+"""The significant digits of a level beyond which no decimal is added to tell numbers apart, or to make them agree."""
+
+
+class EffectNumbers:
+    """The estimates of a `Factorial` as text. Decimals beyond `most_digits` are added only to show an effect at all."""
+
+    def __init__(self, factorial: Factorial, most_digits: int = MOST_DIGITS) -> None:
+        self._factorial, self._measure, self._most_digits = factorial, factorial.measure, most_digits
+
+    @cached_property
+    def _digits(self) -> int:
+        """The decimals that tell each level from the ends of its interval, and let a reader retrace the leading effect.
+
+        Survival and the risk of direct war are rounded as in a sweep's usual answer.
+        """
+        factorial, scale, digits = self._factorial, self._measure.scale, self._least_digits
+        if self._measure.is_survival or self._measure.quantity.key == WAR:
+            return digits
+        pairs = [
+            (scale * each.value, scale * end)
+            for each in factorial.estimates.values()
+            for end in each.bounds(over_sets=each.p05 < each.p95)
+            if abs(each.value - end) > 1e-12
+        ]
+        largest = scale * max(map(abs, factorial.known.values()), default=0)
+
+        def has_room(significant: int) -> bool:
+            return bool(digits < self._most_digits and largest * 10 ** (digits + 1) < 10**significant)
+
+        while has_room(MOST_SIGNIFICANT) and any(fixed(x, digits) == fixed(end, digits) for x, end in pairs):
+            digits += 1
+        quoted = [x for own in factorial.stated[:1] for x in extremes(own) if x.change.is_clear]
+        is_coarse = any(
+            scale * abs(x.change.value) * 10**digits < 10 or not self._gives_percentage(x, digits)
+            for x in quoted
+        )
+        return digits + 1 if is_coarse and has_room(MOST_SIGNIFICANT - 1) else digits
+
+    @property
+    def _least_digits(self) -> int:
+        """The decimals that show two digits of the largest level, and one of each factor's largest clear effect."""
+        sizes = [max(map(abs, self._factorial.known.values()), default=0) / 10]
+        for own in self._factorial.stated:
+            sizes.append(max((abs(x.change.value) for x in own if x.change.is_clear), default=0))
+        needed = (-math.floor(math.log10(size * self._measure.scale)) for size in sizes if size > 1e-12)
+        return min(max([0, *needed]), MOST_DIGITS)
+
+    @cached_property
+    def _change_digits(self) -> int:
+        """The decimals of a change: one more than those of a level if these would blur a change or its interval."""
+        changes = [each.change for each in chain(*self._factorial.stated)]
+        largest = max((abs(each.value) for each in changes), default=0) * self._measure.scale
+        is_blurred = any(
+            self._number(x.value) in (self._number(x.low), self._number(x.high))
+            for x in changes
+            if x.low < x.high
+        )
+        return self._digits + int(is_blurred or 0 < largest * 10**self._digits < 3)
+
+    def _number(self, value: float) -> str:
+        return self._measure.number(value, self._digits)
+
+    def level(self, value: float, with_unit: bool = False) -> str:
+        """Return a value of the quantity. A percentage always has its unit."""
+        if self._measure.unit == "%" and not self._measure.selection.baseline:
+            return format_percent(value, self._digits)  # never rounded to certainty
+        return self._number(value) + (self._measure.unit if with_unit or self._measure.unit == "%" else "")
+
+    def entry(self, level: Estimate, over_sets: bool) -> str:
+        """Return a level and its interval for a table, whose heading has the unit."""
+        if not level.is_known:
+            return MISSING
+        value, (low, high) = self.level(level.value).removesuffix("%"), level.bounds(over_sets)
+        return f"{value} ({self._number(low)} to {self._number(high)})" if low < high else value
+
+    def change_entry(self, change: Estimate) -> str:
+        """Return a change and its Monte Carlo interval for a table or a chart, whose heading has the unit."""
+        value, low, high = self._rounded(change)
+        if change.monte_carlo.is_clear and not change.is_clear:
+            return f"{value} ({phrases.FEW_DIFFER})"
+        return f"{value} ({low} to {high})" if change.low < change.high else value
+
+    def _rounded(self, change: Estimate, signed: bool = True) -> list[str]:
+        """Return a change and the ends of its interval. Those of a clear change are never rounded to zero."""
+        texts = []
+        for part in (change.value, change.low, change.high):
+            digits = self._change_digits
+            while change.is_clear and digits < MOST_DIGITS and not round(self._measure.scale * part, digits):
+                digits += 1
+            texts.append(self._measure.number(part, digits, signed))
+        return texts
+
+    def difference(self, change: float) -> str:
+        """Return a change in the quantity, with its sign."""
+        number = self._measure.number(change, self._change_digits, signed=True)
+        return f"{number} points" if self._measure.scale > 1 else number
+
+    def percentage(self, effect: Effect) -> str:
+        """Return a clear change of an amount in per cent of its start; empty for a share, below 1% or from 200%."""
+        start, size = effect.means[effect.start], abs(effect.change.value)
+        is_amount = self._measure.kind == "amount" and self._measure.bounds[0] >= 0
+        is_telling = is_amount and effect.change.is_clear and start / 100 <= size < 2 * start
+        return f"{fixed(100 * size / start, 0)}%" if is_telling else ""
+
+    def _ends(self, effect: Effect, digits: int) -> list[float]:
+        return [float(self._measure.number(effect.means[k], digits)) for k in (effect.start, effect.end)]
+
+    def _gives_percentage(self, effect: Effect, digits: int, tolerance: float = 0.5) -> bool:
+        """Return whether a reader gets the effect's `percentage`, if it has one, from its rounded levels."""
+        (old, new), percentage = self._ends(effect, digits), self.percentage(effect)
+        return not percentage or (
+            old > 0 and abs(100 * abs(new / old - 1) - float(percentage[:-1])) < tolerance
+        )
+
+    def rounding_notes(self, effects: Sequence[Effect]) -> list[str]:
+        """Return a note that some changes are not the differences of the printed levels, in a list that may be empty."""
+        agree = all(
+            self._gives_change(x) or self._factorial.is_averaged(x) for x in effects if x.change.is_clear
+        )
+        return [] if agree else ["Changes are calculated before rounding."]
+
+    def _gives_change(self, effect: Effect) -> bool:
+        """Return whether the rounded levels of an effect differ by its rounded change."""
+        old, new = self._ends(effect, self._digits)
+        return math.isclose(new - old, float(self._rounded(effect.change)[0]), abs_tol=1e-9)
+
+
+def number_range(numbers: Sequence[str], form: str = "{} to {}") -> str:
+    """Return the smallest and the largest of some rounded numbers, or one if they read the same.
+
+    >>> number_range(["44", "9", "22"]), number_range(["1.5", "1.5"])
+    ('9 to 44', '1.5')
+    """
+    low, high = min(numbers, key=float), max(numbers, key=float)
+    return low if low == high else form.format(low, high)
