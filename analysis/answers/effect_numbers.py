@@ -130,7 +130,7 @@ class EffectNumbers:
         )
 
     def rounding_notes(self, effects: Sequence[Effect]) -> list[str]:
-        """Return a note that some changes are not the differences of the printed levels, in a list that may be empty."""
+        """Return a note that some changes differ from those of the printed levels, in a list that may be empty."""
         agree = all(
             self._gives_change(x) or self._factorial.is_averaged(x) for x in effects if x.change.is_clear
         )

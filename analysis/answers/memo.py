@@ -94,6 +94,9 @@ def write_memo(
         page.add_text(item, ITEM)
     if answer.rows:
         page.add_table([answer.heads, *answer.rows])
+    if answer.effects:
+        page.add_text("Changes between the cases:")  # Word would join two adjacent tables
+        page.add_table(answer.effects)
     page.add_text(" ".join(answer.notes))
     place = page.document.add_paragraph()
     for differences in reproduction.frameworks:

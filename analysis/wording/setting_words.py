@@ -33,6 +33,8 @@ NEARLY_EQUAL = 0.06
 """The relative distance from a default within which a rounded multiple would hide the change."""
 WHOLE_YEARS = {str(round(years * length)): years for years in range(2, 101) for length in (365, 365.25)}
 """The periods, in days, that a sentence gives in years."""
+USUAL_DIGITS, TYPED_DIGITS = 6, 8
+"""The significant digits of a value in words, and those up to which it is taken as typed and is not rounded."""
 TAKES_PART, WITHDRAWAL = "state.{state}.takes_part", "state.{state}.withdrawal_day"
 SCHEDULED_DAY = "schedule.{name}.day"
 
@@ -229,19 +231,25 @@ def axis_label(key: str) -> str:
     return label.text if label.unit in ("", "%") else f"{label.text}, {label.unit}"
 
 
-def tick_words(key: str, value: float, digits: int = 6) -> str:
+def tick_words(key: str, value: float, digits: int = USUAL_DIGITS) -> str:
     """Return a number as it is shown beside `axis_label`: in the display unit, of which only a "%" is written.
 
     >>> tick_words("reliability", 0.6), tick_words("arrival_hours", 1200.0)
     ('60%', '1,200')
+    >>> tick_words("reliability", 0.99999), tick_words("reliability", 1 / 3)
+    ('99.999%', '33.33%')
     """
+    if digits >= USUAL_DIGITS and float(significant(value, TYPED_DIGITS)) == value:
+        digits = max(digits, TYPED_DIGITS)
+    elif is_share(key):
+        digits = min(digits, 4)
     if is_share(key):
-        return f"{positional(100 * value, min(digits, 4))}%"
+        return f"{positional(100 * value, digits)}%"
     return positional(value, digits) if label_of(key).form else significant(value, digits)
 
 
-def value_words(key: str, value: object, digits: int = 6) -> str:
-    """Return the value of a setting in words, or as a number with at most `digits` significant digits and its unit.
+def value_words(key: str, value: object, digits: int = USUAL_DIGITS) -> str:
+    """Return the value of a setting in words, or as a number with its unit, rounded as by `tick_words`.
 
     Examples
     --------
