@@ -1,0 +1,71 @@
+"""Restrict an experiment to the design points that a user has chosen with ``where``."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from analysis.answers.quantity_results import Experiment
+from analysis.effects.factorial import Cell, Factor, Layout, Place
+from analysis.estimation.event_counts import as_list, check_choice
+from environment.errors import BadInput
+from experiments.settings.plain_names import framework_name
+
+
+def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Experiment:
+    """Return an experiment with only some design points. A factor that is left with one level becomes its scope."""
+    if where is None:
+        return experiment
+    factors, heads = experiment.layout.factors, experiment.layout.heads
+    cells = _matching(experiment.layout.cells, where)
+    levels = [sorted({place[number] for place in cells}) for number in range(len(factors))]
+    varied = [number for number, own in enumerate(levels) if len(own) > 1]
+    scope = [factor.phrases[own[0]] for factor, own in zip(factors, levels, strict=True) if len(own) == 1]
+    columns = [k for k in range(len(heads)) if len({cell.labels[k] for cell in cells.values()}) > 1]
+    renumbered = {}
+    for place, cell in cells.items():
+        new_place = tuple(levels[number].index(place[number]) for number in varied)
+        renumbered[new_place] = cell._replace(labels=[cell.labels[k] for k in columns])
+    kept = [_with_levels(factors[number], levels[number]) for number in varied]
+    return experiment._replace(
+        layout=Layout(kept, renumbered, [heads[k] for k in columns]),
+        scope=" ".join(scope),
+        condition=experiment.condition if len(factors) - 1 in varied else "",
+    )
+
+
+def _matching(cells: Mapping[Place, Cell], where: Mapping[str, Any]) -> Mapping[Place, Cell]:
+    if not isinstance(where, Mapping):
+        raise BadInput("where", where, 'a dictionary such as {"reliability": 0.5}')
+    for key, given in where.items():
+        check_choice("where", key, dict.fromkeys(name for cell in cells.values() for name in cell.columns))
+        allowed = list(dict.fromkeys(cell.columns.get(key) for cell in cells.values()))
+        chosen = [_swept_value(key, value, allowed) for value in as_list(given) or [[]]]
+        cells = {place: cell for place, cell in cells.items() if cell.columns.get(key) in chosen}
+    return cells
+
+
+def _swept_value(key: str, given: Any, allowed: Sequence[Any]) -> Any:
+    """Return the swept value that a user means, who may have typed it as text or calculated it."""
+    text = framework_name(str(given)) if key == "framework" else str(given)
+    for value in allowed:
+        if str(value) in (text, str(given)):
+            return value
+        with suppress(TypeError, ValueError):
+            if math.isclose(float(given), value):
+                return value
+    check_choice(f"where: {key}", given, allowed)
+    return given
+
+
+def _with_levels(factor: Factor, levels: Sequence[int]) -> Factor:
+    return replace(
+        factor,
+        values=[factor.values[level] for level in levels],
+        phrases=[factor.phrases[level] for level in levels],
+        labels=[factor.labels[level] for level in levels],
+        has_reference=factor.has_reference and 0 in levels,
+    )

@@ -1,0 +1,78 @@
+"""List the events of an experiment's runs as a data frame."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Any
+
+import pandas as pd
+
+from analysis.answers.quantity_results import Experiment
+from analysis.answers.replayed import Arms, Sources, arms_of
+from analysis.estimation.estimate_table import OWN, Case, EstimateTable
+from analysis.estimation.event_counts import Count
+from analysis.estimation.event_rows import labelled
+from analysis.estimation.vocabulary import BASELINES
+from analysis.storage.replays import Job
+from environment.errors import CeasefireError
+from experiments.running.pool import Workers
+
+MOST_EVENTS = 5_000_000
+PILOT_RUNS = 100
+"""The number of runs from which the size of the frame is estimated, if there are at least ten times as many."""
+
+
+def event_frame(
+    experiment: Experiment, sources: Sources, events: Count, baselines: bool, workers: Workers
+) -> pd.DataFrame:
+    """Return the rows of `ExperimentResults.events`."""
+    arms = arms_of(experiment, [OWN, *BASELINES] if baselines else [OWN])
+    step = sum(len(arm) for cases in arms.values() for arm in cases.values()) // PILOT_RUNS
+    if step >= 10:
+        expected = 0.0
+        for table, case, rows in _replayed(sources, arms, events, step, workers=1):
+            runs = len(arms[table][case])
+            expected += len(rows) * runs / len(range(0, runs, step))
+        _check_size(expected, events)
+    parts, size = [], 0
+    for table, case, rows in _replayed(sources, arms, events, 1, workers):
+        size += len(rows)
+        _check_size(size, events)
+        runs_of_case = arms[table][case].runs
+        days = pd.Series(runs_of_case["days_survived"], runs_of_case["replication"], name="days_survived")
+        factors = pd.DataFrame(_factors(experiment, table, case), rows.index)
+        parts.append(factors.join(rows.join(days, on="replication"), rsuffix="_of_event"))
+    frame = pd.concat(parts, ignore_index=True)
+    for name in frame.select_dtypes("category"):
+        frame[name] = frame[name].cat.set_categories(events.values(str(name).removesuffix("_of_event")))
+    return frame
+
+
+def _replayed(
+    sources: Sources, arms: Arms, events: Count, step: int, workers: Workers
+) -> Iterator[tuple[EstimateTable, Case, pd.DataFrame]]:
+    """Yield the events of every `step`-th run, a part of one case at a time."""
+    for table, cases in arms.items():
+        jobs = {case: Job(arm.frame.iloc[::step], partial(labelled, events)) for case, arm in cases.items()}
+        for case, rows in sources[table].summaries(jobs, [events], workers):
+            yield table, case, rows
+
+
+def _check_size(size: float, events: Count) -> None:
+    if size > MOST_EVENTS:
+        raise CeasefireError(
+            f"the data frame would have more than {MOST_EVENTS:,} events; add a condition, choose fewer runs or cases "
+            f"with runs= or where=, or count the events with about({events!r})"
+        )
+
+
+def _factors(experiment: Experiment, table: EstimateTable, case: Case) -> dict[Any, Any]:
+    """Return the values that identify a case, with NaN where design points share a baseline."""
+    _, arm = case
+    cells = (cell for cell in experiment.layout.cells.values() if cell.table is table)
+    sharing = pd.DataFrame(
+        [cell.columns for cell in cells if table.first_cases.get((cell.point, arm)) == case], dtype=object
+    )
+    factors = sharing.iloc[0].where(sharing.nunique() == 1).to_dict()
+    return factors | {"framework": arm or factors["framework"]}

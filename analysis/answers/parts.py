@@ -1,0 +1,119 @@
+"""Give an experiment one more factor: the period, or a field, of the events that a quantity counts."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from analysis.answers.quantity_results import Experiment
+from analysis.answers.replayed import Arms, Sources, events_behind, with_counts, without_outcomes
+from analysis.effects.factorial import Cell, Factor, Layout, Place
+from analysis.estimation.event_counts import Count, check_choice
+from analysis.estimation.event_kinds import LABELS, PERIODS
+from analysis.estimation.own_quantity import OwnQuantity
+from analysis.estimation.quantities import Arm
+from analysis.wording.labels import VIOLATION_NAMES
+from environment.log import OUTCOMES
+from environment.support.formatting import who
+from experiments.running.pool import Workers
+
+SHORT_REMAINDER = 0.15
+"""The share of a period that is added to the last whole one, as the 365th day is to week 52."""
+
+
+class Span(NamedTuple):
+    """The codes of one part: from `first` up to, but without, `end`."""
+
+    first: int
+    end: float
+
+
+def with_parts(
+    experiment: Experiment, sources: Sources, arms: Arms, quantity: str | OwnQuantity, by: str, workers: Workers
+) -> Experiment:
+    """Replay the runs, and return one copy of them for each part, with only that part's events and time."""
+    counts = events_behind(experiment, [quantity])
+    fields = [name for name in LABELS if all(name in each.kind.fields for each in counts.values())]
+    check_choice("by", by, [*PERIODS, *fields])
+    tallies = {table: sources[table].tallies(cases, counts, by, workers) for table, cases in arms.items()}
+    whole = [with_counts(arm, tallies[table][case]) for table in arms for case, arm in arms[table].items()]
+    defined = [quantity.declared(whole)] if isinstance(quantity, OwnQuantity) else []
+    if by in PERIODS:
+        factor, spans = _periods(by, max(arm.days for arm in whole))
+    else:
+        found = {code for own in tallies.values() for tally in own.values() for code in tally.index.unique("code")}
+        factor, spans = _values(by, sorted(found | _possible_codes(by, counts.values(), arms)))
+    layout = experiment.layout
+    is_swept = any(by in cell.columns for cell in layout.cells.values())
+    column = f"{by}_of_event" if is_swept else by
+    cells: dict[Place, Cell] = {}
+    for level, span in enumerate(spans):
+        tables = {}
+        for table, cases in arms.items():
+            parts = {case: _part(arm, tallies[table][case], by, span) for case, arm in cases.items()}
+            tables[table] = table.with_arms(parts, defined)
+        for place, (table, point, columns, labels) in layout.cells.items():
+            columns = {**columns, column: factor.values[level]}
+            cells[*place, level] = Cell(tables[table], point, columns, [*labels, factor.labels[level]])
+    divided = Layout([*layout.factors, factor], dict(sorted(cells.items())), [*layout.heads, factor.head])
+    return experiment._replace(layout=divided, condition="")
+
+
+def _periods(by: str, days: float) -> tuple[Factor, list[Span]]:
+    """Return the periods up to a horizon, with their codes."""
+    last = max(math.ceil(24 * days / PERIODS[by] - SHORT_REMAINDER), 1)
+    numbers = range(1, last + 1)
+    phrases, labels = [f"in {by} {number}" for number in numbers], [str(number) for number in numbers]
+    factor = Factor(by, numbers, f"the {by}", phrases, by, labels, f"{by} of the cease-fire")
+    return factor, [Span(number - 1, number if number < last else math.inf) for number in numbers]
+
+
+def _possible_codes(by: str, counts: Collection[Count], arms: Arms) -> set[int]:
+    """Return the codes that get a row even without events, so that a state that never acts is shown too."""
+    codes = {LABELS[by].index(value) for each in counts for value in each.values(by)}
+    if by == "tier":
+        stored = [arm.runs for table in arms for arm in table.distinct_arms().values()]
+        absent = {tier for tier in codes if all(np.all(pd.isna(x.get(f"tier_{tier}_called"))) for x in stored)}
+        return codes - absent or codes
+    if by == "level":
+        return codes - {0} or codes
+    return codes
+
+
+def _values(by: str, codes: Sequence[int]) -> tuple[Factor, list[Span]]:
+    """Return some values of a field, with their codes."""
+    values = [LABELS[by][code] if code >= 0 else "none" for code in codes]
+    head, labels = by.replace("_", " "), [_label(by, value) for value in values]
+    if by in ("actor", "sector", "level", "first_level", "tier"):
+        phrases = [f"for {who(label)}" for label in labels]
+    else:
+        phrases = [f"for “{label}”" for label in labels]
+    return Factor(by, values, f"the {head}", phrases, head, labels), [Span(code, code + 1) for code in codes]
+
+
+def _label(by: str, value: Any) -> str:
+    name = by.replace("_", " ")
+    if value == "none":
+        return f"no {name}"
+    if by in ("level", "first_level"):
+        return str(("no violation", *VIOLATION_NAMES)[value])
+    if by == "tier":
+        return f"tier {value}"
+    return f"{name}: {value}" if value in OUTCOMES else str(value).replace("_", " ")
+
+
+def _part(arm: Arm, tally: pd.DataFrame, by: str, span: Span) -> Arm:
+    """Return an arm with the events, and for a period the time, of one part."""
+    runs = {**without_outcomes(arm).runs}
+    if by in PERIODS:
+        start, stop = (code * PERIODS[by] / 24 for code in span)
+        runs["days_survived"] = np.clip(runs["days_survived"], start, stop) - start
+    codes = tally.index.get_level_values("code")
+    # A parameter set has too few of a part's events for an interval over sets.
+    part = replace(arm, runs=runs, set_intervals=False)
+    return with_counts(part, tally[(codes >= span.first) & (codes < span.end)])
