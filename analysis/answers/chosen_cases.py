@@ -12,7 +12,7 @@ from analysis.answers.quantity_results import Experiment
 from analysis.effects.factorial import Cell, Factor, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
 from environment.errors import BadInput
-from experiments.settings.plain_names import framework_name
+from experiments.settings.plain_names import stored_value
 
 
 def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Experiment:
@@ -50,7 +50,7 @@ def _matching(cells: Mapping[Place, Cell], where: Mapping[str, Any]) -> Mapping[
 
 def _swept_value(key: str, given: Any, allowed: Sequence[Any]) -> Any:
     """Return the swept value that a user means, who may have typed it as text or calculated it."""
-    text = framework_name(str(given)) if key == "framework" else str(given)
+    text = stored_value(key, str(given))
     for value in allowed:
         if str(value) in (text, str(given)):
             return value
