@@ -58,7 +58,10 @@ def benchmark(runs: int = 1000, rounds: int = 3, days: float = 365.0) -> Figures
         simulate(1, days)  # loads the engine
         answers = [partial(answer, folder, events, by) for by, events in QUESTIONS.items()]
         simulating, *answering = alternate([partial(simulate, runs, days), *answers], rounds)
-        figures = {f"ratio_{by}_cpu": ratio(took, simulating, "cpu") for by, took in zip(QUESTIONS, answering, strict=True)}
+        figures = {
+            f"ratio_{by}_cpu": ratio(took, simulating, "cpu")
+            for by, took in zip(QUESTIONS, answering, strict=True)
+        }
         figures["peak_mb_quarter_of_runs"] = peak_megabytes(folder, runs // 4)
         figures["peak_mb"] = peak_megabytes(folder, runs)
     return finish(figures)

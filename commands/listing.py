@@ -1,4 +1,4 @@
-"""``ceasefire list``: print the built-in studies, scenarios, frameworks and quantities."""
+"""``ceasefire list``: print the built-in studies, scenarios, frameworks, quantities and events."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ KINDS = {
     "scenarios": "ceasefire run --scenario NAME",
     "frameworks": "ceasefire compare NAME",
     "quantities": "ceasefire compare plan --quantity NAME",
+    "events": "ceasefire effects DIR --quantity NAME --by FIELD",
 }
 """For each kind of built-in, a command that uses one."""
 FOLDERS = {
@@ -29,7 +30,7 @@ FOLDERS = {
 
 
 class Entry(NamedTuple):
-    """A built-in study, scenario, framework or quantity. The description of a study is its question.
+    """A built-in study, scenario, framework, quantity or event. The description of a study is its question.
 
     Only a quantity has a topic and a key.
     """
@@ -50,9 +51,11 @@ class Entry(NamedTuple):
 
 
 def built_ins(kind: str) -> list[Entry]:
-    """Return the built-ins of one of the `KINDS`: quantities by topic, and the others by name."""
+    """Return the built-ins of one of the `KINDS`: quantities and events by topic, and the others by name."""
     if kind == "quantities":
         return [*_quantities()]
+    if kind == "events":
+        return [*_events()]
     entries = []
     for path in FOLDERS[kind].glob("*.toml"):
         table = read_toml(path)
@@ -76,6 +79,15 @@ def _quantities() -> Iterator[Entry]:
             else:
                 title, unit, note = SURVIVAL_NAMES[key], "%" if key == "survival" else "percentage points", ""
             yield Entry(name_of(key), title, f"Unit: {unit}. {note}".strip(), [], topic, key)
+
+
+def _events() -> Iterator[Entry]:
+    from analysis.estimation.event_kinds import EVENTS  # loads NumPy
+
+    for name, kind in EVENTS.items():
+        yield Entry(
+            name, kind.title, f"Fields: {kind.describe_fields() or 'none'}. {kind.remark}".strip(), []
+        )
 
 
 def list_command(kind: str | None, form: str) -> None:

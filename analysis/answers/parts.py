@@ -34,7 +34,12 @@ class Span(NamedTuple):
 
 
 def with_parts(
-    experiment: Experiment, sources: Sources, arms: Arms, quantity: str | OwnQuantity, by: str, workers: Workers
+    experiment: Experiment,
+    sources: Sources,
+    arms: Arms,
+    quantity: str | OwnQuantity,
+    by: str,
+    workers: Workers,
 ) -> Experiment:
     """Replay the runs, and return one copy of them for each part, with only that part's events and time."""
     counts = events_behind(experiment, [quantity])
@@ -46,7 +51,9 @@ def with_parts(
     if by in PERIODS:
         factor, spans = _periods(by, max(arm.days for arm in whole))
     else:
-        found = {code for own in tallies.values() for tally in own.values() for code in tally.index.unique("code")}
+        found = {
+            code for own in tallies.values() for tally in own.values() for code in tally.index.unique("code")
+        }
         factor, spans = _values(by, sorted(found | _possible_codes(by, counts.values(), arms)))
     layout = experiment.layout
     is_swept = any(by in cell.columns for cell in layout.cells.values())
@@ -78,7 +85,9 @@ def _possible_codes(by: str, counts: Collection[Count], arms: Arms) -> set[int]:
     codes = {LABELS[by].index(value) for each in counts for value in each.values(by)}
     if by == "tier":
         stored = [arm.runs for table in arms for arm in table.distinct_arms().values()]
-        absent = {tier for tier in codes if all(np.all(pd.isna(x.get(f"tier_{tier}_called"))) for x in stored)}
+        absent = {
+            tier for tier in codes if all(np.all(pd.isna(x.get(f"tier_{tier}_called"))) for x in stored)
+        }
         return codes - absent or codes
     if by == "level":
         return codes - {0} or codes

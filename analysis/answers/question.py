@@ -37,7 +37,9 @@ class Question:
     where: Mapping[str, Any] | None
     runs: int | None
 
-    def answer(self, experiment: Experiment, read: Callable[[], Sources], workers: Workers) -> QuantityResults:
+    def answer(
+        self, experiment: Experiment, read: Callable[[], Sources], workers: Workers
+    ) -> QuantityResults:
         """Return the answer. Further columns are `read`, and runs replayed, only if it needs them."""
         asked = self._quantities(experiment)
         names = [str(each) for each in asked]
@@ -115,7 +117,9 @@ def _named(name: str, own_outcomes: Sequence[str]) -> str | OwnQuantity:
     if name in columns:
         per = "year" if TOTALS.fullmatch(name) else "run"
         return OwnQuantity(f"the outcome “{outcome_words(name)}”", name, per, name=name)
-    counts = [each for each in (*COUNTED_COLUMNS, *EVENTS) if each not in known and not quantity_of_column(each)]
+    counts = [
+        each for each in (*COUNTED_COLUMNS, *EVENTS) if each not in known and not quantity_of_column(each)
+    ]
     if (guess := nearest(name, [*known, *counts])) in counts:
         allowed = "a quantity that `ceasefire list` shows, an event or a stored count"
         raise BadInput("quantity", name, allowed, nearest=guess)

@@ -88,7 +88,9 @@ class EventKind:
     def describe_fields(self) -> str:
         """Return the fields, with the values of those that are particular to this event."""
         return ", ".join(
-            name if name in ("actor", "first_level", "target", *RESPONSE) else f"{name} ({'/'.join(LABELS[name])})"
+            name
+            if name in ("actor", "first_level", "target", *RESPONSE)
+            else f"{name} ({'/'.join(LABELS[name])})"
             for name in self.fields
         )
 
@@ -124,7 +126,6 @@ EVENTS = {
         EventKind(Event.VIOLATION_BEGINS, "new violations", SIDES, INCIDENT, "The level is the first one."),
         EventKind(Event.VIOLATION_ESCALATES, "escalations", SIDES, INCIDENT),
         EventKind(Event.VIOLATION_ENDS, "ended violations", SIDES, INCIDENT, "Halted ones are not included."),
-        EventKind(Event.HALTED, "halted violations", SIDES, INCIDENT),
         EventKind(Event.REVIEW, "reviews of a violation", SIDES, INCIDENT),
         EventKind(Event.REVALUED, "changes in the value of a violation", ("Russia",), INCIDENT),
         EventKind(Event.REPLY, "decisions on retaliation", ("Ukraine",), INCIDENT),
@@ -155,6 +156,7 @@ EVENTS = {
         EventKind(Event.ENDING, "endings", remark="Every run has one, also if it lasts to the horizon."),
         EventKind(Event.WAR_ANSWERED, "calls of {tier} in a renewed war", SIDES, ("tier",), link="against"),
     ),
+    "violation_halted": EventKind(Event.HALTED, "halted violations", SIDES, INCIDENT, "The log calls this “halted”."),
     CHOICE_IN_WAR: EventKind(Event.OPTION_CHOSEN, "wartime decisions", PARTNERS, ("tier",),
                              "A partner is asked after the cease-fire has ended."),
 }  # fmt: skip

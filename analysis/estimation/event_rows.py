@@ -124,4 +124,6 @@ def _with_tier_results(rows: pd.DataFrame, log: pd.DataFrame) -> pd.DataFrame:
         for kind in SOURCES_OF_FIELDS["on_time"]
     )
     on_time = delivered & ~missed & ~cancelled
-    return rows.assign(delivered=delivered.astype(int), missed=missed.astype(int), on_time=on_time.astype(int))
+    return rows.assign(
+        delivered=delivered.astype(int), missed=missed.astype(int), on_time=on_time.astype(int)
+    )

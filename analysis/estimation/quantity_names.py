@@ -68,6 +68,7 @@ TOPICS: Mapping[str, Mapping[str, str]] = {
         "calls": "requests_to_partners",
         "comes": "requests_met_share",
         "kept": "commitments_kept_share",
+        "tiers_on_time_share": "tiers_on_time_share",
         "missed": "deadlines_missed_share",
         "late": "missed_before_opening_share",
         "fire": "exchanges_of_fire",

@@ -10,8 +10,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 import click
 
 import ceasefire
+from analysis.estimation.event_counts import COUNTED_COLUMNS
+from analysis.estimation.event_kinds import EVENTS, LABELS
 from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES, SURVIVAL_COLUMNS
 from analysis.estimation.quantity_names import SURVIVAL_NAMES, name_of
+from analysis.wording.phrases import capital
 from docs._site.subpages import Subpage
 from environment import parameters
 from environment.frameworks import framework as frameworks
@@ -153,6 +156,23 @@ def _quantity_cells(key: str) -> tuple[str, str, str]:
     return SURVIVAL_NAMES[key], "%" if key == "survival" else "percentage points", ticked(SURVIVAL_COLUMNS)
 
 
+def events() -> Iterator[str]:
+    """Yield a table of the events with their fields, the sectors and targets, and the stored counts."""
+    rows = (
+        (
+            f"`{name}`",
+            f"{capital(kind.title)}. {kind.remark}".strip(),
+            kind.describe_fields(),
+            ", ".join(kind.details),
+        )
+        for name, kind in EVENTS.items()
+    )
+    yield table(["Event", "Meaning", "Fields", "Further columns"], rows)
+    yield f"Sectors: {'; '.join(LABELS['sector'])}."
+    yield f"Targets: {'; '.join(LABELS['target'])}."
+    yield f"Stored counts of events: {ticked(COUNTED_COLUMNS)}."
+
+
 def links(headings: list[str], pages: Iterable[Subpage]) -> Iterator[str]:
     """Yield a table of links to pages, with their summaries."""
     rows = (f"| [{page.title}]({page.link}) | {escape(page.summary)} |" for page in pages)
@@ -165,6 +185,7 @@ LISTINGS: dict[str, Callable[[], Iterable[str]]] = {
     "framework keys": framework_keys,
     "studies": studies,
     "quantities": quantities,
+    "events": events,
 }
 """The listing that follows each ``<!-- generated: NAME -->`` comment."""
 SUBPAGES = {"commands": command_pages, "parameters": parameter_pages, "frameworks": framework_pages}

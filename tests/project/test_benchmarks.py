@@ -89,6 +89,13 @@ def test_own_agents(capsys):
     )
 
 
+def test_replay(capsys):
+    from benchmarks import replay
+
+    replay.benchmark(runs=4, rounds=1, days=DAYS)
+    assert_positive(last_line(capsys.readouterr().out), {"ratio_month_cpu", "ratio_actor_cpu", "peak_mb"})
+
+
 def test_store(capsys):
     from benchmarks import store
 

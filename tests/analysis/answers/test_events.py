@@ -33,7 +33,9 @@ FORCE = count("option_chosen", option="force")
 
 @pytest.fixture(scope="module")
 def swept(tmp_path_factory):
-    return ceasefire.sweep({"reliability": [0.2, 0.8]}, runs=RUNS, out=tmp_path_factory.mktemp("events") / "out", **QUIET)
+    return ceasefire.sweep(
+        {"reliability": [0.2, 0.8]}, runs=RUNS, out=tmp_path_factory.mktemp("events") / "out", **QUIET
+    )
 
 
 @pytest.fixture
@@ -78,11 +80,15 @@ def rates_on_same_days(logs, level, start=0, stop=np.inf):
                     violations.append({"year": row["time"] / YEAR_MS})
                     current[row["sector"]] = violations[-1]
                 current[row["sector"]]["level"] = row["level"]
-            counts[case] += sum(each["level"] == level and start <= each["year"] < stop for each in violations)
+            counts[case] += sum(
+                each["level"] == level and start <= each["year"] < stop for each in violations
+            )
     return counts / years
 
 
-@pytest.mark.parametrize("column", ["tier_1_called", "tier_2_delivered", "commitments_called", "violations_3"])
+@pytest.mark.parametrize(
+    "column", ["tier_1_called", "tier_2_delivered", "commitments_called", "violations_3"]
+)
 def test_a_stored_count_is_a_yearly_rate_without_a_replay(swept, replayed, column):
     sums = swept.runs.query("arm == 'full'").groupby("reliability")[[column, "days_survived"]].sum()
     assert values(swept.about(column)) == pytest.approx(365 * sums[column] / sums["days_survived"])
@@ -140,7 +146,9 @@ def test_a_breakdown_says_how_to_see_the_cases_that_it_leaves_out(small):
 def test_a_quick_look_replays_only_the_chosen_runs(swept, replayed):
     answer = swept.about(FORCE, "Ukraine alone", where={"reliability": 0.8}, runs=4)
     first = swept.runs.query("arm == 'full' and reliability == 0.8 and replication < 4")
-    assert values(answer) == pytest.approx([365 * first["choices_force"].sum() / first["days_survived"].sum()])
+    assert values(answer) == pytest.approx(
+        [365 * first["choices_force"].sum() / first["days_survived"].sum()]
+    )
     assert replayed == [4, 4]
     assert "4 runs, seed 1" in answer.caption()
 
@@ -173,7 +181,9 @@ def test_a_rise_in_attacks_that_comes_only_from_survival_vanishes_on_the_same_da
 
 
 def test_the_same_days_work_with_all_assumptions_varied(small):
-    results = ceasefire.sweep({"sample": {"method": "assumptions", "size": 4}}, **small | {"runs": 3, "days": 365})
+    results = ceasefire.sweep(
+        {"sample": {"method": "assumptions", "size": 4}}, **small | {"runs": 3, "days": 365}
+    )
     plans = [scenario_at(results.study, draw) for draw in range(4)]
     arms = plans, [without_partners(plan) for plan in plans]
     logs = [[run_to_array(arm[k // 3], 1, k)[0] for k in range(12)] for arm in arms]
@@ -184,7 +194,9 @@ def test_the_same_days_work_with_all_assumptions_varied(small):
 
 
 @pytest.mark.parametrize(
-    "arguments", [{"changes": {"reliability": 0.9}}, {"reliability": ceasefire.between(0.2, 0.6)}], ids=["what-if", "range"]
+    "arguments",
+    [{"changes": {"reliability": 0.9}}, {"reliability": ceasefire.between(0.2, 0.6)}],
+    ids=["what-if", "range"],
 )
 def test_what_ifs_and_ranges_replay(small, arguments):
     check_parts_add_up(ceasefire.compare(**arguments, **small))

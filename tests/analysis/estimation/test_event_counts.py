@@ -18,7 +18,8 @@ from tests.support.command_line import printed
 
 
 @pytest.fixture(
-    scope="module", params=[pytest.param(30, marks=pytest.mark.slow), pytest.param(300, marks=pytest.mark.long)]
+    scope="module",
+    params=[pytest.param(30, marks=pytest.mark.slow), pytest.param(300, marks=pytest.mark.long)],
 )
 def random_runs(request):
     """The log and the stored counts of runs with random configurations."""
@@ -79,7 +80,10 @@ def test_a_delivery_is_dated_at_its_opening_and_is_not_on_time_after_a_cancelled
     )
     counts = {name: COUNTED_COLUMNS[name] for name in ("tiers_called", "deadlines_met", "tier_2_delivered")}
     assert tally(counts, "week", log).loc[0, 0].tolist() == [2, 1, 1]
-    assert labelled(count("tier_delivered"), log)[["level", "on_time"]].to_numpy().tolist() == [[4, "yes"], [4, "no"]]
+    assert labelled(count("tier_delivered"), log)[["level", "on_time"]].to_numpy().tolist() == [
+        [4, "yes"],
+        [4, "no"],
+    ]
 
 
 def test_choices_in_a_renewed_war_are_counted_apart():
