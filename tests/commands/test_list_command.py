@@ -6,6 +6,7 @@ import re
 import pytest
 
 from analysis.estimation import quantity_names
+from analysis.estimation.event_kinds import EVENTS
 from environment.frameworks import framework as frameworks
 from experiments.designs import study
 from experiments.settings import scenario
@@ -16,6 +17,7 @@ NAMES = {
     "scenarios": [*scenario.shipped()],
     "frameworks": [*frameworks.shipped()],
     "quantities": [*quantity_names.NAMES.values()],
+    "events": [*EVENTS],
 }
 
 

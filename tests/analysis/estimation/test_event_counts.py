@@ -19,7 +19,7 @@ from tests.support.command_line import printed
 
 @pytest.fixture(
     scope="module",
-    params=[pytest.param(30, marks=pytest.mark.slow), pytest.param(300, marks=pytest.mark.long)],
+    params=[pytest.param(80, marks=pytest.mark.slow), pytest.param(300, marks=pytest.mark.long)],
 )
 def random_runs(request):
     """The log and the stored counts of runs with random configurations."""
