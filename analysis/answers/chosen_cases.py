@@ -32,7 +32,7 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
     kept = [_with_levels(factors[number], levels[number]) for number in varied]
     return experiment._replace(
         layout=Layout(kept, renumbered, [heads[k] for k in columns]),
-        notes=[*(f"This is {each}." for each in scope), *experiment.notes],
+        scope=" ".join(scope),
         condition=experiment.condition if len(factors) - 1 in varied else "",
     )
 

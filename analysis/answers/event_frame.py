@@ -42,7 +42,10 @@ def event_frame(
         runs_of_case = arms[table][case].runs
         days = pd.Series(runs_of_case["days_survived"], runs_of_case["replication"], name="days_survived")
         factors = pd.DataFrame(_factors(experiment, table, case), rows.index)
-        parts.append(factors.join(rows.join(days, on="replication"), rsuffix="_of_event"))
+        fields = rows.join(days, on="replication").rename(
+            columns={name: f"{name}_of_event" for name in factors}
+        )
+        parts.append(factors.join(fields))
     frame = pd.concat(parts, ignore_index=True)
     for name in frame.select_dtypes("category"):
         frame[name] = frame[name].cat.set_categories(events.values(str(name).removesuffix("_of_event")))

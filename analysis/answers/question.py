@@ -10,7 +10,7 @@ from analysis.answers.breakdown import Breakdown
 from analysis.answers.chosen_cases import with_cases
 from analysis.answers.parts import with_parts
 from analysis.answers.quantity_results import Experiment, QuantityResults
-from analysis.answers.replayed import Sources, arms_of, with_all_columns, with_quantities
+from analysis.answers.replayed import Sources, arms_of, offering_same_days, with_all_columns, with_quantities
 from analysis.answers.same_days import on_same_days
 from analysis.answers.several_quantities import answer_about
 from analysis.estimation.estimate_table import OWN
@@ -43,7 +43,7 @@ class Question:
         """Return the answer. Further columns are `read`, and runs replayed, only if it needs them."""
         asked = self._quantities(experiment)
         names = [str(each) for each in asked]
-        experiment = with_cases(experiment, self.where)
+        experiment = offering_same_days(with_cases(experiment, self.where), asked)
         is_own = any(isinstance(each, OwnQuantity) for each in asked)
         needs_runs = is_own or self.by or self.same_days or self.runs is not None
         if needs_runs or self.where:
