@@ -12,7 +12,7 @@ from analysis.answers.quantity_results import Experiment
 from analysis.effects.factorial import Cell, Factor, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
 from environment.errors import BadInput
-from experiments.settings.plain_names import stored_value
+from experiments.settings.plain_names import stored_key, stored_value
 
 
 def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Experiment:
@@ -40,8 +40,10 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
 def _matching(cells: Mapping[Place, Cell], where: Mapping[str, Any]) -> Mapping[Place, Cell]:
     if not isinstance(where, Mapping):
         raise BadInput("where", where, 'a dictionary such as {"reliability": 0.5}')
-    for key, given in where.items():
-        check_choice("where", key, dict.fromkeys(name for cell in cells.values() for name in cell.columns))
+    columns = dict.fromkeys(name for cell in cells.values() for name in cell.columns)
+    for name, given in where.items():
+        key = name if name in columns else stored_key(name)
+        check_choice("where", key, columns)
         allowed = list(dict.fromkeys(cell.columns.get(key) for cell in cells.values()))
         chosen = [_swept_value(key, value, allowed) for value in as_list(given) or [[]]]
         cells = {place: cell for place, cell in cells.items() if cell.columns.get(key) in chosen}

@@ -14,7 +14,7 @@ from analysis.answers.quantity_results import Experiment
 from analysis.answers.replayed import Arms, Sources, events_behind, with_counts, without_outcomes
 from analysis.effects.factorial import Cell, Factor, Layout, Place
 from analysis.estimation.event_counts import Count, check_choice
-from analysis.estimation.event_kinds import LABELS, PERIODS
+from analysis.estimation.event_kinds import LABELS, PARTNERS, PERIODS
 from analysis.estimation.own_quantity import OwnQuantity
 from analysis.estimation.quantities import Arm
 from analysis.wording.labels import VIOLATION_NAMES
@@ -98,6 +98,8 @@ def _values(by: str, codes: Sequence[int]) -> tuple[Factor, list[Span]]:
     """Return some values of a field, with their codes."""
     values = [LABELS[by][code] if code >= 0 else "none" for code in codes]
     head, labels = by.replace("_", " "), [_label(by, value) for value in values]
+    if any(value in PARTNERS for value in values):
+        head = "state"
     if by in ("actor", "sector", "level", "first_level", "tier"):
         phrases = [f"for {who(label)}" for label in labels]
     else:

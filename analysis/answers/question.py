@@ -93,10 +93,7 @@ def _as_quantity(asked: Asked, own_outcomes: Sequence[str]) -> str | OwnQuantity
     if isinstance(asked, Count):
         return OwnQuantity(f"the number of {asked}", asked)
     if isinstance(asked, Ratio):
-        if asked.amount.is_part_of(asked.per):
-            label = f"the share of {asked.amount} among all {asked.per}"
-            return OwnQuantity(label, asked.amount, asked.per, percent=True)
-        return OwnQuantity(f"the ratio of {asked.amount} to {asked.per}", asked.amount, asked.per)
+        return OwnQuantity(str(asked), asked.amount, asked.per, percent=asked.amount.is_part_of(asked.per))
     if callable(asked):
         raise BadInput("quantity", "a function", 'ceasefire.quantity(LABEL, FUNCTION, per="run")')
     return _named(str(asked), own_outcomes)

@@ -14,6 +14,7 @@ import pytest
 import ceasefire
 from agents.russia import Russia
 from analysis.answers import breakdown, event_frame
+from analysis.conclusions.answer_table import answer_table
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.storage import replays
 from ceasefire import BadInput, CeasefireError, Results, count, quantity
@@ -138,7 +139,9 @@ def test_a_breakdown_says_how_to_see_the_cases_that_it_leaves_out(small):
     results = ceasefire.sweep({"reliability": [0.2, 0.4, 0.8], "days": [30, 70]}, **small | {"days": None})
     answer = results.about("violations", by="month")
     where = {"reliability": 0.2, "days": 70}
-    assert f"3 of 6 cases; choose others as in where={where}" in answer.caption()
+    assert (
+        "3 of 6 cases; choose others as in where={'reliability': 0.2, 'scenario.days': 70" in answer.caption()
+    )
     assert len(answer.paper_table().body) == 18
     assert values(results.about("violations", by="month", where=where)) == pytest.approx(values(answer)[3:6])
 
@@ -150,6 +153,7 @@ def test_a_quick_look_replays_only_the_chosen_runs(swept, replayed):
         [365 * first["choices_force"].sum() / first["days_survived"].sum()]
     )
     assert replayed == [4, 4]
+    assert set(answer_table(answer)["framework"]) == {"plan", "Ukraine alone"}
     assert "4 runs, seed 1" in answer.caption()
 
 
@@ -248,9 +252,11 @@ def test_a_replay_that_differs_from_its_stored_run_is_refused(swept, monkeypatch
         swept.events("ending")
 
 
-def test_workers_and_the_size_of_the_summarised_logs_change_nothing(swept, monkeypatch):
-    monkeypatch.setattr(replay, "MOST_ROWS", 100)  # only in this process
-    pd.testing.assert_frame_equal(*(swept.events("violation", runs=4, workers=workers) for workers in (1, 2)))
+@pytest.mark.parametrize("workers", [1, pytest.param(2, marks=pytest.mark.long)])
+def test_workers_and_the_size_of_the_summarised_logs_change_nothing(swept, monkeypatch, workers):
+    usual = swept.events("violation", runs=4)
+    monkeypatch.setattr(replay, "MOST_ROWS", 100)
+    pd.testing.assert_frame_equal(swept.events("violation", runs=4, workers=workers), usual)
 
 
 def test_too_large_a_frame_is_refused_after_a_few_runs(swept, replayed, monkeypatch):
@@ -283,6 +289,12 @@ def test_a_wrong_question_is_refused_before_any_replay(swept, replayed, asked, o
     with pytest.raises(BadInput, match=words):
         swept.about(asked, **options)
     assert not replayed
+
+
+def test_the_warning_about_rates_names_the_same_days_only_where_they_work(swept, monkeypatch):
+    monkeypatch.setattr(ceasefire.QuantityResults, "_reflects_survival", True)
+    names = "major_attacks", "tier_2_called", "cost"
+    assert ["same_days=True" in repr(swept.about(name)) for name in names] == [True, True, False]
 
 
 def test_the_command_gives_the_answer_of_python(swept):
