@@ -100,16 +100,16 @@ def _as_quantity(asked: Asked, own_outcomes: Sequence[str]) -> str | OwnQuantity
 
 
 def _named(name: str, own_outcomes: Sequence[str]) -> str | OwnQuantity:
-    """Look a name up among the quantities, then the stored columns, and then the events."""
+    """Look a name up among the quantities, the events and the stored columns."""
     known = vocabulary(own_outcomes=own_outcomes)
     if name in known:
         return name
+    if name in EVENTS and name not in COUNTED_COLUMNS:
+        return OwnQuantity(f"the number of {Count(name)}", Count(name), name=name)
     if built_in := quantity_of_column(name):
         return built_in.name
     if name in COUNTED_COLUMNS:
         return OwnQuantity(f"the number of {COUNTED_COLUMNS[name]}", name, name=name)
-    if name in EVENTS:
-        return OwnQuantity(f"the number of {Count(name)}", Count(name), name=name)
     columns = [column for column, kind in stored_outcomes().items() if kind is not str]
     if name in columns:
         per = "year" if TOTALS.fullmatch(name) else "run"
