@@ -131,11 +131,12 @@ def _change(numbers: Numbers, default: Numbers, runs: int) -> str:
     old, new = default["plan"][0], numbers["plan"][0]
     is_slight = survival.is_clear and not survival.is_substantial
     rounding = agreeing(old, survival, change_digits(survival, 1), least=int(is_slight))
-    lasting = phrases.change("Survival", old, new, survival, rounding.levels)
-    if is_slight:  # the clause already has the size
-        lasting += _monte_carlo(survival, 1)
+    size = _size(survival, rounding.change)
+    if is_slight:
+        before, after = told_apart(old, new, rounding.levels)
+        lasting = f"Survival {phrases.trend(survival, size)}, from {before} to {after}"
     else:
-        lasting += f": {_size(survival, rounding.change)}"
+        lasting = f"{phrases.change('Survival', old, new, survival, rounding.levels)}: {size}"
     danger = f"The risk of direct war {phrases.amount_trend(war)}"
     rounding = agreeing(default["war"][0], war, change_digits(war, 2), least=1)
     if war.is_clear:
