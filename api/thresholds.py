@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from api.errors import names_arguments
 from api.studies import WHERE, study_from_fields
@@ -88,7 +88,7 @@ def threshold(
     target |= {"quantity": quantity, "at_least": at_least, "at_most": at_most}
     try:
         study = threshold_study(setting, target, within, framework)
-        return cast("Results", sweep(study, settings=settings, baseline=baseline, **keywords))
+        return sweep(study, settings=settings, baseline=baseline, **keywords)
     except BadInput as fault:
         if fault.where != WHERE:
             raise

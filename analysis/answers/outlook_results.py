@@ -35,6 +35,7 @@ from experiments.versioning.identity import version_provenance
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
+    from analysis.figures.axes import ChartAxes
     from experiments.settings.scenario import Scenario
 
 FEWEST_MATCHES = 100
@@ -170,7 +171,7 @@ class OutlookResults(Result):
                     {"framework": self.scenario.framework.name, "case": case}, quantity, estimate
                 )
 
-    def plot(self, ax: Axes | None = None) -> Axes:
+    def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot survival with and without the news, beside the risk of direct war.
 
         Parameters

@@ -38,6 +38,8 @@ from experiments.settings.ranges import ends_of
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
+    from analysis.figures.axes import ChartAxes
+
 NAME = "ranges"
 """The stem of the table and of the figure in a results folder."""
 COLUMNS = (
@@ -179,7 +181,7 @@ class RangeResults(Result):
         ]
         return pd.DataFrame(rows, pd.Index([each.key for each in self.effects], name="setting"), [*COLUMNS])
 
-    def plot(self, ax: Axes | None = None) -> Axes:
+    def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the quantity at both ends of each range, as a tornado chart.
 
         Parameters
@@ -236,10 +238,13 @@ class RangeResults(Result):
         """The ranges by their place in `effects`, compared by the size of their change."""
         return Cases(
             dict(enumerate(map(self._case, self.effects))),
-            lambda first, second: self.effects[first].minus(self.effects[second]),
+            self._between_effects,
             order="largest",
             are_shares=self.measure.quantity.share,
         )
+
+    def _between_effects(self, first: int, second: int) -> Estimate:
+        return self.effects[first].minus(self.effects[second])
 
     def _case(self, effect: RangeEffect) -> Case:
         (at_low, at_high), (low_end, high_end) = self.levels(effect), self.ends(effect)

@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
 from analysis.answers.answer import USUAL_LIMITS, Answer
-from analysis.figures.axes import RESIZABLE, title_of
+from analysis.figures.axes import RESIZABLE, ChartAxes, title_of
 from environment.support.plain_values import plain
 
 if TYPE_CHECKING:
@@ -65,7 +65,7 @@ class Result(ABC):
         """
 
     @abstractmethod
-    def plot(self, ax: Axes | None = None) -> Axes:
+    def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the result on `ax`, or on a new figure, and return the Matplotlib axes."""
 
     def summary(self) -> pd.DataFrame:

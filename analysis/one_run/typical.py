@@ -17,7 +17,7 @@ from analysis.answers.study_answer import StudyAnswer
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate, share_estimate
 from analysis.estimation.quantities import blocks_of
-from analysis.figures.axes import axes_or_new
+from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.one_run.explanation import explain_ending
 from analysis.one_run.history import CeasefireHistory, simulate_comparison, simulate_history
 from analysis.one_run.summary import ending_sentence, story_lines
@@ -190,7 +190,7 @@ class TypicalFailure(Result):
         for kind, share in self._shares.items():
             yield EstimateRow({"ending": kind}, "share_of_failures", share)
 
-    def plot(self, ax: Axes | None = None) -> Axes:
+    def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot both sides' violations and the responses in this run over time, and return the Matplotlib axes."""
         from analysis.one_run.chart import plot_violations
 

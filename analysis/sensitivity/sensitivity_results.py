@@ -29,6 +29,7 @@ from experiments.versioning.identity import describe_other_version
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
+    from analysis.figures.axes import ChartAxes
     from analysis.figures.factor_chart import FactorChart
 
 MOST_PARAMETERS, MOST_CASES = 10, 4
@@ -131,7 +132,7 @@ class SensitivityResults(Result):
             describe_study(as_simulated(self._study)),
         )
 
-    def plot(self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False) -> Axes:
+    def plot(self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False) -> ChartAxes:
         """Plot the indices of the strongest parameters with their intervals.
 
         Parameters

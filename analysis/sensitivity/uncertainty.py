@@ -21,7 +21,7 @@ from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OW
 from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.estimation.quantities import HOLDS, Arm, common_replications
-from analysis.figures.axes import axes_or_new
+from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.figures.colours import GREY, Colour
 from analysis.figures.frame import house_style, mark_as_model, plain, rendered
 from analysis.formats.table_files import csv_text
@@ -278,7 +278,7 @@ class Uncertainty(Result):
             parts.append("no single parameter clearly marks those sets")
         return f"Where they do harm, {'; '.join(parts)}." if parts else ""
 
-    def plot(self, ax: Axes | None = None) -> Axes:
+    def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the partners' contribution by percentile of the parameter sets.
 
         Parameters

@@ -22,6 +22,8 @@ if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
 
+    from analysis.figures.axes import ChartAxes
+
 FLEXIBLE_RUSSIA = "Russia, if flexible"
 TOPICS = {
     "line": "the front line",
@@ -220,7 +222,7 @@ class PackageResults(Result):
             "war_risk": numbers(self.war_risk),
         }
 
-    def plot(self, ax: Axes | None = None) -> Axes:
+    def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the printed table: each side's chance of signing, survival and the risk of direct war.
 
         Parameters

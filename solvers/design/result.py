@@ -13,7 +13,7 @@ import pandas as pd
 from analysis.answers.answer import Answer
 from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate
-from analysis.figures.axes import axes_or_new
+from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.formats.table_files import with_copies
 from analysis.wording.setting_words import describe_setup
@@ -142,7 +142,7 @@ class DesignResult(Result):
             describe_setup(search.question.fixed),
         )
 
-    def plot(self, ax: Axes | None = None) -> Axes:
+    def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot two objectives of every evaluated framework, marking the plan and the proposal; return the axes.
 
         Parameters

@@ -1,0 +1,101 @@
+"""`ceasefire.load` opens the results folders of every release, and trusts only their runs."""
+
+import pickle
+import tarfile
+from pathlib import Path
+
+import pandas as pd
+import pytest
+
+import ceasefire
+from tests.support.command_line import printed
+
+HERE = Path(__file__).parent
+ARCHIVES = {
+    path.name.removesuffix(".tar.xz"): path
+    for pattern in ("results/*.tar.xz", "stored-*/*.tar.xz")
+    for path in sorted(HERE.glob(pattern))
+}
+KINDS = {"what-if": "ChangeResults", "copied": "ChangeResults", "sobol": "SampledResults"}
+ESTIMATES = {
+    "grid": ("cost", [16.86462, 16.86462, 22.951816, 22.951816]),
+    "own-class": ("russia_probes", [6, 12]),
+    "copied": ("survival", [0.8975, 0.8930]),
+}
+"""What release 0.7.0 answered about its folders."""
+
+
+def unpacked(name, into):
+    with tarfile.open(ARCHIVES[name]) as archive:
+        archive.extractall(into, filter="data")
+    return next(into.glob("*/ledger")).parent
+
+
+def contents(folder):
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ARCHIVES)
+def test_a_stored_folder_opens_unchanged_with_the_shared_interface_and_pickles(name, tmp_path):
+    folder = unpacked(name, tmp_path)
+    before, results = contents(folder), ceasefire.load(folder)
+    assert type(results).__name__ == KINDS.get(name, "Results")
+    assert isinstance(results, ceasefire.ExperimentResults) and results.folder == folder
+    assert results.runs["replication"].nunique() >= results.study.runs
+    answer, summary = str(results), results.summary()
+    copy = pickle.loads(pickle.dumps(results))
+    assert str(copy) == answer and copy.summary().equals(summary)
+    if name in ESTIMATES:
+        quantity, expected = ESTIMATES[name]
+        assert copy.about(quantity).tidy()["estimate"].tolist() == pytest.approx(expected, abs=1e-4)
+    assert contents(folder) == before
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_the_code_of_a_folders_author_is_never_run(tmp_path, monkeypatch):
+    folder = unpacked("own-class", tmp_path)
+    monkeypatch.chdir(tmp_path)
+    for place in (tmp_path, folder):  # the study names this file
+        (place / "wary.py").write_text("import pathlib\npathlib.Path('ran').touch()\n", "utf-8")
+    results = pickle.loads(pickle.dumps(ceasefire.load(folder)))
+    assert "russia_probes" in results.summary() and len(results.estimates) and results.memo().exists()
+    with pytest.raises(ceasefire.CeasefireError):
+        results.events("violation")
+    with pytest.raises(ceasefire.CeasefireError):
+        results.restraint(runs=2)
+    assert not Path("ran").exists()
+
+
+@pytest.mark.slow
+def test_tables_that_were_sorted_or_removed_do_not_change_a_sampled_study(tmp_path, capsys):
+    folder = unpacked("sobol", tmp_path)
+    stored = pd.read_csv(folder / "sensitivity.csv")
+    (folder / "sensitivity.csv").unlink()
+    pd.read_csv(folder / "points.csv").sort_values("reliability").to_csv(folder / "points.csv", index=False)
+    results = ceasefire.load(folder)
+    assert "points.csv" in capsys.readouterr().err
+    assert results.summary()["estimate"].tolist() == pytest.approx([0.92, 0.003], abs=0.005)
+    assert results.sensitivity["total"].tolist() == pytest.approx(
+        stored["total"].tolist(), rel=1e-4, nan_ok=True
+    )
+    with pytest.raises(ceasefire.BadInput, match="sobol"):
+        results.events("violation")
+    printed("report", str(folder), "--tidy", str(tmp_path / "tidy.csv"))
+    assert {*pd.read_csv(tmp_path / "tidy.csv")["parameter"]} == {"reliability", "arrival_hours"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("file", ["study.toml", "runs/*.parquet"])
+def test_a_damaged_folder_is_refused_with_advice(file, tmp_path):
+    folder = unpacked("sobol", tmp_path)
+    next(folder.glob(file)).write_bytes(b"\xff")
+    with pytest.raises(ceasefire.CeasefireError, match=r"is damaged.*What to do"):
+        ceasefire.load(folder)
+
+
+def test_anything_but_a_results_folder_is_refused(tmp_path):
+    for wrong in (tmp_path, tmp_path / "absent", ARCHIVES["grid"], None, 3):
+        with pytest.raises(ceasefire.BadInput, match="folder"):
+            ceasefire.load(wrong)
