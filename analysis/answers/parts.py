@@ -112,7 +112,7 @@ def _label(by: str, value: Any) -> str:
     if value == "none":
         return f"no {name}"
     if by in ("level", "first_level"):
-        return str(("no violation", *VIOLATION_NAMES)[value])
+        return str(("no current violation", *VIOLATION_NAMES)[value])
     if by == "tier":
         return f"tier {value}"
     return f"{name}: {value}" if value in OUTCOMES else str(value).replace("_", " ")
