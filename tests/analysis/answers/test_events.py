@@ -207,10 +207,15 @@ def test_what_ifs_and_ranges_replay(small, arguments):
 
 
 class Brittle(Russia):
+    level = 2
+
+    def step(self):
+        self.level = 3
+
     def at_opportunity(self, situation):
         if situation.u < 0.005:
             raise ValueError("planted")
-        return 2
+        return self.level
 
 
 def test_an_own_class_replays_without_its_failed_runs(small):
