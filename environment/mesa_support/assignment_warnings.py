@@ -46,6 +46,19 @@ CHANGED_SCENARIO = (
     "Changing a Scenario does not change a model that was created from it. Create a new model from the scenario. "
     f"{WHAT_CAN_CHANGE}"
 )
+OTHER_STEPS = (
+    "An agent's step is called once a step, and steps last one hour in ceasefire.run and in sweeps, so their results "
+    "will differ from this model's. Use hours_per_step=1, or rename the method and schedule it in __init__: "
+    "self.model.schedule_recurring(self.update, mesa.time.Schedule(interval=24))."
+)
+READS_STEPS = (
+    "In a decision, model.steps depends on hours_per_step and heartbeat. Read model.time, in hours, instead."
+)
+READS_COLLECTOR = (
+    "In a decision, the rows of model.datacollector depend on how the model is run. Read model.outcomes() or "
+    "model.log instead."
+)
+STOPS_RUNNING = "An agent cannot end a run by setting model.running. Return True from gives_up instead."
 OTHER_NAME = "If the attribute is your own, give it another name."
 ALL_REMOVED = (
     "Removing all agents does not change the simulation. To let a partner withdraw, call its agent's remove(). "
@@ -70,7 +83,8 @@ def _warnings_shown(file: str) -> dict[Any, Any]:
 
 @cache
 def _is_built_in(file: str) -> bool:
-    return is_ours(file) or Path(file).is_relative_to(sys.modules["mesa"].__path__[0])
+    mesa = sys.modules.get("mesa")  # the main process of a sweep does not import it
+    return is_ours(file) or (mesa is not None and Path(file).is_relative_to(mesa.__path__[0]))
 
 
 def _is_built_in_class(kind: type) -> bool:
@@ -87,11 +101,16 @@ def is_own_method(owner: object, frame: FrameType) -> bool:
 
 def declared_values(kind: type) -> Iterator[tuple[str, Any]]:
     """Yield the numbers and texts that the user's part of a class assigns in its body, with their names."""
+    for name, value in declared_members(kind):
+        if not name.startswith("_") and isinstance(value, int | float | str):
+            yield name, value
+
+
+def declared_members(kind: type) -> Iterator[tuple[str, Any]]:
+    """Yield the names and values of all that the user's part of a class defines."""
     for base in kind.__mro__[:-1]:
         if not _is_built_in_class(base):
-            for name, value in vars(base).items():
-                if not name.startswith("_") and isinstance(value, int | float | str):
-                    yield name, value
+            yield from vars(base).items()
 
 
 def check_agent_assignment(agent: Any, name: str, value: object, caller: FrameType) -> bool:

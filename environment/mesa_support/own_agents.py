@@ -1,4 +1,4 @@
-"""Give a user's agents their own parameters, and read their own outcomes.
+"""Give a user's agents their own parameters and random numbers, and read their own outcomes.
 
 The class attribute ``patience`` of a user's Russia is the setting ``russia.patience``. If the class lists ``probes`` in
 ``reported_outcomes``, that attribute is the outcome ``russia_probes``.
@@ -6,8 +6,9 @@ The class attribute ``patience`` of a user's Russia is the setting ``russia.pati
 
 from __future__ import annotations
 
+import hashlib
 import math
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from numbers import Real
 from typing import Any
 
@@ -81,6 +82,21 @@ def own_outcomes(own: type, role: str) -> dict[str, str]:
     return {f"{role}_{name}": name for name in names}
 
 
+def paired_uniform(agent: Any, occasion: Any, purpose: str) -> float:
+    """Return a uniform number that depends only on the run, the agent, the occasion and the purpose.
+
+    An observation is identified by its ``u``, which is the same in all cases even if the decision's hour differs.
+    """
+    number = getattr(occasion, "u", occasion)
+    if not isinstance(number, Real):
+        allowed = "the argument of a decision or a number, as in self.paired_random(situation, 'veto')"
+        raise BadInput("occasion", occasion, allowed)
+    run = agent.model.live
+    address = f"{run.seed} {run.replication} {agent.role} {agent.place} {float(number).hex()} {purpose}"
+    bits = int.from_bytes(hashlib.blake2b(address.encode(), digest_size=8).digest())
+    return math.ldexp(bits >> 11, -53)
+
+
 class OwnAgents:
     """The agents of one model that are of a user's classes.
 
@@ -88,9 +104,18 @@ class OwnAgents:
     ----------
     values
         The scenario's values by key.
+
+    Attributes
+    ----------
+    at_end : list of callable
+        The model calls each of these once, when the run has ended.
+    kept : dict or None
+        The outcomes at the end of the run, once Mesa's clock has passed it.
     """
 
     def __init__(self, values: Mapping[str, Any]) -> None:
+        self.at_end: list[Callable[[], None]] = []
+        self.kept: dict[str, float] | None = None
         self._values = values
         self._settings: dict[str, dict[str, Any]] = {}
         self._reporters: dict[str, list[tuple[Any, str]]] = {}
@@ -106,6 +131,8 @@ class OwnAgents:
             agent.__init__(*arguments)
         else:
             agent = own(*arguments)
+        if isinstance(agent, PartyBase) and "model" not in vars(agent):
+            raise TypeError("super().__init__() was not called")
         for name, value in settings.items():
             if getattr(agent, name) != value:
                 allowed = f"a parameter that {own.__name__}.__init__ does not overwrite; use a second attribute there"
@@ -118,6 +145,8 @@ class OwnAgents:
         """Return each own outcome, summed over the agents that report it. Before the end, an unreadable one is NaN."""
         if self._is_reading:  # an outcome may be a property that uses the model's other outcomes
             return {}
+        if self.kept and not any(map(math.isnan, self.kept.values())):
+            return self.kept
         self._is_reading = True
         try:
             return {

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import csv
 import sysconfig
 import traceback
+from contextlib import suppress
 from functools import cache
 from pathlib import Path
 
@@ -24,7 +26,21 @@ def is_users(file: str) -> bool:
     path = Path(file)
     is_installed = not {"site-packages", "dist-packages"}.isdisjoint(path.parts)
     is_of_python = file.startswith("<frozen") or path.is_relative_to(sysconfig.get_path("stdlib"))
-    return not (is_installed or is_of_python or is_ours(file))
+    return not (is_installed or is_of_python or is_ours(file) or _is_recorded(path))
+
+
+def _is_recorded(path: Path) -> bool:
+    """Return whether an installer lists a file as its own, as after ``pip install --target``."""
+    return any(path.relative_to(folder).as_posix() in _installed_in(folder) for folder in path.parents)
+
+
+@cache
+def _installed_in(folder: Path) -> set[str]:
+    files: set[str] = set()
+    for record in folder.glob("*.dist-info/RECORD"):
+        with suppress(OSError, ValueError, csv.Error):
+            files.update(row[0] for row in csv.reader(record.read_text("utf-8").splitlines()) if row)
+    return files
 
 
 def describe_error(error: BaseException) -> str:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import copy
+import dataclasses
+import inspect
 import math
 import random
 
@@ -16,6 +18,7 @@ from agents.ukraine import Ukraine
 from ceasefire import BadInput, CeasefireModel
 from environment.engine.questions import QUESTIONS
 from environment.errors import RunFailed
+from environment.parties import Outlook
 
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")
 BUSY = {"days": 90, "seed": 24}
@@ -183,3 +186,86 @@ def test_a_compiled_decision_writes_to_the_record_of_its_own_agent():
     first, second = CeasefireModel().parties.responders[:2]
     second.tires(1.0, 5.0)
     assert (first.tired_at, second.tired_at) == (0, 5)
+
+
+def test_paired_numbers_are_uniform_independent_and_the_same_in_all_cases():
+    """With 2,000 numbers, this detects a correlation of 0.15 or an error of 0.06 in a probability."""
+    model = CeasefireModel()
+    russia, first, second = model.parties.leaderships[0], *model.parties.responders[:2]
+    built_in = np.random.default_rng(1).random(2000)
+
+    def numbers(agent, purpose="veto", hours=0.0):
+        return [agent.paired_random(Outlook(hours, 1, 0, 1, True, u), purpose) for u in built_in]
+
+    own = numbers(russia)
+    assert own == numbers(russia_of(reliability=0.9), hours=5.0)
+    assert np.mean(np.less(own, 0.3)) == pytest.approx(0.3, abs=0.03)
+    others = map(numbers, (first, second, russia_of(replication=1), russia_of(seed=2)))
+    correlations = np.corrcoef([built_in, own, numbers(russia, "election"), *others])
+    assert np.abs(np.triu(correlations, 1)).max() < 0.08
+    assert russia.paired_random(3) == russia.paired_random(np.float64(3))
+    with pytest.raises(BadInput, match="the argument of a decision"):
+        russia.paired_random("veto")
+
+
+@pytest.mark.slow
+def test_a_built_in_decision_takes_keywords_and_has_help():
+    russia, outlook = russia_of(), Outlook(0.0, 1.0, 0.0, 1.0, True, 0.5)
+    assert russia.gives_up(outlook=outlook) == russia.gives_up(seen=outlook) == russia.gives_up(outlook)
+    state = russia.model.parties.responders[0]
+    state.tires(hours=5.0, amount=1.0)
+    assert state.tired_at == 5
+    assert [*inspect.signature(state.tires).parameters] == ["amount", "hours"]
+    assert "fatigue" in inspect.getdoc(state.tires)
+
+
+@pytest.mark.parametrize(
+    ("role", "base", "name", "advice"),
+    [
+        ("coalition", State, "honors", "Did you mean honours"),
+        ("ukraine", Ukraine, "give_up", "Did you mean gives_up"),
+        ("russia", Russia, "belief", "Override at_opportunity"),
+        ("russia", Russia, "each_day", "scheduled event"),
+    ],
+)
+def test_a_method_gets_a_warning_unless_something_calls_it(role, base, name, advice):
+    own = type("Own", (base,), {name: lambda self: 0})
+    with pytest.warns(UserWarning, match=advice):
+        CeasefireModel(**{role: own})
+    CeasefireModel(**{role: type("Calling", (own,), {"step": eval(f"lambda self: self.{name}()")})})
+
+
+class AsInMesa:
+    def __init__(self, model, patience=3):
+        super().__init__(model)
+
+
+@dataclasses.dataclass
+class Fields:
+    patience: int = 3
+
+
+class WithoutSuper:
+    def __init__(self, *arguments):
+        self.patience = 3
+
+
+@pytest.mark.parametrize("form", [AsInMesa, Fields, WithoutSuper])
+@pytest.mark.parametrize(("role", "base"), [("russia", Russia), ("coalition", State)])
+def test_a_constructor_that_does_not_fit_gets_the_form_that_works(role, base, form):
+    with pytest.raises(RunFailed, match=r"def __init__\(self, \*arguments\)"):
+        CeasefireModel(**{role: type("Own", (form, base), {})})
+
+
+def test_a_default_that_an_argument_of_the_model_replaces_gets_a_warning():
+    class Misread(Russia):
+        def __init__(self, model, patience=3, *others):
+            super().__init__(model)
+
+    with pytest.warns(UserWarning, match="'side' as its 'patience'"):
+        CeasefireModel(russia=Misread)
+
+
+def test_a_leadership_expects_nothing_of_a_tier_that_the_framework_lacks():
+    russia = russia_of(framework="observe-only")
+    assert russia.belief(1, 100.0) == russia.expects(2, 100.0, 1.0, True) == 0 < russia_of().belief(1, 100.0)

@@ -97,6 +97,14 @@ def test_a_cluster_runs_a_class_whose_file_it_lacks(tmp_path, two):
     assert stored(far) == stored(sweep_example(tmp_path / "here", workers=2))
 
 
+@pytest.mark.long
+def test_the_habits_of_users_agents_give_the_same_outcomes_on_a_cluster(tmp_path, two):
+    from tests.support.habits import SAMPLE, as_files, as_objects, assert_sweep_agrees
+
+    for form in (as_objects, as_files):
+        assert_sweep_agrees(tmp_path / form.__name__, form, SAMPLE, cluster=two.address)
+
+
 @pytest.mark.usefixtures("unrendered")
 def test_a_cluster_draws_the_same_values_of_a_range(tmp_path, two):
     words = (
