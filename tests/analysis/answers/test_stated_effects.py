@@ -1,0 +1,139 @@
+"""The sentences of the general answer are short, and agree with its tables, its chart and its exported effects."""
+
+from __future__ import annotations
+
+import random
+import re
+from itertools import chain, pairwise
+
+import pandas as pd
+import pytest
+from docx import Document
+from matplotlib.collections import PolyCollection
+from matplotlib.figure import Figure
+
+import ceasefire
+from analysis.answers.quantity_results import SURVIVORS
+from analysis.estimation.vocabulary import vocabulary
+from analysis.estimation.withheld import WHY_WITHHELD
+from tests.support.toy_designs import toy_results
+
+FACTORS = {
+    "framework": ["multi-tier", "snapback", "ad-hoc"],
+    "reliability": [0.1, 0.4, 0.9],
+    "arrival_hours": [12, 48, 144],
+    "rules.russia": ["rational", "prospect", "hawkish"],
+    "bad_faith": [0, 0.25, 0.5],
+}
+GRID = {"parameters": {"reliability": [0.0, 1.0], "arrival_hours": [18, 72]}}
+NUMBER = r"([-+<>]?\d+(?:\.\d+)?)"
+VERB = r"\b(rises|falls|widens|narrows|shifts)\b"
+INTERVAL = re.compile(rf"Monte Carlo interval\D*?{NUMBER} to {NUMBER}")
+LEVELS = re.compile(
+    rf"(?:{VERB}|moves)(?: by (\d+)%,)? from {NUMBER}%? to {NUMBER}(?:[^(]*\({NUMBER}[a-z ]*;)?"
+)
+
+
+def drawn_answer(seed):
+    """Return an answer about random quantities, for factors with no, weak, strong or interacting effects."""
+    rng = random.Random(seed)
+    keys = rng.sample([*FACTORS], 1 + seed % 3)
+    steps = {key: {x: rng.choice([0, 0, 0.2, -2, 4]) for x in FACTORS[key]} for key in keys}
+    crossing = rng.choice([0, 0.4, -0.4])
+
+    def mean(point):
+        own = [steps[key][point[key]] for key in keys]
+        return 18 + sum(own) + crossing * own[0] * own[-1]
+
+    design = {"parameters": {key: rng.sample(FACTORS[key], rng.choice([2, 2, 3])) for key in keys}}
+    results = toy_results(design, mean, 80, seed, calibrated=seed % 4 == 1, survival=rng.choice([0.8, 1, 1]))
+    names = [name for name, selection in vocabulary().items() if not selection.arm]
+    rng.shuffle(names)
+    known = (name for name in names if results.tidy(name)["estimate"].notna().all())
+    asked = rng.choice([[next(known)], [next(known)], ["cost"], ["survival"], ["incursions", next(known)]])
+    return results.about(asked, rng.choice(["", "", "", "Ukraine alone"]))
+
+
+@pytest.mark.parametrize(
+    "seed",
+    [0, *(pytest.param(k, marks=pytest.mark.slow if k < 40 else pytest.mark.long) for k in range(1, 120))],
+)
+def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
+    answer = drawn_answer(seed).answer()
+    cells = {cell.split()[0] for cell in chain(*answer.rows) if cell}
+    assert len(answer.sentences) <= 4
+    assert " ".join([*answer.sentences, *answer.notes]).count("only simulation error") == 1
+    for sentence, following in pairwise([*answer.sentences, ""]):
+        assert len(re.findall(r"\S*[A-Za-z]\S*", sentence)) <= 40, sentence
+        assert len(INTERVAL.findall(sentence)) <= 1
+        if re.search(VERB, sentence):
+            low, high = (INTERVAL.search(sentence) or INTERVAL.search(following)).groups()
+            assert float(low) * float(high) > 0, sentence
+        for verb, percentage, old, new, change in LEVELS.findall(sentence):
+            assert {old, new} <= cells, sentence
+            old, new = float(old.strip("<>")), float(new.strip("<>"))
+            assert verb != ("falls" if new > old else "rises")
+            assert not change or float(change) == pytest.approx(new - old), sentence
+            assert not percentage or int(percentage) == round(100 * abs(new / old - 1)), sentence
+
+
+def interacting(point):
+    return 100 - point["reliability"] * (44 if point["arrival_hours"] == 18 else 22)
+
+
+@pytest.mark.slow
+def test_the_title_the_tables_and_the_chart_cover_the_exported_cases(tmp_path):
+    about = toy_results(GRID, interacting, runs=200).about("cost")
+    effects, (_, *rows) = about.main_effects(by_case=True), about.answer().effects
+    assert "falls by 22 to 44%" in about.finding()
+    assert effects["change"].tolist() == pytest.approx([-44, -22, 0, 22], abs=0.2)
+    assert [float(row[2].split()[0]) for row in rows] == pytest.approx(effects["change"].tolist(), abs=0.05)
+    _, forest = about.plot(Figure(layout="constrained").subplots()).figure.axes
+    assert [line.get_xdata()[0] for line in forest.lines] == effects["change"].tolist()
+    assert len(Document(str(about.memo(tmp_path / "memo.docx"))).tables[1].rows) == 5
+
+
+def test_no_effect_is_averaged_across_either_of_two_interactions():
+    design = {"parameters": GRID["parameters"] | {"bad_faith": [0, 1]}}
+    about = toy_results(design, lambda x: interacting(x) + 5 * x["bad_faith"] * x["reliability"]).about(
+        "cost"
+    )
+    changes = about.main_effects(by_case=True).query("factor == 'reliability'")["change"]
+    assert changes.tolist() == pytest.approx([-44, -39, -22, -17], abs=0.4)
+
+
+@pytest.mark.slow
+def test_a_relative_change_has_one_panel_of_monte_carlo_bands_and_says_why():
+    about = toy_results(GRID, interacting, runs=80, calibrated=True).about("attacks-change", "Ukraine alone")
+    [axes] = about.plot(Figure(layout="constrained").subplots()).figure.axes
+    ends = {y for band in axes.findobj(PolyCollection) for _, y in band.get_paths()[0].vertices}
+    assert sorted(ends) == pytest.approx(sorted(about.tidy()[["low", "high"]].to_numpy().flat))
+    assert WHY_WITHHELD in " ".join(about.answer().notes) and WHY_WITHHELD in about.caption()
+
+
+@pytest.mark.parametrize(
+    ("name", "ended", "warns"), [("cost", 40, True), ("cost", 0, False), ("missed", 40, False)]
+)
+def test_only_a_rate_between_cases_of_different_survival_has_a_warning(name, ended, warns):
+    toy = toy_results({"parameters": {"reliability": [0.2, 0.8]}}, lambda _: 20, runs=80)
+    runs = pd.DataFrame(toy.runs, copy=True)
+    runs.loc[(runs["point"] == 0) & (runs["replication"] < ended), ["ending", "days_survived"]] = (
+        "collapse",
+        100,
+    )
+    notes = ceasefire.Results.from_runs(toy.study, runs, toy.without_partners).about(name).answer().notes
+    assert (SURVIVORS in notes) == warns
+
+
+def test_a_sweep_of_one_factor_gives_the_interval_of_its_change():
+    results = toy_results({"parameters": {"reliability": [0.2, 0.8]}}, lambda _: 20, runs=200, survival=0.6)
+    [effect] = results.about("survival").main_effects().itertuples()
+    ends = map(float, INTERVAL.search(results.answer().sentences[0]).groups())
+    assert [*ends] == pytest.approx([100 * effect.low, 100 * effect.high], abs=0.5)
+
+
+def test_nearly_equal_values_have_distinct_labels():
+    about = toy_results({"parameters": {"reliability": [0.99999, 1]}}, lambda _: 20).about("cost")
+    ticks = [each.get_text() for each in about.plot(Figure().subplots()).get_xticklabels()]
+    assert [row[0] for row in about.answer().rows[-2:]] == ticks == ["99.999%", "100%"]
+    assert "from 99.999% to 100%" in about.finding()
