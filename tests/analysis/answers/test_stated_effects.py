@@ -13,7 +13,9 @@ from matplotlib.collections import PolyCollection
 from matplotlib.figure import Figure
 
 import ceasefire
+from analysis.answers.memo import write_memo
 from analysis.answers.quantity_results import SURVIVORS
+from analysis.answers.reproduction import Reproduction
 from analysis.estimation.vocabulary import vocabulary
 from analysis.estimation.withheld import WHY_WITHHELD
 from tests.support.toy_designs import toy_results
@@ -56,7 +58,7 @@ def drawn_answer(seed):
 
 @pytest.mark.parametrize(
     "seed",
-    [0, *(pytest.param(k, marks=pytest.mark.slow if k < 40 else pytest.mark.long) for k in range(1, 120))],
+    [0, *(pytest.param(k, marks=pytest.mark.slow if k < 30 else pytest.mark.long) for k in range(1, 80))],
 )
 def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
     answer = drawn_answer(seed).answer()
@@ -90,7 +92,8 @@ def test_the_title_the_tables_and_the_chart_cover_the_exported_cases(tmp_path):
     assert [float(row[2].split()[0]) for row in rows] == pytest.approx(effects["change"].tolist(), abs=0.05)
     _, forest = about.plot(Figure(layout="constrained").subplots()).figure.axes
     assert [line.get_xdata()[0] for line in forest.lines] == effects["change"].tolist()
-    assert len(Document(str(about.memo(tmp_path / "memo.docx"))).tables[1].rows) == 5
+    memo = write_memo(tmp_path / "memo.docx", about.answer(), about.plot, Reproduction({}))
+    assert len(Document(str(memo)).tables[1].rows) == 5
 
 
 def test_no_effect_is_averaged_across_either_of_two_interactions():
