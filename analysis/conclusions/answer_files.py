@@ -99,8 +99,8 @@ def ranges_answer(results: Results, has_chart: bool) -> Answer | None:
 def _markdown(answer: Answer, heading: str) -> list[str]:
     """Return the paragraphs of an answer, in which no text is read as markup."""
     settings = "\n".join(f"- {_escaped(item)}" for item in long_list(answer.settings))
-    table = markdown_table(answer.heads, answer.rows, "l" * len(answer.heads)).rstrip() if answer.rows else ""
-    parts = [f"{heading} {_escaped(answer.question)}", _escaped(answer.lead), settings, table]
+    tables = [markdown_table(heads, rows, "l" * len(heads)).rstrip() for heads, *rows in answer.tables]
+    parts = [f"{heading} {_escaped(answer.question)}", _escaped(answer.lead), settings, *tables]
     return [*filter(None, parts), *map(_escaped, answer.notes)]
 
 

@@ -23,17 +23,21 @@ NUMBERS = {
     "monte_carlo_error": "error",
 }
 """The columns of numbers, each with the part of an `Estimate` that it holds."""
+RELATIVE = "relative_change_percent"
 
 
 def answer_table(result: Result) -> pd.DataFrame:
-    """Return the table of answer.csv: the columns that identify a case, then `WORDS` and `NUMBERS`."""
-    own_columns, records = [*WORDS, *NUMBERS], []
+    """Return the table of answer.csv: the columns that identify a case, then `WORDS`, `NUMBERS` and `RELATIVE`."""
+    own_columns, records = [*WORDS, *NUMBERS, RELATIVE], []
     for row in _rows(result):
         record = {f"{key}_value" if key in own_columns else key: value for key, value in row.case.items()}
+        record = {key: value for key, value in record.items() if value is not None}
         if "framework" in record:
             record["framework"] = plain_framework(record["framework"])
         shown = row.estimate.times(100 if row.unit in (PERCENT, POINTS) else 1)
         record |= {column: getattr(row, column) for column in WORDS}
+        if row.relative_change is not None:
+            record[RELATIVE] = 100 * row.relative_change
         records.append(record | {column: getattr(shown, part) for column, part in NUMBERS.items()})
     cases = dict.fromkeys(column for record in records for column in record if column not in own_columns)
     return pd.DataFrame(records, columns=[*cases, *own_columns]).drop_duplicates(ignore_index=True)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain, product
 from typing import Any, NamedTuple
 
 from analysis.answers.changes import BEFORE, DIFFERENCE, ChangeResults
@@ -13,7 +14,7 @@ from analysis.answers.study_answer import LESSER
 from analysis.answers.sweep_answer import SweepAnswer
 from analysis.answers.threshold_answer import ThresholdAnswer
 from analysis.answers.tidy import MAIN
-from analysis.effects.factorial import Factorial
+from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure
@@ -33,6 +34,7 @@ class Row(NamedTuple):
     unit: str
     estimate: Estimate
     compared_with: str = ""
+    relative_change: float | None = None
 
     @classmethod
     def level(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate) -> Row:
@@ -76,32 +78,20 @@ def _with_compared_levels(factorial: Factorial) -> Iterator[Row]:
         yield from _levels(factorial.selecting(key=factorial.measure.quantity.key, baseline="", arm=""))
 
 
-def _changes(factorial: Factorial) -> Iterator[Row]:
-    """Yield the paired changes of an answer's table, and the effects that it states."""
-    factors, cells, measure = factorial.layout.factors, factorial.layout.cells, factorial.measure
-    for number in factorial.compared_factors:
-        factor, start = factors[number], factorial.reference(number)
-        for place, change in factorial.changes(number, start).items():
-            if place[number] != start:
-                yield Row.change(
-                    cells[place].columns, measure, change, f"{factor.head}: {factor.labels[start]}"
-                )
-    yield from _effects(factorial)
-
-
-def _effects(factorial: Factorial) -> Iterator[Row]:
-    """Yield the effects that an answer states. A factor over which one is averaged has no value in its row."""
-    for effect in (each for group in factorial.stated for each in group):
-        factor, levels = factorial.layout.factors[effect.factor], {**effect.within, effect.factor: effect.end}
-        first, *others = (
-            cell.columns
-            for place, cell in factorial.layout.cells.items()
-            if all(place[number] == level for number, level in levels.items())
+def _effects(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Row]:
+    """Yield some effects. A factor over which one is averaged has no value in its row."""
+    measure, layout = factorial.measure, factorial.layout
+    for effect in effects:
+        factor, levels = layout.factors[effect.factor], {**effect.within, effect.factor: effect.end}
+        places = product(
+            *([levels[k]] if k in levels else each.levels for k, each in enumerate(layout.factors))
         )
+        first, *others = (layout.cells[place].columns for place in places if place in layout.cells)
         case = {key: value for key, value in first.items() if all(each[key] == value for each in others)}
-        yield Row.change(
-            case, factorial.measure, effect.change, f"{factor.head}: {factor.labels[effect.start]}"
-        )
+        row = Row.change(case, measure, effect.change, f"{factor.head}: {factor.labels[effect.start]}")
+        if measure.kind == "amount" and measure.bounds[0] >= 0 and (start := effect.means[effect.start]):
+            row = row._replace(relative_change=effect.change.value / start)
+        yield row
 
 
 def _ranges(ranking: RangeResults) -> Iterator[Row]:
@@ -117,9 +107,7 @@ def quantity_rows(result: QuantityResults) -> Iterator[Row]:
     """Yield the numbers of the answer about any quantity."""
     for factorial in (result.factorial, *result._further):
         yield from _with_compared_levels(factorial)
-    yield from _changes(result.factorial)
-    for factorial in result._further:
-        yield from _effects(factorial)
+        yield from _effects(factorial, factorial.listed)
     if result.factorial.measure.is_survival:
         yield from _levels(result._experiment.factorial("war_risk"))
     if result._ranking:
@@ -145,7 +133,7 @@ def study_rows(results: Results) -> Iterator[Row]:
         for cell in [*survival.layout.cells.values()][1:]:
             yield Row.change(cell.columns, survival.measure, wording.change(cell.point), wording.label(0))
     elif isinstance(wording, SweepAnswer):
-        yield from _effects(wording.general.factorial)
+        yield from _effects(survival, chain(*wording.general.factorial.stated))
     for _, key, baseline, _ in wording.columns:
         yield from _levels(factorial(key, baseline if baseline in (UKRAINE_ALONE, MONITORING_ONLY) else ""))
     if wording.shows_violations:
