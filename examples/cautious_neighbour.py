@@ -15,7 +15,7 @@ To write an agent, subclass `Russia` (or `Ukraine`, for ``rules.ukraine``) and o
 Any other class also works if its constructor takes (model, side) and it implements the protocol in
 `environment/parties.py`. That module also defines `Situation`, the information available for a decision.
 
-Base random choices on the uniform number `situation.u`, so that runs can be compared precisely in pairs. The
+Base random choices on `self.paired_random(situation)`, so that runs can be compared precisely in pairs. The
 base class provides `prospects`, the expected utility of each level, and `belief`, the probability that a tier responds,
 discounted for its expected delay. Custom agents run on the Mesa engine, so editing one requires no recompilation.
 """

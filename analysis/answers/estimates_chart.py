@@ -52,7 +52,7 @@ def plot_estimates(answer: StudyAnswer, ax: Axes | None) -> Axes:
     notes = [*settings, answer.definitions, answer.basis_note("Bars"), *answer.interval_limits]
     if answer.interval(answer.table.row(answer.table.survival, answer.named))[0] >= 0:
         notes.append("All cases use the same random numbers, so intervals can overlap despite a clear gain.")
-    notes += [*limit_notes(answer.table.parameters), *answer.framework_notes, *answer.study.caveats()]
+    notes += [*limit_notes(answer.table.parameters), *answer.framework_notes, *answer.caveats]
     cases = [*map(answer.case, answer.lines)]
     axes = plot_cases(ax, cases, finding, answer.survival_name, notes, [capital(answer.war_head)])
     if answer.table.parameters != ("framework",):

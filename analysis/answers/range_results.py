@@ -364,7 +364,7 @@ class RangeResults(Result):
             "all else that is uncertain.",
             f"Brackets: simultaneous 95% Monte Carlo intervals. One that includes 0 shows {NO_CLEAR_DIFFERENCE}.",
             *self.measure.notes,
-            *self.wording.study.caveats(),
+            *self.wording.caveats,
         ]
 
     def label(self, effect: RangeEffect) -> str:

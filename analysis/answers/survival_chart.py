@@ -57,7 +57,7 @@ def plot_over_time(answer: StudyAnswer, ax: Axes | None) -> Axes:
         MEAN_RISK,
         *answer.interval_limits,
         *answer.limit_notes,
-        *answer.study.caveats(),
+        *answer.caveats,
     ]
     return plot_curves(ax, curves, answer.finding(), notes)
 

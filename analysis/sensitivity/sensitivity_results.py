@@ -21,6 +21,7 @@ from analysis.sensitivity.drivers import IMPOSSIBLE, WIDEST_INTERVAL
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.labels import framework_subject
+from analysis.wording.limits import failure_notes
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import describe_study, setting_label, setting_name, value_words
 from environment.support.formatting import BARE, PARENTHESES, between, counted, fixed, listed
@@ -328,6 +329,7 @@ class SensitivityResults(Result):
                 f"Some indices rest on only {fewest} of the sample's {sample.size} rows, and may be biased: "
                 "in the other rows a run failed or the quantity is undefined."
             )
+        scope += failure_notes(self._stored.failed)
         return [" ".join(method), basis, " ".join(scope), *study_notes(study), *study.caveats()]
 
     def _reproduction(self) -> Reproduction:

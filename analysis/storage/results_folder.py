@@ -35,7 +35,15 @@ from experiments.storage.integrity import (
     folder_error,
     inspect_folder,
 )
-from experiments.storage.layout import BASELINES, LEDGER, RUNS, UKRAINE_ACTS_RUNS, is_derived
+from experiments.storage.layout import (
+    BASELINES,
+    FAILURES,
+    LEDGER,
+    RUNS,
+    UKRAINE_ACTS_RUNS,
+    is_derived,
+    run_file,
+)
 from experiments.storage.lock import describe_holder
 from experiments.storage.manifest import REPORT
 from experiments.storage.store import load
@@ -150,6 +158,13 @@ class ResultsFolder:
         return ukraine_alone_frame(
             self._read_baselines(*more) if more else self._baselines, self.study, self.groups
         )
+
+    @cached_property
+    def failed(self) -> int:
+        """The number of failed runs. Only the shards that have a failure log are read."""
+        shards = (run_file(Path(name).stem) for name in self.entries if name.startswith(f"{FAILURES}/"))
+        tables = (read_shard(self.folder / name, ["status"]) for name in shards if name in self.entries)
+        return sum(table["status"].to_pylist().count("failed") for table in tables)
 
     @property
     def failed_baselines(self) -> int:
