@@ -81,6 +81,7 @@ def _with_compared_levels(factorial: Factorial) -> Iterator[Row]:
 def _effects(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Row]:
     """Yield some effects. A factor over which one is averaged has no value in its row."""
     measure, layout = factorial.measure, factorial.layout
+    is_amount = measure.kind == "amount" and measure.bounds[0] >= 0
     for effect in effects:
         factor, levels = layout.factors[effect.factor], {**effect.within, effect.factor: effect.end}
         places = product(
@@ -89,7 +90,7 @@ def _effects(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Row]:
         first, *others = (layout.cells[place].columns for place in places if place in layout.cells)
         case = {key: value for key, value in first.items() if all(each[key] == value for each in others)}
         row = Row.change(case, measure, effect.change, f"{factor.head}: {factor.labels[effect.start]}")
-        if measure.kind == "amount" and measure.bounds[0] >= 0 and (start := effect.means[effect.start]):
+        if is_amount and effect.change.is_clear and (start := effect.means[effect.start]):
             row = row._replace(relative_change=effect.change.value / start)
         yield row
 
@@ -134,6 +135,11 @@ def study_rows(results: Results) -> Iterator[Row]:
             yield Row.change(cell.columns, survival.measure, wording.change(cell.point), wording.label(0))
     elif isinstance(wording, SweepAnswer):
         yield from _effects(survival, chain(*wording.general.factorial.stated))
+    elif not isinstance(wording, ThresholdAnswer):
+        first, *rivals = wording.cases.ranked
+        case = next(cell.columns for cell in survival.layout.cells.values() if cell.point == first)
+        for rival in rivals:
+            yield Row.change(case, survival.measure, wording.cases.lead(first, rival), wording.label(rival))
     for _, key, baseline, _ in wording.columns:
         yield from _levels(factorial(key, baseline if baseline in (UKRAINE_ALONE, MONITORING_ONLY) else ""))
     if wording.shows_violations:

@@ -54,9 +54,8 @@ class StudyCommand(SuggestingCommand):
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the options in two sections."""
-        records = {
-            each.opts[0]: record for each in self.get_params(ctx) if (record := each.get_help_record(ctx))
-        }
+        options = [each for each in self.get_params(ctx) if isinstance(each, click.Option)]
+        records = {each.opts[0]: record for each in options if (record := each.get_help_record(ctx))}
         with formatter.section("Everyday options"):
             formatter.write_dl([records[flag] for flag in EVERYDAY if flag in records])
         with formatter.section("Further options"):

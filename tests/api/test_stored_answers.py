@@ -68,7 +68,11 @@ KINDS = {  # the command, the same call in Python, and the options of both
     "ranking": (FILE, partial(ceasefire.sweep, {"named": CASES, "figure": {"ranking": "gains"}}), {}),
     "threshold": (FILE, partial(ceasefire.threshold, "reliability", **TARGET), ALONE),
     "posterior": (VARY_TWO, partial(ceasefire.sweep, TWO), {"posterior": 4, "runs": 4}),
-    "sobol": (FILE, partial(ceasefire.sweep, {"sample": KEYS | {"method": "sobol"}}), {"runs": 4} | ALONE),
+    "sobol": (
+        FILE,
+        partial(ceasefire.sweep, {"sample": KEYS | {"method": "sobol"}}),
+        {"runs": 4, "quantity": "cost"} | ALONE,
+    ),
     "morris": (FILE, partial(ceasefire.sweep, {"sample": KEYS | {"method": "morris"}}), {"runs": 4}),
     "hypercube": (
         FILE,
@@ -115,9 +119,7 @@ def assert_files_hold(folder: Path, answer: Answer) -> None:
     assert "<b>" not in words and b",=1" not in (folder / "answer.csv").read_bytes()
 
 
-@pytest.mark.parametrize(
-    "kind", long_except(KINDS, "what-if", "three years", "relative change", "sobol", "talks")
-)
+@pytest.mark.parametrize("kind", long_except(KINDS, "three years", "relative change", "morris"))
 def test_every_route_gives_the_same_answer_and_the_folder_holds_it(kind, tmp_path):
     command, call, options = KINDS[kind]
     options = {"runs": 80, "days": 120} | options
@@ -145,6 +147,8 @@ def test_every_route_gives_the_same_answer_and_the_folder_holds_it(kind, tmp_pat
     assert not any(called.rglob("*.png")) and ".png" not in (called / "answer.md").read_text("utf-8")
     if "baseline" in options:
         assert "Ukraine alone" in {*pd.read_csv(called / "answer.csv")["compared_with"].head(2)}
+    if kind == "threshold":
+        assert "major_attacks_vs_ukraine_alone" in {*result.tidy()["quantity"]}
     printed("verify", str(typed))
 
 

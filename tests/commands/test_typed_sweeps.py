@@ -51,6 +51,7 @@ def test_a_named_study_gets_other_values_or_a_further_factor():
         ("arrival_hours=18,5,36,5", "with a point", "18.5,36.5"),
         ("reliability=0.2,0.20", "each value once", None),
         ("framework.tier_2.called=GBR,FRA", "study file", None),
+        ("scenario=baseline,minsk", "--scenario", None),
         ("reliability=0.2,,0.5", "KEY=VALUE", None),
     ],
 )
@@ -109,7 +110,7 @@ def test_another_mistake_gets_no_such_line(words, tmp_path):
 def test_the_help_begins_with_the_everyday_options():
     everyday, further = printed("sweep", "--help").split("Everyday options:")[1].split("Further options:")
     assert everyday.split()[0] == "--vary" and "--quantity" in everyday
-    assert "--cluster" in further and "--cluster" not in everyday
+    assert "--cluster" in further and "--cluster" not in everyday and "STUDY" not in further
 
 
 def test_a_baseline_is_kept_replaced_or_removed():
