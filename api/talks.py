@@ -146,7 +146,7 @@ def sweep_talks(
     BadInput
         If the study, the engine or the folder cannot be used. Nothing is written then.
     """
-    from analysis.conclusions.answer_files import store_answer
+    from analysis.documents.stored_answer.answer_files import store_answer
     from analysis.talks.conclusion import conclude_talks
     from experiments.designs.design import build_design
     from experiments.sweep import checked_workers, claimed_folder, run_sweep

@@ -56,7 +56,7 @@ class Output:
 
 def print_place(folder: Path, result: Result, everything: bool) -> None:
     """Print the last line of a sweep, which says where its answer is stored."""
-    from analysis.conclusions.answer_files import describe_place, stored_chart
+    from analysis.documents.stored_answer.answer_files import describe_place, stored_chart
 
     if not everything:
         print("Add --all to print every table.")

@@ -14,7 +14,7 @@ import pytest
 import ceasefire
 from agents.russia import Russia
 from analysis.answers import breakdown, event_frame
-from analysis.conclusions.answer_table import answer_table
+from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.storage import replays
 from ceasefire import BadInput, CeasefireError, Results, count, quantity

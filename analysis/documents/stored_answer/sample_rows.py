@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from analysis.conclusions.grid_rows import PERCENT, POINTS, Row
+from analysis.documents.stored_answer.grid_rows import PERCENT, POINTS, Row
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.reported import Estimate
 from analysis.sensitivity.sampled_results import SampledResults

@@ -1,0 +1,1 @@
+"""Store a printed answer as files that a colleague can open."""
