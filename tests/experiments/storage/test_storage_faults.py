@@ -86,21 +86,21 @@ def assert_resumed(folder: Path, whole: Path, **options: Any) -> None:
     verify_command(str(folder))
 
 
-DAMAGE: dict[str, tuple[Callable[[Path], Any], str, int]] = {
-    "a flipped byte": (lambda f: flip(shard(f, 3)), "runs/{3} is damaged", 1),
-    "a truncated shard": (lambda f: truncate(shard(f, 4)), "runs/{4} is damaged", 1),
-    "an empty shard": (lambda f: shard(f, 4).write_bytes(b""), "runs/{4} is damaged", 1),
-    "a missing shard": (lambda f: shard(f, 5).unlink(), "runs/{5} is missing", 1),
-    "a damaged line": (lambda f: damage_line(f, f"runs/{shard(f, 2).name}"), "is damaged and left out", 1),
+DAMAGE: dict[str, tuple[Callable[[Path], Any], str, list[int]]] = {
+    "a flipped byte": (lambda f: flip(shard(f, 3)), "runs/{3} is damaged", [3]),
+    "a truncated shard": (lambda f: truncate(shard(f, 4)), "runs/{4} is damaged", [4]),
+    "an empty shard": (lambda f: shard(f, 4).write_bytes(b""), "runs/{4} is damaged", [4]),
+    "a missing shard": (lambda f: shard(f, 5).unlink(), "runs/{5} is missing", [5]),
+    "a damaged line": (lambda f: damage_line(f, f"runs/{shard(f, 2).name}"), "is damaged and left out", [2]),
     "a foreign file": (
         lambda f: (f / "runs" / "x.parquet").write_bytes(b"x"),
         "runs/x.parquet does not belong",
-        0,
+        [],
     ),
-    "a damaged trace": (lambda f: flip(next(f.glob("failures/*"))), "failures/", 1),
-    "a damaged study": (lambda f: flip(f / "study.toml"), "study.toml is damaged", 0),
-    "a damaged provenance": (lambda f: flip(f / "provenance.json"), "provenance.json is damaged", 0),
-    "a damaged effect": (lambda f: flip(f / "effect.csv"), "effect.csv has changed", 0),
+    "a damaged trace": (lambda f: flip(next(f.glob("failures/*"))), "failures/", []),
+    "a damaged study": (lambda f: flip(f / "study.toml"), "study.toml is damaged", []),
+    "a damaged provenance": (lambda f: flip(f / "provenance.json"), "provenance.json is damaged", []),
+    "a damaged effect": (lambda f: flip(f / "effect.csv"), "effect.csv has changed", []),
 }
 
 
@@ -117,7 +117,10 @@ def test_resume_reports_damage_and_restores_only_lost_files(copy, whole, what, c
     assert_resumed(copy, whole)
     assert said.format(*names) in capfd.readouterr().err
     after = {path.name: path.stat().st_mtime_ns for path in copy.glob("runs/*")}
-    assert sum(before.get(name) != changed for name, changed in after.items()) == again
+    rewritten = {name for name, changed in after.items() if before.get(name) != changed}
+    assert rewritten == {names[number] for number in again} | {
+        f"{log.stem}.parquet" for log in whole.glob("failures/*")
+    }
     assert (copy / "quarantine").is_dir() == (what not in ("a missing shard", "a damaged line"))
 
 
