@@ -94,7 +94,7 @@ def test_a_quantity_that_an_older_folder_lacks_names_the_column_and_the_model_ve
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (("strike",), "did you mean 'strikes'"),
+        (("strike",), "did you mean 'deep_strikes'"),
         ((["holds"],), "quantity: got"),
         (("holds", 99), "point: got 99"),
         (("holds", 0, "ukraine alone"), "did you mean 'Ukraine alone'"),
