@@ -71,6 +71,10 @@ def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
         if re.search(VERB, sentence):
             low, high = (INTERVAL.search(sentence) or INTERVAL.search(following)).groups()
             assert float(low) * float(high) > 0, sentence
+        if sizes := re.search(rf"{VERB} by between {NUMBER} and {NUMBER}[^(]*$", sentence):
+            for _, _, old, new, _ in LEVELS.findall(following):
+                size = round(abs(float(new.strip("<>")) - float(old.strip("<>"))), 6)
+                assert float(sizes[2]) <= size <= float(sizes[3]), following
         for verb, percentage, old, new, change in LEVELS.findall(sentence):
             assert {old, new} <= cells, sentence
             old, new = float(old.strip("<>")), float(new.strip("<>"))
