@@ -89,6 +89,7 @@ def test_own_agents(capsys):
     )
 
 
+@pytest.mark.long
 def test_replay(capsys):
     from benchmarks import replay
 

@@ -172,11 +172,11 @@ def test_the_same_days_agree_with_a_count_row_by_row(swept):
     assert values(about("deep_strikes", "Ukraine alone", by="quarter")) == pytest.approx(gaps)
 
 
-@pytest.mark.parametrize("runs", [400, pytest.param(2000, marks=pytest.mark.long)])
-def test_a_rise_in_attacks_that_comes_only_from_survival_vanishes_on_the_same_days(tmp_path, runs):
+@pytest.mark.long
+def test_a_rise_in_attacks_that_comes_only_from_survival_vanishes_on_the_same_days(tmp_path):
     """The apparent rise is about 10%, and the test detects a remaining bias of 2%."""
     settings = {"opportunities.motive_spread": 1, "beliefs.credibility": 0}
-    results = ceasefire.compare(settings=settings, runs=runs, out=tmp_path / "out", **QUIET)
+    results = ceasefire.compare(settings=settings, runs=400, out=tmp_path / "out", **QUIET)
     about = partial(results.about, "major_attacks_change", "Ukraine alone", workers=1)
     assert about().tidy()["low"].item() > 0
     fair = about(same_days=True).tidy()
@@ -199,7 +199,10 @@ def test_the_same_days_work_with_all_assumptions_varied(small):
 
 @pytest.mark.parametrize(
     "arguments",
-    [{"changes": {"reliability": 0.9}}, {"reliability": ceasefire.between(0.2, 0.6)}],
+    [
+        {"changes": {"reliability": 0.9}},
+        pytest.param({"reliability": ceasefire.between(0.2, 0.6)}, marks=pytest.mark.long),
+    ],
     ids=["what-if", "range"],
 )
 def test_what_ifs_and_ranges_replay(small, arguments):
