@@ -5,11 +5,14 @@ import re
 
 import pytest
 
+from analysis.answers.cases import Cases
 from analysis.answers.changes import ChangeResults
 from analysis.answers.old_values import old_values
+from analysis.documents.effect_summary import _differences_sentence
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.estimation.withheld import WHY_WITHHELD
+from analysis.figures.case_rows import Case
 from analysis.wording.rounding import agreeing, change_digits
 from api.changes import changed_study
 from api.in_memory import results_in_memory
@@ -48,6 +51,14 @@ def test_rounded_levels_give_the_rounded_change_and_a_clear_interval_excludes_ze
 )
 def test_the_old_value_is_that_of_the_comparison(settings, key, new, old):
     assert old_values(study_of(**settings), {key: new}).get(key) == old
+
+
+def test_the_summary_of_effects_does_not_count_a_tied_case_as_different():
+    effects = {k: Case(str(k), Estimate(value)) for k, value in enumerate((0.5, 0.478, 0.3))}
+    cases = Cases(
+        effects, lambda a, b: Estimate.around(effects[a].estimate.value - effects[b].estimate.value, 0.02)
+    )
+    assert cases.rivals == [1] and "in 1 of the 2 other cases" in _differences_sentence(cases)
 
 
 @pytest.mark.slow
