@@ -72,7 +72,7 @@ def test_two_factors_give_a_table_and_their_main_effects():
         "{:.0f}".format
     ).to_numpy().tolist()
     loss = 100 * (shares.loc[0] - shares.loc[0.8]).mean()
-    assert f"(-{loss:.0f}" in answer.paragraph.split()
+    assert f"falls by {loss:.0f} percentage points" in answer.sentences[0]
 
 
 @pytest.mark.slow
