@@ -7,7 +7,7 @@ from typing import Any
 from matplotlib import rc_context
 from matplotlib.figure import Figure
 
-TRUETYPE = 42
+TRUETYPE: Any = {"pdf.fonttype": 42, "ps.fonttype": 42}
 
 
 class JournalFigure(Figure):
@@ -17,8 +17,6 @@ class JournalFigure(Figure):
         """Save the figure as `matplotlib.figure.Figure.savefig` does."""
         from matplotlib.backends.backend_pdf import PdfPages
 
-        if isinstance(fname, PdfPages):  # it writes the fonts of all pages later, with the user's settings
-            super().savefig(fname, **options)
-            return
-        with rc_context({"pdf.fonttype": TRUETYPE, "ps.fonttype": TRUETYPE}):
+        # PdfPages writes the fonts of all pages later, with the user's settings.
+        with rc_context({} if isinstance(fname, PdfPages) else TRUETYPE):
             super().savefig(fname, **options)
