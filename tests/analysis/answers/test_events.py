@@ -210,15 +210,25 @@ def test_what_ifs_and_ranges_replay(small, arguments):
 
 
 class Brittle(Russia):
+    def at_opportunity(self, situation):
+        if situation.u < 0.005:
+            raise ValueError("planted")
+        return 2
+
+
+class Stepping(Russia):
     level = 2
 
     def step(self):
         self.level = 3
 
     def at_opportunity(self, situation):
-        if situation.u < 0.005:
-            raise ValueError("planted")
         return self.level
+
+
+def test_a_replay_calls_the_step_of_an_own_class(small):
+    results = ceasefire.compare(russia=Stepping, **small | {"runs": 2, "days": 10})
+    assert 3 in set(results.events("opportunity", actor="Russia")["level"])
 
 
 def test_an_own_class_replays_without_its_failed_runs(small):
