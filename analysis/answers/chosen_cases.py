@@ -11,19 +11,25 @@ from typing import Any
 from analysis.answers.quantity_results import Experiment
 from analysis.effects.factorial import Cell, Factor, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
+from analysis.wording.assumptions import with_clauses
 from environment.errors import BadInput
 from experiments.settings.plain_names import stored_key, stored_value
 
 
 def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Experiment:
-    """Return an experiment with only some design points. A factor that is left with one level becomes its scope."""
+    """Return an experiment with only some design points.
+
+    A factor that is left with one level becomes its scope or, if it takes a whole clause to state, one of its settings.
+    """
     if where is None:
         return experiment
     factors, heads = experiment.layout.factors, experiment.layout.heads
     cells = _matching(experiment.layout.cells, where)
     levels = [sorted({place[number] for place in cells}) for number in range(len(factors))]
     varied = [number for number, own in enumerate(levels) if len(own) > 1]
-    scope = [factor.phrases[own[0]] for factor, own in zip(factors, levels, strict=True) if len(own) == 1]
+    fixed = [factor.phrases[own[0]] for factor, own in zip(factors, levels, strict=True) if len(own) == 1]
+    scope = [phrase for phrase in fixed if not phrase.startswith("if ")]
+    clauses = [phrase.removeprefix("if ") for phrase in fixed if phrase not in scope]
     columns = [k for k in range(len(heads)) if len({cell.labels[k] for cell in cells.values()}) > 1]
     renumbered = {}
     for place, cell in cells.items():
@@ -33,6 +39,7 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
     return experiment._replace(
         layout=Layout(kept, renumbered, [heads[k] for k in columns]),
         scope=" ".join(scope),
+        settings=with_clauses(experiment.settings, clauses),
         condition=experiment.condition if len(factors) - 1 in varied else "",
     )
 

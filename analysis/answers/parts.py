@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.quantity_results import Experiment
-from analysis.answers.replayed import Arms, Sources, events_behind, with_counts, without_outcomes
+from analysis.answers.replayed import Arms, Sources, events_behind, with_counts, with_totals, without_outcomes
 from analysis.effects.factorial import Cell, Factor, Layout, Place
 from analysis.estimation.event_counts import Count, check_choice
 from analysis.estimation.event_kinds import LABELS, PARTNERS, PERIODS
@@ -43,8 +43,12 @@ def with_parts(
 ) -> Experiment:
     """Replay the runs, and return one copy of them for each part, with only that part's events and time."""
     counts = events_behind(experiment, [quantity])
+    by = "actor" if by == "state" else by
+    undivided = _undivided(experiment, quantity, by)
+    counts = {column: each for column, each in counts.items() if column not in undivided}
     fields = [name for name in LABELS if all(name in each.kind.fields for each in counts.values())]
     check_choice("by", by, [*PERIODS, *fields])
+    arms = with_totals(sources, arms, undivided, workers)
     tallies = {table: sources[table].tallies(cases, counts, by, workers) for table, cases in arms.items()}
     whole = [with_counts(arm, tallies[table][case]) for table in arms for case, arm in arms[table].items()]
     defined = [quantity.declared(whole)] if isinstance(quantity, OwnQuantity) else []
@@ -62,13 +66,27 @@ def with_parts(
     for level, span in enumerate(spans):
         tables = {}
         for table, cases in arms.items():
-            parts = {case: _part(arm, tallies[table][case], by, span) for case, arm in cases.items()}
+            parts = {
+                case: _part(arm, tallies[table][case], by, span, undivided) for case, arm in cases.items()
+            }
             tables[table] = table.with_arms(parts, defined)
         for place, (table, point, columns, labels) in layout.cells.items():
             columns = {**columns, column: factor.values[level]}
             cells[*place, level] = Cell(tables[table], point, columns, [*labels, factor.labels[level]])
     divided = Layout([*layout.factors, factor], dict(sorted(cells.items())), [*layout.heads, factor.head])
     return experiment._replace(layout=divided, condition="")
+
+
+def _undivided(experiment: Experiment, quantity: str | OwnQuantity, by: str) -> dict[str, Count]:
+    """Return a denominator whose events lack the field, as violations lack a tier. All parts share it."""
+    if by in PERIODS or not isinstance(quantity, OwnQuantity):
+        return {}
+    _, *denominators = (
+        events_behind(experiment, [OwnQuantity("", term)]) for term in dict.fromkeys(quantity.terms)
+    )
+    return {
+        column: each for own in denominators for column, each in own.items() if by not in each.kind.fields
+    }
 
 
 def _periods(by: str, days: float) -> tuple[Factor, list[Span]]:
@@ -118,9 +136,9 @@ def _label(by: str, value: Any) -> str:
     return f"{name}: {value}" if value in OUTCOMES else str(value).replace("_", " ")
 
 
-def _part(arm: Arm, tally: pd.DataFrame, by: str, span: Span) -> Arm:
-    """Return an arm with the events, and for a period the time, of one part."""
-    runs = {**without_outcomes(arm).runs}
+def _part(arm: Arm, tally: pd.DataFrame, by: str, span: Span, undivided: Collection[str]) -> Arm:
+    """Return an arm with the events, and for a period the time, of one part. `undivided` columns stay whole."""
+    runs = {**without_outcomes(arm).runs, **{column: arm.runs[column] for column in undivided}}
     if by in PERIODS:
         start, stop = (code * PERIODS[by] / 24 for code in span)
         runs["days_survived"] = np.clip(runs["days_survived"], start, stop) - start

@@ -16,7 +16,7 @@ from analysis.answers.several_quantities import answer_about
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.event_counts import COUNTED_COLUMNS, Count, Ratio
 from analysis.estimation.event_kinds import EVENTS
-from analysis.estimation.own_quantity import OwnQuantity, stored_outcomes
+from analysis.estimation.own_quantity import OwnQuantity, quantity, stored_outcomes
 from analysis.estimation.vocabulary import BASELINES, Measure, look_up, quantity_of_column, vocabulary
 from analysis.wording.labels import TOTALS, outcome_words
 from environment.errors import BadInput, nearest
@@ -93,7 +93,7 @@ def _as_quantity(asked: Asked, own_outcomes: Sequence[str]) -> str | OwnQuantity
     if isinstance(asked, Count):
         return OwnQuantity(f"the number of {asked}", asked)
     if isinstance(asked, Ratio):
-        return OwnQuantity(str(asked), asked.amount, asked.per, percent=asked.amount.is_part_of(asked.per))
+        return quantity(str(asked), asked)
     if callable(asked):
         raise BadInput("quantity", "a function", 'ceasefire.quantity(LABEL, FUNCTION, per="run")')
     return _named(str(asked), own_outcomes)

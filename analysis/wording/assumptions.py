@@ -27,6 +27,12 @@ class Clauses(str):
         return clauses
 
 
+def with_clauses(settings: str, further: Sequence[str]) -> Clauses:
+    """Return some settings in words, followed by further clauses."""
+    own = settings.items if isinstance(settings, Clauses) else filter(None, [settings])
+    return Clauses.of([*own, *further])
+
+
 def long_list(settings: str) -> Sequence[str]:
     """Return the clauses of settings that are too many for one sentence; otherwise nothing."""
     return settings.items if isinstance(settings, Clauses) and len(settings.items) > MOST_CLAUSES else ()

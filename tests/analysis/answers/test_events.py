@@ -110,6 +110,23 @@ def test_an_own_quantity_equals_the_built_in_one_with_its_error(swept, name, own
     pd.testing.assert_frame_equal(built_in, defined)
 
 
+def test_a_denominator_without_the_field_is_shared_by_all_parts(swept):
+    ratio = quantity("the number of openings per case", count("tier_opened") / count("case_opened"))
+    answer = swept.about(ratio, by="tier", where={"reliability": 0.8}, runs=4)
+    runs = swept.runs.query("arm == 'full' and reliability == 0.8 and replication < 4")
+    assert values(answer) == pytest.approx(
+        [runs[f"tier_{k}_called"].sum() / runs["cases"].sum() for k in (1, 2, 3)]
+    )
+
+
+def test_a_peak_between_the_ends_is_stated_and_a_chosen_case_is_an_assumption(small):
+    settings = {"state.FRA.withdrawal_day": 10}
+    results = ceasefire.sweep({"war_denial": [0, 0.4]}, settings=settings, **small | {"days": 21, "runs": 24})
+    answer = results.about("state_withdraws", by="week", where={"war_denial": 0})
+    assert "in week 2 (the highest)" in answer.finding() and "0 to 0" not in answer.answer().paragraph
+    assert "strength" not in answer.finding() and "strength" in answer.answer().settings
+
+
 def test_a_period_divides_its_events_by_its_time_in_force(swept):
     case, edges = {"reliability": 0.2}, np.linspace(0, 365, 13)
     events = swept.events("violation", actor="Russia", where=case, baselines=False)

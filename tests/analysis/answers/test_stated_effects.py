@@ -129,7 +129,7 @@ def test_only_a_rate_between_cases_of_different_survival_has_a_warning(name, end
         100,
     )
     notes = ceasefire.Results.from_runs(toy.study, runs, toy.without_partners).about(name).answer().notes
-    assert (SURVIVORS in notes) == warns
+    assert (SURVIVORS in " ".join(notes)) == warns
 
 
 def test_a_sweep_of_one_factor_gives_the_interval_of_its_change():
