@@ -27,7 +27,7 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
     cells = _matching(experiment.layout.cells, where)
     levels = [sorted({place[number] for place in cells}) for number in range(len(factors))]
     varied = [number for number, own in enumerate(levels) if len(own) > 1]
-    fixed = [factor.phrases[own[0]] for factor, own in zip(factors, levels, strict=True) if len(own) == 1]
+    fixed = [factor.condition(own[0]) for factor, own in zip(factors, levels, strict=True) if len(own) == 1]
     scope = [phrase for phrase in fixed if not phrase.startswith("if ")]
     clauses = [phrase.removeprefix("if ") for phrase in fixed if phrase not in scope]
     columns = [k for k in range(len(heads)) if len({cell.labels[k] for cell in cells.values()}) > 1]

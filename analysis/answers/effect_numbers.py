@@ -113,10 +113,14 @@ class EffectNumbers:
         return f"{number} points" if self._measure.scale > 1 else number
 
     def percentage(self, effect: Effect) -> str:
-        """Return a clear change of an amount in per cent of its start; empty for a share, below 1% or from 200%."""
+        """Return a clear change of an amount in per cent of its start; empty for a share, or below 1%.
+
+        From 200%, the two levels say it better. An average has no levels to quote, so its limit is 1,000%.
+        """
+        most = 10 if self._factorial.is_averaged(effect) else 2
         start, size = effect.means[effect.start], abs(effect.change.value)
         is_amount = self._measure.kind == "amount" and self._measure.bounds[0] >= 0
-        is_telling = is_amount and effect.change.is_clear and start / 100 <= size < 2 * start
+        is_telling = is_amount and effect.change.is_clear and start / 100 <= size < most * start
         return f"{fixed(100 * size / start, 0)}%" if is_telling else ""
 
     def _ends(self, effect: Effect, digits: int) -> list[float]:

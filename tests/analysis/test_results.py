@@ -164,13 +164,14 @@ def test_an_unfinished_sweep_is_refused_with_advice_to_resume(folder, tmp_path):
 @pytest.mark.parametrize(
     ("method", "instead"), [("sobol", "sensitivity.csv"), ("latin-hypercube", "regions.csv")]
 )
-def test_sampled_points_are_refused_with_what_to_read_instead(tmp_path, method, instead):
+def test_sampled_points_get_their_answer_and_no_tables_of_a_grid(tmp_path, method, instead):
     sample = {"method": method, "size": 4, "keys": {"reliability": [0.0, 1.0], "war.intensity": "evidence"}}
     kept = {key: value for key, value in GRID.items() if key != "parameters"}
     study = parse_study(kept | {"sample": sample, "runs": 2, "days": 10.0}, "test")
     run_sweep(study, tmp_path / "s", workers=1, simulate="compiled", progress=False)
     store_file(tmp_path / "s", "effect.csv", b"")
-    done = invoke(str(tmp_path / "s"))
+    assert invoke(str(tmp_path / "s")).exit_code == 0
+    done = invoke(str(tmp_path / "s"), "--outcome", "violence")
     assert done.exit_code == 2 and "Traceback" not in done.output
     assert instead in done.output and "ceasefire report" in done.output
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from itertools import chain, product
+from itertools import product
 from typing import Any, NamedTuple
 
 from analysis.answers.changes import BEFORE, DIFFERENCE, ChangeResults
@@ -134,7 +134,7 @@ def study_rows(results: Results) -> Iterator[Row]:
         for cell in [*survival.layout.cells.values()][1:]:
             yield Row.change(cell.columns, survival.measure, wording.change(cell.point), wording.label(0))
     elif isinstance(wording, SweepAnswer):
-        yield from _effects(survival, chain(*wording.general.factorial.stated))
+        yield from _effects(survival, wording.general.factorial.listed)
     elif not isinstance(wording, ThresholdAnswer):
         first, *rivals = wording.cases.ranked
         case = next(cell.columns for cell in survival.layout.cells.values() if cell.point == first)
