@@ -32,7 +32,13 @@ class SuggestingCommand(click.Command):
         except click.UsageError as error:
             raise self._with_suggestion(error, ctx) from None
         except SystemExit as stop:
-            if stop.code == click.UsageError.exit_code and (suggestion := self._suggestion(ctx)):
+            # An unreadable file is no guess, and looking for a suggestion would load the model's settings.
+            is_unreadable = getattr(stop.__context__, "field", "") == "file"
+            if (
+                stop.code == click.UsageError.exit_code
+                and not is_unreadable
+                and (suggestion := self._suggestion(ctx))
+            ):
                 click.echo(suggestion, err=True)
             raise
 
