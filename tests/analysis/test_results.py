@@ -111,7 +111,8 @@ def test_old_columns_of_a_file_stay_and_new_ones_follow():
 def test_results_display_as_text_and_html(results):
     for shown in (repr(results), results._repr_html_()):
         assert "Does it read back?" in shown and "reliability" in shown
-    assert results._repr_html_().count("<tr>") == 1 + 2
+    levels, effects, _ = results._repr_html_().split("</table>")
+    assert (levels.count("<tr>"), effects.count("<tr>")) == (1 + 2, len(results.answer().effects))
 
 
 @pytest.mark.slow

@@ -19,6 +19,7 @@ from commands.sweep_sampled import conclude_sampled
 from environment.errors import BadInput, CeasefireError
 from environment.support.platforms import shell_split
 from experiments.designs.study import parse_study
+from experiments.running.shards import run_shard, successful_runs
 from experiments.storage.copied_files import is_system_file
 from experiments.storage.folder import check_folder, store_file
 from experiments.storage.integrity import inspect_folder
@@ -139,12 +140,15 @@ def test_a_cloned_report_is_verified_traced_and_rebuilt_to_the_same_bytes(tmp_pa
 
 @pytest.mark.slow
 @needs_git
-def test_a_cloned_folder_resumes_without_simulating_or_quarantining(tmp_path, monkeypatch):
+def test_a_cloned_folder_resumes_without_repeating_successful_runs_or_quarantining(tmp_path, monkeypatch):
+    def only_failed_runs(task):
+        assert task.earlier, "a shard was simulated again"
+        assert sum(len(successful_runs(data)) for data in task.earlier) < task.count
+        return run_shard(task)
+
     clone = through_git(toy_sweep(tmp_path / "out"))
     add_system_files(clone)
-    monkeypatch.setattr(
-        "tests.support.small_sweep.run_shard", lambda _: pytest.fail("a shard was simulated again")
-    )
+    monkeypatch.setattr("tests.support.small_sweep.run_shard", only_failed_runs)
     assert not inspect_folder(clone).faults
     toy_sweep(clone, resume=True)
     report = inspect_folder(clone)
