@@ -18,22 +18,22 @@ from docs._site.examples import is_current, pages_with_output, run_page, store_o
 
 DOCS = Path(__file__).resolve().parent
 BUILD = DOCS.parent / "build"
-LONG_PAGES = ("gallery/levers.md", "gallery/states.md", "how-to/stress-test.md", "how-to/studies.md")
-"""The pages whose examples run a large study or the exact solver at full size."""
+SHORT_PAGES = ("how-to/install.md", "how-to/mesa.md", "exercise.md", "tutorials/first-comparison.md")
+"""The pages whose examples run in every check. Most others simulate thousands of cease-fires."""
 
 
 @click.command()
 @click.option("--refresh", is_flag=True, help="Write the examples' output back into their pages.")
 @click.option("--stored", is_flag=True, help="Do not run the examples.")
-@click.option("--skip-long", is_flag=True, help="Do not run the examples of the most expensive pages.")
+@click.option("--skip-long", is_flag=True, help="Run only the examples of a few quick pages.")
 @click.option("--with-app", is_flag=True, help="Link the home page to a web app in build/site/app.")
 @click.argument("pages", nargs=-1, type=click.Path(exists=True, dir_okay=False, path_type=Path))
 def main(refresh: bool, stored: bool, skip_long: bool, with_app: bool, pages: Sequence[Path]) -> None:
     """Run the examples, or only those of PAGES, and build the site. Outdated output or any warning fails the build."""
     if stored and (refresh or pages):
         raise click.UsageError("--stored runs no examples, so it cannot be combined with --refresh or pages.")
-    skipped = [DOCS / name for name in LONG_PAGES] if skip_long else []
-    pages = pages or [page for page in pages_with_output(DOCS) if page not in skipped]
+    if not pages:
+        pages = [DOCS / name for name in SHORT_PAGES] if skip_long else [*pages_with_output(DOCS)]
     outdated = [] if stored else [*run_examples(pages, refresh)]
     site, doctrees = BUILD / "site", BUILD / "doctrees"
     for folder in (site, doctrees):  # Sphinx cannot tell that the model has changed

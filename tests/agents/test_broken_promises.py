@@ -42,6 +42,7 @@ def test_a_promise_that_some_states_keep_costs_part_of_its_credibility():
     assert 0.0 < lost({"doctrine.major": "support", "framework.tier_3.expected_hours": 120.0} | some) < 1.0
 
 
+@pytest.mark.slow_cases(2)
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "settings",

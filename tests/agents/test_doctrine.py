@@ -56,6 +56,7 @@ def test_r38_the_expected_share_moves_from_the_prior_to_what_was_seen():
     assert share_after(0.0, 8.0, 500.0, 1000.0) == pytest.approx(0.5, abs=0.005)
 
 
+@pytest.mark.slow_cases(2)
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("option", ["decline", "support", "force"])
 @pytest.mark.parametrize(("kind", "level"), [("lesser", 3), ("major", 5)])

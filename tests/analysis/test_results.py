@@ -115,7 +115,7 @@ def test_results_display_as_text_and_html(results):
     assert (levels.count("<tr>"), effects.count("<tr>")) == (1 + 2, len(results.answer().effects))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", FIGURES)
 def test_figures_are_the_same_bytes_every_time(pictures, exported, name, tmp_path):
     first = pictures[name]

@@ -21,7 +21,7 @@ def margin_of(estimate):
     return 100 * (estimate.high - estimate.low) / 2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_sweep_reaches_the_margin_equals_one_of_that_size_and_resumes():
     results = sweep(GRID, "grown", margin=1.8, **SMALL)
     runs, arms = results.study.runs, results.table.points[0].arms

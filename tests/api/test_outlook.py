@@ -55,7 +55,7 @@ def test_the_interval_weights_parameter_sets_by_their_matches():
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_memo_gives_a_command_with_the_same_numbers_on_two_workers(odds, tmp_path):
     command = Document(odds.memo(tmp_path / "memo.docx")).paragraphs[-1].text.partition("ceasefire ")[2]
     more = ("--workers", "2", "--format", "json", "--out", str(tmp_path))

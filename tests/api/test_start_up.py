@@ -26,7 +26,7 @@ def slow_libraries_of(code: str, folder: Path) -> set[str]:
     return SLOW_LIBRARIES & {*done.stdout.splitlines()[-1].split()}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("words", "needed"),
     [

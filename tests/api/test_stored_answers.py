@@ -119,6 +119,7 @@ def assert_files_hold(folder: Path, answer: Answer) -> None:
     assert "<b>" not in words and b",=1" not in (folder / "answer.csv").read_bytes()
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("kind", long_except(KINDS, "three years", "relative change", "morris"))
 def test_every_route_gives_the_same_answer_and_the_folder_holds_it(kind, tmp_path):
     command, call, options = KINDS[kind]

@@ -57,6 +57,7 @@ def test_talks_announce_their_package_runs_and_use_the_given_workers(tmp_path, m
         assert ",000 simulated cease-fires; the setting worth.runs" in capsys.readouterr().err
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "fields",

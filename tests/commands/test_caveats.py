@@ -92,7 +92,7 @@ def test_the_web_app_and_the_dashboard_have_the_caveat(monkeypatch):
     assert has_caveat(mesa_pictures.everybody(ceasefire.build(NAME, days=10)))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_comparison_and_everything_read_from_its_folder_have_the_caveat(tmp_path, figures):
     folder, size = str(tmp_path / "stored"), ("--runs", "4", "--workers", "1", *SHORT)
     compare = ("compare", "multi-tier", NAME, *size, "--out", folder, "--resume")
@@ -118,7 +118,7 @@ def test_a_sweep_with_article_5_as_a_named_case_has_the_caveat(tmp_path, unrende
     assert has_caveat(printed("sweep", "own.toml", "--runs", "4", "--workers", "1", *SHORT, cwd=tmp_path))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_briefing_and_a_solution_have_the_caveat(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("api.briefings.loopholes", lambda scenario: [])

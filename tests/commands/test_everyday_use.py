@@ -48,7 +48,7 @@ print("mine")
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path):
     """The script has no main guard, and runs once."""
     (tmp_path / "tiny.toml").write_text(GRID, "utf-8")
@@ -64,7 +64,7 @@ def test_processes_of_commands_start_from_a_script_without_a_main_guard(tmp_path
     assert (done.stdout, done.stderr) == ("1 2\n", "")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_numpy_too_new_for_numba_gives_one_sentence_with_both_ways_out(tmp_path):
     text = "import numpy, ceasefire; numpy.__version__ = '2.99.0'; ceasefire.main(['run', '--days', '2'])"
     done = script(tmp_path, text, CEASEFIRE_PLAIN="0")

@@ -101,7 +101,7 @@ def test_closed_input_gets_one_message_and_leaves_no_file(tmp_path: Path, monkey
     assert "standard input: got 'closed'" in capsys.readouterr().err and not [*tmp_path.iterdir()]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.skipif(sys.platform == "win32", reason="sends SIGINT")
 def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Path) -> None:
     command, pipe = [sys.executable, str(ROOT / "ceasefire.py"), "play"], subprocess.PIPE

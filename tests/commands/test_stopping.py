@@ -62,6 +62,7 @@ def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd):
     assert capfd.readouterr().err == ""
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="sends the signal of Ctrl-C")
 @pytest.mark.parametrize(

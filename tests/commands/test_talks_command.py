@@ -222,7 +222,7 @@ def test_a_study_of_talks_writes_complete_tables_and_figures(swept):
     assert control["zone_with_response"].isna().all()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_bytes_do_not_depend_on_workers_and_a_shard_that_is_lost_is_made_again(swept, tmp_path):
     study, out = tiny(tmp_path), tmp_path / "two"
     words = ("sweep", str(study), "--out", str(out), "--workers", "2")

@@ -61,7 +61,7 @@ def test_engines_agree_on_configurations_that_cover_every_event(numbers):
     assert sorted(WANTED - seen) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_batched_runs_equal_single_runs():
     from experiments import compiled as engine
 
@@ -115,6 +115,7 @@ def test_each_planted_fault_matches_exactly_one_place_in_the_source(fault):
     assert BY_NAME.keys() > set(REDUCED)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", long_except(REDUCED, *REDUCED[:2]))
 def test_a_planted_fault_of_each_kind_is_noticed_within_60_configurations(name):
@@ -127,7 +128,7 @@ def test_a_planted_fault_changes_an_event_log(name):
     assert faults.search(BY_NAME[name]) is not None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_fault_in_a_function_that_divides_takes_effect_in_plain_python():
     assert faults.search(BY_NAME["partners read the whole posterior"], faults.PLAIN) is not None
 

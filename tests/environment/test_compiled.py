@@ -127,7 +127,7 @@ def output_of(folder: Path, code: str) -> str:
     return python("-c", code, cwd=folder, PYTHONPATH=str(folder)).stdout.strip()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_editing_a_source_of_the_loop_changes_the_cache_folder(tmp_path):
     folder = copied(tmp_path)
     where = "from environment.engine.compiler.kernel import loop_store; print(loop_store().folder)"

@@ -302,7 +302,7 @@ def test_the_random_scenarios_reach_every_part_of_the_protocol():
     assert seen >= set(Event) - rare - talks - scheduled
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_response_that_arrives_while_a_resumed_breach_is_verified_names_its_evidence():
     run = play(
         begins(0),
@@ -732,6 +732,7 @@ CHANGES: list[dict[str, Any]] = [
 ]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("change", CHANGES, ids=str)
 def test_exogenous_events_do_not_depend_on_the_parties_decisions(change):

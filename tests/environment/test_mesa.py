@@ -337,6 +337,7 @@ def test_examples_import_only_through_the_ceasefire_package(name: str) -> None:
     assert not re.search(rf"^\s*(from|import) ({'|'.join(FOLDERS)})\b", text, re.MULTILINE)
 
 
+@pytest.mark.slow_cases(3)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", SCRIPTS)
 def test_an_example_runs(name: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

@@ -38,6 +38,7 @@ def contradictions(check, all_logs):
     return [event for log in all_logs for event in check(log)]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_event_logs_pass_every_plausibility_check(case):

@@ -47,7 +47,7 @@ def test_reuse_changes_no_record_with_custom_settings(settings):
     assert_reuse_changes_no_record(resolve("forward-tripwire", settings=settings), 4)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_change_in_any_numeric_parameter_reaches_the_records():
     """Reuse must stay correct if other parameters are calibrated one day."""
     scenario, memo = resolve("forward-tripwire"), {}

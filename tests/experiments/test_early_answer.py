@@ -105,7 +105,7 @@ print(bool(loop.run_task.signatures), "pandas" in sys.modules, len(table.to_pand
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_workers_start_with_the_machine_code_and_load_pandas_only_when_they_need_it():
     warm()
     done = subprocess.run(

@@ -37,6 +37,7 @@ def test_changing_a_model_does_not_change_the_next():
     assert records(CeasefireModel(fixed_parameters=True)) == expected
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("settings", [{"reliability": 0.43}, {"state.USA.withdrawal_day": 5}])
 def test_models_that_threads_build_at_once_equal_unshared_ones(settings):

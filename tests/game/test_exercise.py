@@ -45,7 +45,7 @@ def test_six_stored_stakes_allow_a_few_deals_each_and_no_draft_suits_more_than_t
     assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) in (2, 3)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_stored_branches_equal_those_of_a_game(stored):
     chance, decided = random.Random(1), 0
     for seed in precomputed.stakes():
@@ -69,7 +69,7 @@ def test_stored_branches_equal_those_of_a_game(stored):
     assert decided >= 20
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
     seed = precomputed.stakes()[0]
     regime = next(iter(stored.facts.signable(seed, False))).regime
@@ -83,7 +83,7 @@ def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
             )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_export_is_complete_without_simulating_and_below_three_megabytes(stored, monkeypatch):
     for name in ("measures", "failures", "guarantee_rounds", "order_effects.Replays", "_first_game"):
         monkeypatch.setattr(f"game.exercise.facts.{name}", None)

@@ -89,7 +89,7 @@ def test_built_in_choices_give_the_ordinary_log_in_drawn_scenarios() -> None:
     assert len(replay_drawn(range(1, 30, 5))) >= 4
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_built_in_choices_give_the_ordinary_log_for_every_kind_of_choice() -> None:
     met = replay_drawn(range(32, 400, 7))
     wanted = {

@@ -179,6 +179,7 @@ def test_the_manual_lists_every_observation_and_action() -> None:
     assert {*FEATURES, *OPTIONS, *(option for options in OPTIONS.values() for option in options)} <= named
 
 
+@pytest.mark.long
 def test_the_environments_can_be_imported_in_every_way() -> None:
     python(
         "-c",

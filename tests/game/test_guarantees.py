@@ -101,7 +101,7 @@ def test_a_guarantee_that_cannot_be_proposed_uses_no_round(model, guarantee, wor
     assert talks.rounds_left == 4
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_survey_gives_the_means_of_games_that_are_played_with_each_order(monkeypatch):
     def finished(game):
         while game.decision:

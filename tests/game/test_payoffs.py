@@ -75,7 +75,7 @@ def test_games_of_model_version_9_pay_the_utility(seat):
     assert Game.load(game.record()).payoff(seat) == game.outcomes[f"utility_{seat}"] != 0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_major_attacks_pay_about_what_russia_expects():
     """Detects a missing credit, which lowers the realised gain by about 100."""
     _, gains = experiment(without_response(resolve()), 400)

@@ -62,7 +62,7 @@ def test_every_combination_is_stored_and_current(tmp_path):
 SAMPLE = random.Random(1).sample([*combinations()], 5)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("key", long_except(SAMPLE, SAMPLE[0]))
 def test_a_stored_combination_equals_a_fresh_comparison(key, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -90,7 +90,7 @@ def test_survival_has_no_interval_exactly_where_bad_faith_is_uncertain():
         assert levels == [is_uncertain] * 3 and gain == (is_uncertain or key == NOISY_GAIN), key
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_fresh_comparison_withholds_the_same_noisy_gain():
     fresh = ask_estimates.compared(CeasefireRequest.parse(combinations()[NOISY_GAIN]))
     assert ask_estimates.estimates_of(fresh, fresh)["added"] == STORED[NOISY_GAIN]["added"]
@@ -195,7 +195,7 @@ def test_the_downloaded_code_gives_the_same_answer_table_chart_and_memo(
     assert memos[0] == memos[1]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("chance", "quantity", "is_withheld"),
     [

@@ -88,6 +88,7 @@ def test_the_addresses_of_releases_0_5_and_0_6_still_work(context, request, wher
         assert page.locator("#design-steps h3:visible").count() == (2 if section == "design" else 0)
 
 
+@pytest.mark.long
 def test_a_file_on_a_disk_answers_by_keyboard_on_a_phone(browser, tmp_path):
     (tmp_path / "index.html").write_text(single_file(stored() | {"settings": settings()}), "utf-8")
     with browser.new_context(viewport={"width": 390, "height": 750}, offline=True) as context:
@@ -121,6 +122,7 @@ def test_a_file_on_a_disk_answers_by_keyboard_on_a_phone(browser, tmp_path):
         assert "need a server" in page.inner_text("#more") and not page.is_visible("#simulate")
 
 
+@pytest.mark.long
 def test_each_preset_has_its_squares_and_back_returns(opened):
     visit(opened, "ask")
     for preset in opened.locator("[data-q]").all():
@@ -143,6 +145,7 @@ def test_each_preset_has_its_squares_and_back_returns(opened):
     )
 
 
+@pytest.mark.long
 def test_the_controls_follow_what_is_set_under_more(opened):
     visit(opened, "ask").click("#more summary")
     reliability = setting(opened, "partners' reliability")
@@ -166,6 +169,7 @@ def test_the_controls_follow_what_is_set_under_more(opened):
     assert notches(opened) == "plan 0.2 18 without open 0" and opened.is_visible("#ask-finding")
 
 
+@pytest.mark.long
 def test_the_article_is_short_and_keeps_the_defaults_while_the_tools_follow_ask(opened):
     assert opened.viewport_size["width"] == 1280
     assert opened.evaluate("() => document.documentElement.scrollHeight") <= 7700
@@ -227,6 +231,7 @@ def test_a_target_is_sent_in_the_librarys_units_and_can_be_stopped(more):
     assert "Stopped" in more.inner_text("#more-status") and "Provisional" in more.inner_text("#more-answer")
 
 
+@pytest.mark.long
 def test_eight_questions_within_a_second_end_with_the_last_answer(more):
     responses = []
     more.on("response", lambda response: responses.append(response.status))

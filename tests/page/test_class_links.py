@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
@@ -12,8 +11,7 @@ import pytest
 from experiments.versioning.identity import SEMANTICS
 from game.exercise import precomputed
 from game.exercise.parts import Exercise
-from page.document import exercise_page
-from tests.support.browsers import hosted, open_page
+from tests.support.browsers import open_page
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, BrowserContext, Page
@@ -28,26 +26,17 @@ PLOT = """async (text) => {
 
 
 @pytest.fixture(scope="module")
-def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """Host the exercise's file, and yield its address."""
-    folder = tmp_path_factory.mktemp("class")
-    (folder / "exercise.html").write_bytes(exercise_page(files=True).encode())
-    with hosted(folder) as host:
-        yield f"{host}exercise.html"
-
-
-@pytest.fixture(scope="module")
-def link(address: str) -> str:
+def link(one_file: str) -> str:
     """Return the link of table 1 after it has signed a treaty with a guarantee of force."""
     seed = precomputed.stakes()[0]
     replies = Exercise(precomputed.stored_facts()).part(f"2/talks/flexible/{seed}")["rounds"][1]["replies"]
     draft = next(draft for draft, reply in replies.items() if reply["agreed"] and draft.endswith("0"))
-    return f"{address}#model={SEMANTICS}&v=2&seed={seed}&table=1&drafts=00000.{draft}&doctrine=12&at=story"
+    return f"{one_file}#model={SEMANTICS}&v=2&seed={seed}&table=1&drafts=00000.{draft}&doctrine=12&at=story"
 
 
 @pytest.fixture
-def results(context: BrowserContext, address: str) -> Page:
-    return open_page(context.new_page(), f"{address}#results")
+def results(context: BrowserContext, one_file: str) -> Page:
+    return open_page(context.new_page(), f"{one_file}#results")
 
 
 def scanned(link: str) -> str:
@@ -107,15 +96,16 @@ def test_a_cut_link_is_named_and_the_next_one_is_still_read(results: Page, link:
         assert found["messages"][1:] == ["Lines 1 and 5 are left out. They have no link to a game."]
 
 
+@pytest.mark.long
 def test_a_preview_without_scripts_says_that_phones_need_a_web_address(
-    browser: Browser, context: BrowserContext, address: str, exported: str
+    browser: Browser, context: BrowserContext, one_file: str, exported: str
 ) -> None:
     with browser.new_context(java_script_enabled=False) as preview:
         page = preview.new_page()
-        for each in (address, exported):
+        for each in (one_file, exported):
             page.goto(each)
             assert "Phones need a web address" in page.inner_text("body")
-    page = open_page(context.new_page(), address)
+    page = open_page(context.new_page(), one_file)
     assert "Phones need a web address" not in page.inner_text("body")
     page.get_by_role("link", name="For teachers").click()
     page.wait_for_selector("#guide:visible:has-text('Phones need a web address')")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,9 +14,8 @@ from experiments.versioning.identity import SEMANTICS
 from game.exercise import precomputed
 from game.exercise.facts import Play, draft_digits, response_digits
 from game.exercise.parts import Exercise
-from page.document import exercise_page
 from page.exercise import Parts
-from tests.support.browsers import hosted, open_page
+from tests.support.browsers import open_page
 from tests.support.page_server import Served
 
 if TYPE_CHECKING:
@@ -29,15 +28,6 @@ SEED = precomputed.stakes()[0]
 def library() -> Exercise:
     assert not precomputed.why_outdated()
     return Exercise(precomputed.stored_facts())
-
-
-@pytest.fixture(scope="module")
-def one_file(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """Host the exercise's file without the rest of an export, and yield its address."""
-    folder = tmp_path_factory.mktemp("exercise")
-    assert (folder / "exercise.html").write_bytes(exercise_page(files=True).encode()) < 3e6
-    with hosted(folder) as address:
-        yield f"{address}exercise.html"
 
 
 def accepted(library: Exercise, number: int, guarantee: str) -> list[str]:
@@ -88,6 +78,7 @@ def play(page: Page, draft: str, look: Callable[[Page], None]) -> str:
     return orders
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("where", ["served", "one_file"])
 def test_a_play_ends_with_the_debrief_of_the_library(
     context: BrowserContext, library: Exercise, request: pytest.FixtureRequest, where: str
@@ -117,6 +108,7 @@ def test_a_play_ends_with_the_debrief_of_the_library(
     page.wait_for_selector(".replayed")
 
 
+@pytest.mark.long
 def test_the_orders_of_every_crisis_of_the_default_game_fit_on_a_laptop(
     context: BrowserContext, one_file: str, library: Exercise
 ) -> None:
@@ -131,6 +123,7 @@ def test_the_orders_of_every_crisis_of_the_default_game_fit_on_a_laptop(
                 assert bottom_of(page, ".orders") <= 800, page.url
 
 
+@pytest.mark.long
 def test_an_export_leads_to_the_exercise_and_back(context: BrowserContext, exported: str) -> None:
     page = open_page(context.new_page(), exported)
     page.click("#exercise a.main")
@@ -233,6 +226,7 @@ def test_exported_class_results_say_that_an_earlier_link_needs_a_server(
     assert "needs a server: run `ceasefire app`" in page.inner_text("#unread")
 
 
+@pytest.mark.long
 def test_the_guide_the_background_and_each_card_print_on_one_sheet(
     context: BrowserContext, one_file: str, library: Exercise
 ) -> None:

@@ -172,6 +172,7 @@ def test_a_plan_is_designed_compared_downloaded_and_shared(opened: Page, default
     assert not opened.inner_text("#design-result") and "Compare again" in opened.inner_text("#design-status")
 
 
+@pytest.mark.long
 def test_every_choice_in_the_designer_gives_a_valid_framework(opened: Page) -> None:
     texts = opened.evaluate("""async () => {
       const { PLAN, MEASURES, changed, decode, encode, field, form, toml } = await import("./design.js");
@@ -186,6 +187,7 @@ def test_every_choice_in_the_designer_gives_a_valid_framework(opened: Page) -> N
         assert own_framework(text).tiers and from_link == text
 
 
+@pytest.mark.long
 def test_an_export_shows_a_negotiation_and_downloads_a_plan(context: BrowserContext, exported: str) -> None:
     page = open_page(context.new_page(), f"{exported}#part=talks")
     page.wait_for_selector("#negotiation svg circle")
@@ -197,6 +199,7 @@ def test_an_export_shows_a_negotiation_and_downloads_a_plan(context: BrowserCont
     assert "cannot simulate" in page.inner_text("#design")
 
 
+@pytest.mark.long
 def test_filled_squares_match_the_numbers_and_a_link_restores_them(opened: Page) -> None:
     usual = numbers(opened)
     assert counted(opened) == usual
@@ -210,6 +213,7 @@ def test_filled_squares_match_the_numbers_and_a_link_restores_them(opened: Page)
     assert numbers(opened) == usual and "#" not in opened.url
 
 
+@pytest.mark.long
 def test_a_squares_replay_ends_on_the_stated_day(opened: Page) -> None:
     opened.locator("#hundred [data-arm=acts] rect").last.click()
     day = re.search(r"With Ukraine alone it .* on day (\d+)", opened.inner_text("#square"))
@@ -232,6 +236,7 @@ def test_a_class_guesses_before_it_sees_the_answer(context: BrowserContext, serv
     assert page.is_visible("#hundred") and not page.is_visible("#guess")
 
 
+@pytest.mark.long
 def test_the_us_question_opens_with_no_replacement_for_the_us(
     context: BrowserContext, served: Served
 ) -> None:
@@ -241,6 +246,7 @@ def test_the_us_question_opens_with_no_replacement_for_the_us(
     assert page.inner_text("#reply").startswith("Without the United States") and "q=europe" in page.url
 
 
+@pytest.mark.long
 def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, served: Served) -> None:
     choice = {"framework": "other", "settings": {"reliability.usa": 7, "scenario.days": 20, "nothing": 1}}
     wrong = f"day=9999&partners=5&tempted=x&square=1e9&hour=1e9&run=1--3&model={SEMANTICS}"
@@ -257,6 +263,7 @@ def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, se
     assert all(name in page.inner_text("#notice") for name in ("day", "tempted", "nothing", "framework"))
 
 
+@pytest.mark.long
 def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_path: Path) -> None:
     assume(opened, partners="0.6")
     visit(opened, "stage").wait_for_selector("#which:has-text('Reliability of the partners: 60%')")
@@ -304,6 +311,7 @@ def test_an_export_answers_without_javascript_and_has_its_documents(browser: Bro
             assert context.request.get(f"{exported}{name}").body().startswith(begins)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("sandbox", ["", 'sandbox="allow-scripts"'])
 def test_the_documented_iframe_embeds_an_export(
     context: BrowserContext, exported: str, tmp_path: Path, sandbox: str

@@ -64,7 +64,7 @@ def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
 
 
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_stored_what_if_says_that_its_table_shows_the_unchanged_plan(tmp_path: Path) -> None:
     compare("plan", changes={"reliability": 0.9}, out=tmp_path / "own", runs=4, days=20, workers=1)
     assert "what-if" in folders.stored(tmp_path, {"folder": "own"})["what_if"]
@@ -80,6 +80,7 @@ def test_the_type_of_violator_is_among_the_settings() -> None:
     )
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 @pytest.mark.parametrize("fixed", [False, True])
@@ -127,7 +128,7 @@ def test_seed_and_replication_identify_the_cease_fire_of_run(fixed: bool) -> Non
     assert story["parameter_set"] == (None if fixed else set_index(4, k))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_rerun_that_is_watched_ends_as_the_explanation_says() -> None:
     settings = {"violator": "strongly", "scenario.days": 90}
     asked = {

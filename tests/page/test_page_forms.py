@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.support.browsers import open_page, visit
 from tests.support.page_server import Served
 
@@ -23,6 +25,7 @@ def setting(page: Page, key: str) -> Locator:
     return page.locator(f"#fields label:has-text('{key} ·') input")
 
 
+@pytest.mark.long
 def test_a_setting_is_read_as_typed_or_refused(opened: Page) -> None:
     opened.click('a[href="#analysts"]')
     field = setting(opened, "reliability.usa")

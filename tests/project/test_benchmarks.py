@@ -62,6 +62,7 @@ def test_a_benchmark_can_be_imported(name):
     assert import_module(f"benchmarks.{name}").__doc__
 
 
+@pytest.mark.long
 def test_engines(capsys):
     engines.benchmark(runs=6, mesa_runs=1, blocks=2000, rounds=1, pairs=1, days=DAYS)
     found = last_line(capsys.readouterr().out)
@@ -69,6 +70,7 @@ def test_engines(capsys):
     assert_positive(found["observe_only"], ENGINES)
 
 
+@pytest.mark.long
 def test_precision(capsys):
     precision.benchmark(pairs=60, timed=4, count=2000, rounds=1, days=120.0)
     found = last_line(capsys.readouterr().out)
@@ -82,6 +84,7 @@ def test_exercise(capsys):
     assert_positive(last_line(capsys.readouterr().out), {"deal_exists", "treaties", "undominated_treaties"})
 
 
+@pytest.mark.long
 def test_own_agents(capsys):
     own_agents.benchmark(runs=2, rounds=1, days=DAYS)
     assert_positive(
@@ -97,6 +100,7 @@ def test_replay(capsys):
     assert_positive(last_line(capsys.readouterr().out), {"ratio_month_cpu", "ratio_actor_cpu", "peak_mb"})
 
 
+@pytest.mark.long
 def test_store(capsys):
     from benchmarks import store
 

@@ -28,14 +28,14 @@ from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
 from tests.support.command_line import ROOT, ceasefire, printed
 from tests.support.markdown import DOCUMENTS, commands, fences, text
+from tests.support.tiers import long_except
 
 GUIDES = [
     name
     for name in DOCUMENTS
     if re.match("docs/(gallery|tutorials|how-to|reference|results-folders)", name) and commands(fences(name))
 ]
-EXPENSIVE = "docs/how-to/stress-test.md"
-"""Even a small exact solution is expensive. The solvers' own tests run these commands in CI."""
+EVERYDAY_GUIDES = [name for name in GUIDES if re.match("docs/(tutorials|results-folders)", name)]
 SMALL_SOLUTION = (
     "--set opportunities.value_points=1 --set readiness.wear=0 --set readiness.initial=1 "
     "--set cohesion.fatigue_highest=0"
@@ -83,13 +83,11 @@ def reader_folder(tmp_path, monkeypatch, unrendered) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", [pytest.param(x, marks=pytest.mark.long) if x == EXPENSIVE else x for x in GUIDES]
-)
+@pytest.mark.parametrize("name", long_except(GUIDES, *EVERYDAY_GUIDES))
 def test_the_commands_of_a_guide_run(name: str, reader_folder, monkeypatch) -> None:
     monkeypatch.setattr("api.changes.CANDIDATES", dict(list(CANDIDATES.items())[:2]))
     monkeypatch.setattr("api.validate.signs", lambda: signs()[:2])
-    monkeypatch.setattr("commands.sweep.load_study", small_study)
+    monkeypatch.setattr("commands.typed_study.load_study", small_study)
     monkeypatch.setattr("api.outlook.ROUND", 400)
     monkeypatch.setattr("api.outlook.WANTED_MATCHES", 160)
     for block in fences(name):
@@ -112,8 +110,11 @@ def test_the_commands_for_event_data_run(reader_folder) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", shipped_studies())
-def test_a_built_in_study_has_a_valid_design(name: str) -> None:
+@pytest.mark.parametrize("is_whole", long_except([False, True], False))
+def test_a_built_in_study_has_a_valid_design(name: str, is_whole: bool) -> None:
     study = load_study(name)
+    if study.sample and not is_whole:
+        study = study.model_copy(update={"sample": study.sample.model_copy(update={"size": 2})})
     design = build_design(study, resolve_talks) if study.kind == "talks" else design_of(study)
     assert design.size() > 0
 

@@ -168,6 +168,7 @@ RECIPES = {
 }
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @needs_git
 @pytest.mark.parametrize("number", RECIPES)

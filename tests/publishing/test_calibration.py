@@ -79,6 +79,7 @@ def _errors(goals: Any) -> Any:
     return (1e-9 + SPREAD) * np.random.default_rng([7, 3]).standard_normal(goals.shape)
 
 
+@pytest.mark.long
 def test_ranks_are_uniform_only_if_the_error_is_correctly_specified():
     assert ranked(SPREAD, 400).verdict(0.01)
     assert not ranked(2.0 * SPREAD, 400).verdict(0.01)
@@ -91,6 +92,7 @@ def test_many_replicates_detect_an_error_misspecified_by_a_fifth():
     assert not ranked(1.2 * SPREAD, 5000).verdict(0.01)
 
 
+@pytest.mark.long
 def test_ranks_of_the_surrogates_own_data_are_uniform():
     points = prior_cloud(Exact(), 20_000, 3, 3)  # type: ignore[arg-type]
     found = by_surrogate(points, Exact(), SPREAD, 400, 1)  # type: ignore[arg-type]
@@ -125,6 +127,7 @@ def test_the_unit_cube_and_settings_are_each_others_inverse():
         assert all(prior.low <= row[prior.key] <= prior.high for row in drawn)
 
 
+@pytest.mark.long
 def test_summary_statistics_respond_to_the_calibrated_parameters():
     names = [t.name for t in fitted_targets()]
     loud = dict(zip(names, summaries(({"background.records_per_event": 60.0}, 3)), strict=True))

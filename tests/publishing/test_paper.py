@@ -64,6 +64,7 @@ from tests.support.small_sweep import run_here
 from tests.support.stored_sweeps import rendering_nothing
 from tests.support.typst_prose import Prose, prose
 
+pytestmark = pytest.mark.long_fixtures("home")
 RUNS = 4
 TALKS = ("agreed", "agreed_with_response", "zone_with_response", "accepts_ukraine_with_response")
 TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops")
@@ -105,18 +106,26 @@ TEXTS = {
 ASKED = "numbers", "parameters", "claims", "tables", "figures"
 
 
-@pytest.fixture(scope="session")
-def home(tmp_path_factory):
-    """Simulate every study of the paper with a few runs, and return the folder of results."""
-    folder, plan = tmp_path_factory.mktemp("paper-results"), load_plan()
+def simulate_studies(folder, names):
+    """Simulate some studies of the paper with a few runs."""
+    plan = load_plan()
     with pytest.MonkeyPatch.context() as patched, rendering_nothing():
         patched.setattr(sweep, "run_rounds", run_here)
-        for name, each in plan.studies.items():
+        for name in names:
+            each = plan.studies[name]
             source = SOURCES / each.study if each.study.endswith(".toml") else each.study
             arms = NESTED if "--split" in PaperResults(plan, folder).command(name) else None
             study = override(load_study(source), "test", arms=arms)
             sweep.run_sweep(study, folder / name, runs=RUNS, progress=False)
             store_file(folder / name, "effect.csv", b"")  # marks the sweep as finished
+
+
+@pytest.fixture(scope="session")
+def home(tmp_path_factory):
+    """Simulate every study of the paper with a few runs, and return the folder of results."""
+    folder, plan = tmp_path_factory.mktemp("paper-results"), load_plan()
+    simulate_studies(folder, plan.studies)
+    with rendering_nothing():
         ceasefire.learn(generations=0, runs=RUNS, days=30, workers=1).save(folder / "learning")
     for name, text in OTHER_RESULTS.items():
         (folder / name).mkdir()
@@ -793,15 +802,23 @@ def test_an_unsupported_claim_fails_a_full_paper_and_is_marked_in_a_reduced_one(
 
 
 @pytest.fixture(scope="session")
-def reliability(results):
+def main_study(tmp_path_factory):
+    """The small form of `results`, with only the reliability study."""
+    folder = tmp_path_factory.mktemp("main-study")
+    simulate_studies(folder, ["reliability"])
+    return PaperResults(load_plan(), folder, RUNS)
+
+
+@pytest.fixture(scope="session")
+def reliability(main_study):
     """Return the reliability study wrapped in the released class `StudyRuns`."""
-    return paper_plan.read_study("reliability", results.folder("reliability"), [*SELECTIONS])
+    return paper_plan.read_study("reliability", main_study.folder("reliability"), [*SELECTIONS])
 
 
-def test_damaged_and_unfinished_studies_are_refused(results, tmp_path):
+def test_damaged_and_unfinished_studies_are_refused(main_study, tmp_path):
     forged, part = tmp_path / "forged", tmp_path / "part"
     for copy in (forged, part):
-        shutil.copytree(results.folder("reliability"), copy)
+        shutil.copytree(main_study.folder("reliability"), copy)
     texts = (forged / "study.toml").read_text("utf-8")
     (forged / "study.toml").write_text(texts.replace('title = "', 'title = "Not '), "utf-8")
     with pytest.raises(CeasefireError, match=r"study\.toml is damaged"):

@@ -238,7 +238,7 @@ ceasefire.main(["findings", "--stored", "--out", "docs/findings.md", "--readme",
 
 
 @needs_git
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_text(tmp_path):
     import pypdf
 

@@ -60,7 +60,7 @@ def test_the_study_of_all_assumptions_has_its_points():
     assert draw(study.sample, 10).digest()[:16] == ALL_ASSUMPTIONS
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_comparison_gives_the_published_headline(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     answer = str(compare(runs=400, workers=1, **TEN))

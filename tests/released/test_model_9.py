@@ -122,7 +122,7 @@ def test_a_server_replies_to_drafts_with_the_gains_of_the_version_that_is_asked_
     assert nine != current and parts.quick(request)["rounds"][0]["replies"] == current
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_stored_package_values_are_those_that_the_version_simulates():
     assert worth_of(setting_of(True, 9)).table() == pytest.approx(package_values(9), rel=1e-9)
 

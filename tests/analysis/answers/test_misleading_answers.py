@@ -93,7 +93,7 @@ def test_a_short_outlook_is_noted_and_selects_quantities():
         odds.tidy("cost")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_comparison_with_ranges_gives_its_ranking_once(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     ranges = ["--set", "reliability=0.3..0.4", "--set", "verification.delay_hours=5..7"]

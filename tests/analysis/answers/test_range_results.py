@@ -64,7 +64,7 @@ def test_results_name_the_ranges_and_refuse_what_they_cannot_answer(small):
         small.what_matters(point=1)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("svg_only")
 def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkeypatch):
     folder, settings = tmp_path / "out", {"truce.unmeant": "0.05..0.9", "reliability": "0.3..0.5"}

@@ -64,6 +64,7 @@ def older_folder(folder):
     return ceasefire.Results(folder / "semantics-9")
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("make", [what_if, comparison, sweep, outlook, own_framework, older_folder])
 def test_a_memo_alone_reproduces_its_table_in_an_empty_folder(make, tmp_path, monkeypatch):

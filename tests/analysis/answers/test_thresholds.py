@@ -153,7 +153,7 @@ def test_two_crossings_are_stated_with_the_values_that_meet_the_target(swept):
     assert percentages(results.answer().sentences[-1]) == [50]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_folder_and_its_study_file_give_the_same_answer(tmp_path, unrendered):
     small = {"runs": 40, "days": 30, "workers": 1, "out": tmp_path / "first"}
     found = ceasefire.threshold("bad_faith", framework="snapback", matches="plan", within=(0.5, 1), **small)

@@ -69,6 +69,7 @@ def test_report_trace_and_verify_read_the_changed_runs(what_if, folder, tmp_path
     assert "describes different runs" in ceasefire("verify", "out", cwd=tmp_path).output
 
 
+@pytest.mark.long
 def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
     printed("report", "out", "--memo", "--tidy", cwd=tmp_path)
     pd.testing.assert_frame_equal(pd.read_csv(tmp_path / "tidy.csv"), what_if.tidy())

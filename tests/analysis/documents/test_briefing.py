@@ -650,7 +650,7 @@ def test_precomputed_briefings_are_small():
     assert sum(path.stat().st_size for path in files) < 300_000
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_precomputed_briefing_survives_a_round_trip():
     assert shipped.text_of(shipped.load("none")) == (shipped.FOLDER / "none.json").read_text("utf-8")
 

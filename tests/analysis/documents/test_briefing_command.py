@@ -57,6 +57,7 @@ def place(tmp_path_factory):
     return tmp_path_factory.mktemp("briefing")
 
 
+@pytest.mark.long
 def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
     monkeypatch.chdir(place)
     first = ceasefire("brief", "--runs", "20", "--out", "out", "--format", "json")
@@ -111,6 +112,7 @@ def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypa
     )
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(("runs", "fixed"), [(80, False), (20, True)])
 @pytest.mark.usefixtures("in_process", "headline_only", "no_pdf")
 def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):

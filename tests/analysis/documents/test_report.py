@@ -64,6 +64,7 @@ def copy(folder, tmp_path):
     return Path(shutil.copytree(folder, tmp_path / "copy"))
 
 
+@pytest.mark.long
 def test_a_report_rebuilt_in_another_process_is_byte_identical(copy):
     first = digests(copy / "report")
     shutil.rmtree(copy / "report")
@@ -283,6 +284,7 @@ def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder,
     assert "little.threshold" not in numbers
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("fixed", [False, True])
@@ -371,6 +373,7 @@ def test_trace_checks_the_shard_of_ukraine_alone_and_needs_no_derived_file(copy,
     assert ceasefire("trace", "little.effect.0.41", "--report", str(copy)).exit_code == 0
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("svg_only")
 def test_a_users_framework_title_appears_in_text_tables_and_figures(tmp_path):
     file = tmp_path / "my-file.toml"
@@ -423,6 +426,7 @@ def test_the_pdf_is_tagged_and_has_its_fonts_inside(folder):
     assert b"pdfuaid" in data and b"/Lang" in data
 
 
+@pytest.mark.long
 def test_out_writes_the_same_report_and_never_replaces_user_files(folder, tmp_path):
     out = tmp_path / "elsewhere"
     done = ceasefire("report", str(folder), "--out", str(out), "--format", "json")

@@ -21,6 +21,7 @@ def address(reported: Path) -> str:
     return (reported / "report" / "report.html").as_uri()
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_the_page_makes_no_requests_and_is_accessible(browser: Browser, address: str, scheme: Any) -> None:
     from axe_playwright_python.sync_playwright import Axe

@@ -222,7 +222,7 @@ def grid(random: np.random.Generator, size: int, shares: Any) -> Panel:
     return panel_of(treated, np.tile(control[:, None], np.size(shares)), values)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_homogeneity_test_has_its_nominal_level_and_detects_a_difference():
     random = np.random.default_rng(8)
     level = [homogeneity_test(grid(random, 60, np.full((3, 2), 0.5)), "violence").p for _ in range(300)]

@@ -31,7 +31,7 @@ def test_main_effects_have_the_true_size_and_the_paired_error(baseline):
     assert margins.tolist() == pytest.approx([stats.norm.isf(0.025 / 2)] * 2, rel=0.01)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_intervals_of_all_effects_hold_at_once():
     """With 120 samples, a true coverage of 85% would fail nine times in ten."""
     covered, interactions = [], []

@@ -35,6 +35,7 @@ from experiments.designs.study import load_study, override
 from experiments.settings.scenario import Scenario, resolve, without_response
 from tests.support.tiers import long_except
 
+pytestmark = pytest.mark.long_fixtures("population")
 UNITS = {"violence_residual": 365.0, "days_residual": 365.0, "held_residual": 1.0, "attacks_residual": 1.0}
 """Residuals, and about what one event can add to each."""
 TEMPTED = {"violator": "strongly", "reliability": 0.3}
@@ -160,10 +161,14 @@ type Arm = dict[str, np.ndarray]
 
 @pytest.fixture(scope="module")
 def population():
-    """Many pairs under the plan and under observe-only, from which samples are drawn."""
+    return simulate_pairs(POPULATION)
+
+
+def simulate_pairs(count: int) -> tuple[Arm, Arm]:
+    """Return runs under the plan and under observe-only, from which samples are drawn."""
     scenario = resolve("multi-tier", settings={"reliability": 0.22})
     names = dict.fromkeys((*RESIDUAL_COLUMNS, *RESIDUALS, *MEASURED))
-    runs = [simulate_many(each, 9, range(POPULATION)) for each in (scenario, without_response(scenario))]
+    runs = [simulate_many(each, 9, range(count)) for each in (scenario, without_response(scenario))]
     plan, before = ({name: np.asarray(each[name]) for name in names} for each in runs)
     return plan, before
 
@@ -210,6 +215,15 @@ def test_intervals_have_nominal_coverage(population, trials, name):
 
 
 @pytest.mark.slow
+def test_the_interval_of_the_effect_covers_it_in_a_small_population():
+    """The small form of the test above. It detects intervals that are a quarter too narrow."""
+    pairs, random = simulate_pairs(600), np.random.default_rng(4)
+    truth = effect_on("violence", *pairs).value
+    samples = [effect_on("violence", *sample(pairs, random.integers(0, 600, 300))) for _ in range(400)]
+    assert 0.9 <= np.mean([each.low <= truth <= each.high for each in samples]) < 0.995
+
+
+@pytest.mark.long
 def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none():
     runs = runs_of("multi-tier", 4000, {"violator": "hardly", "reliability": 0.745})
     arm = {name: runs[name].to_numpy() for name in dict.fromkeys((*RESIDUAL_COLUMNS, *RESIDUALS, *MEASURED))}

@@ -85,7 +85,7 @@ def test_the_verdict_matches_the_planted_effect(engine, expected, verdict):
     assert table["verdict"].tolist() == [verdict] * 3
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_false_alarms_are_rare_without_any_effect(monkeypatch):
     many = read_signs({f"row-{k}": ROW for k in range(30)}, "test")
     arms = {

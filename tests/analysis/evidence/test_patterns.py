@@ -122,7 +122,7 @@ def test_batched_runs_match_individual_runs():
     assert reads_log("loose") and not reads_log("ground")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_target_is_measured_and_given_an_interval():
     results = {name: record_set((name, group[:6])) for name, group in tasks(6, 1).items()}
     drawn = [estimate_patterns(results), {"recorded": 1.0}]
@@ -190,7 +190,7 @@ def test_survival_is_validated_on_the_runs_that_a_comparison_makes():
             assert seed == 3
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_validate_writes_its_tables(tmp_path):
     found = ceasefire("validate", "--runs", "4", "--draws", "1", "--out", str(tmp_path), "--format", "json")
     assert found.exit_code == 0, found.output

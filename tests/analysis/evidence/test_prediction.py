@@ -158,7 +158,7 @@ def test_a_new_prediction_can_be_used_and_is_never_written_over(tmp_path):
     assert ceasefire(*words).exit_code == 2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_new_runs_miss_the_ranges_at_the_stated_rate():
     """With 200 runs, twice the stated rate would be detected."""
 

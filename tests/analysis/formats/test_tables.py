@@ -113,7 +113,7 @@ def test_percent_macros_do_not_collide_with_other_macros():
     assert second != f"{first}Percent"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.skipif(not (IN_CI or shutil.which("pdflatex")), reason="needs pdflatex with booktabs")
 def test_three_reports_compile_in_one_document_without_overflow(reported, tmp_path):
     shutil.copytree(reported / "report", tmp_path / "little")

@@ -105,7 +105,7 @@ def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) ->
     assert len(found.files()) == 3
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("svg_only")
 def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path: Path, monkeypatch) -> None:
     study, folder = tmp_path / "small.toml", tmp_path / "out"

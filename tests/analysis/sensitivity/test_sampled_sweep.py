@@ -86,7 +86,7 @@ def test_the_folder_is_complete_and_verifies(driven):
     assert report.complete and not report.faults and report.rows == 32 * (8 + 2) * 6
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("svg_only")
 def test_results_are_byte_identical_for_any_number_of_workers_and_after_damage(tmp_path):
     words = {"method": "sobol", "size": 4, "keys": KEYS}

@@ -140,7 +140,7 @@ def held_ratios(size: int, shared: float, trials: int, seed: int) -> float:
     return ((found["low"] <= 0.5) & (found["high"] >= 0.5)).mean()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("shared", long_except([0.0, 0.9], 0.9))
 def test_hazard_ratio_intervals_have_nominal_coverage_with_and_without_pairing(shared):
     assert 0.89 <= held_ratios(80, shared, 80, 8) <= 0.995  # two binomial standard errors are 5 points
@@ -277,7 +277,7 @@ def truces(half_life: float, number: int, random: np.random.Generator, shared: f
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_known_half_life_is_recovered_and_covered():
     random, inside, trials = np.random.default_rng(16), 0, 8
     for _ in range(trials):

@@ -138,7 +138,7 @@ assert numba.njit(lambda x: numpy.median(x))(numpy.arange(3.0)) == 1
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_loading_the_cached_model_leaves_the_compiler_for_later():
     warm(quiet=True)
     python("-c", LOADS)

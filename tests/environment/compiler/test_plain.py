@@ -67,15 +67,16 @@ def compare_with_compiled(numbers: Sequence[int], *options: str) -> dict[str, li
 
 
 @pytest.mark.slow
-def test_plain_runs_are_byte_identical_to_compiled_ones_and_stay_within_their_arrays():
+@pytest.mark.parametrize("count", [2, pytest.param(8, marks=pytest.mark.long)])
+def test_plain_runs_are_byte_identical_to_compiled_ones_and_stay_within_their_arrays(count):
     """Plain Python raises an error at an out-of-bounds index, which compiled code would silently use."""
-    compare_with_compiled(range(8))
+    compare_with_compiled(range(count))
 
 
 @pytest.mark.parametrize(
     "numbers",
     [
-        pytest.param(COVERING, marks=pytest.mark.slow, id="covering"),
+        pytest.param(COVERING, marks=pytest.mark.long, id="covering"),
         pytest.param(sorted({*range(160), *COVERING}), marks=pytest.mark.long, id="full"),
     ],
 )
@@ -123,6 +124,7 @@ PROTOCOL_CASES = (
 """Protocol tests that together reach the same event handlers as the whole file."""
 
 
+@pytest.mark.slow_cases(0)
 @pytest.mark.parametrize(
     "protocol",
     [

@@ -62,7 +62,7 @@ def test_the_command_that_repeats_a_built_in_study_keeps_its_limit(monkeypatch):
         assert again(override(usual, "test", incentive_runs=8)) == FROM_FILE
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("svg_only")
 def test_a_limited_folder_is_complete_and_reported_and_can_only_grow(tmp_path, monkeypatch):
     monkeypatch.setattr("experiments.designs.design.SHARD_RUNS", 8)

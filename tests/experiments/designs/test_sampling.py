@@ -198,7 +198,7 @@ def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
 
 
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_path, monkeypatch, capsys):
     file = tmp_path / "posterior.csv"
     file.write_text(

@@ -37,6 +37,7 @@ def stored(folder):
     return {path.name: path.read_bytes() for pattern in patterns for path in folder.glob(pattern)}
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     values = [step / 15 for step in range(16)]
@@ -60,6 +61,7 @@ def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     assert stored(tmp_path / "array") == stored(tmp_path / "whole")
 
 
+@pytest.mark.long
 def test_an_edited_comment_resumes_to_the_same_bytes_and_an_edited_decision_is_refused(tmp_path, env):
     source, plain = tmp_path / "source", env | {"CEASEFIRE_PLAIN": "1"}  # compiling each edit takes a minute
     for name in FOLDERS:

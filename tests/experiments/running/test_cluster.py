@@ -68,6 +68,7 @@ def nothing_left(folder: Path) -> bool:
     return list((folder / ".tmp").iterdir()) == [] and not (folder / "lease").exists()
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     "engine", ["tests.support.toy_engines:simulate", "tests.support.toy_engines:simulate_many"]
 )
@@ -77,6 +78,7 @@ def test_a_cluster_writes_the_same_bytes_as_local_workers(tmp_path, two, whole, 
     assert inspect_folder(folder).complete and nothing_left(folder)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("engine", ["compiled", pytest.param("mesa", marks=pytest.mark.long)])
 @pytest.mark.usefixtures("unrendered")
 def test_the_command_gives_the_same_results_locally_and_under_a_dask_nanny(tmp_path, env, engine):
@@ -89,6 +91,7 @@ def test_the_command_gives_the_same_results_locally_and_under_a_dask_nanny(tmp_p
     assert_same_calibrated_results(tmp_path / "far", tmp_path / "here")
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_a_cluster_runs_a_class_whose_file_it_lacks(tmp_path, two):
     from tests.support.own_theory import sweep_example
@@ -105,6 +108,7 @@ def test_the_habits_of_users_agents_give_the_same_outcomes_on_a_cluster(tmp_path
         assert_sweep_agrees(tmp_path / form.__name__, form, SAMPLE, cluster=two.address)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_a_cluster_draws_the_same_values_of_a_range(tmp_path, two):
     words = (
@@ -123,6 +127,7 @@ def test_a_cluster_draws_the_same_values_of_a_range(tmp_path, two):
     assert stored(tmp_path / "far") == stored(tmp_path / "here")
 
 
+@pytest.mark.long
 def test_a_cluster_resumes_after_an_edit_that_changes_no_run(tmp_path, two, monkeypatch):
     def under(rules: str, **choices: Any) -> Path:
         monkeypatch.setattr("experiments.sweep.engine_rules_digest", lambda engine: rules)
@@ -198,6 +203,7 @@ def test_a_sweep_resumes_locally_after_its_scheduler_is_killed(tmp_path, env, wh
     assert stored(sweep(folder, resume=True)) == whole
 
 
+@pytest.mark.long
 def test_an_interrupt_exits_with_130_and_prints_how_to_resume(tmp_path, env, two):
     (tmp_path / "study.toml").write_text(
         COMMAND_STUDY.replace("days = 2", "days = 365").replace("= 12", "= 50000"), "utf-8"
@@ -226,6 +232,7 @@ def other_version(room: Path) -> Path:
     return copy
 
 
+@pytest.mark.long
 def test_an_incompatible_worker_is_named_and_a_compatible_one_does_the_work(tmp_path, env, whole, capsys):
     copy = other_version(tmp_path)
     path = os.pathsep.join([str(copy), str(copy / "tests")])
@@ -281,6 +288,7 @@ def rows_of(folder: Path) -> Any:
     return load(folder, ("status", "error", "replication", "arm", "violence"))
 
 
+@pytest.mark.long
 def test_a_crashing_run_gives_the_same_row_locally_and_on_a_cluster(tmp_path, two):
     far = sweep(tmp_path / "far", study=FEW, simulate=poison, cluster=two.address, workers=None, bare=True)
     here = sweep(tmp_path / "here", study=FEW, simulate=poison, bare=True)
@@ -292,6 +300,7 @@ def test_a_crashing_run_gives_the_same_row_locally_and_on_a_cluster(tmp_path, tw
         assert path.read_bytes() == (far / "runs" / path.name).read_bytes()
 
 
+@pytest.mark.long
 def test_a_run_is_not_blamed_for_workers_that_die_for_another_reason(tmp_path, two, monkeypatch):
     """Random kills seldom fall in this order: on a shard, on its second attempt, and on its first run alone."""
     from distributed import KilledWorker

@@ -161,6 +161,7 @@ def test_a_change_is_unused_only_if_it_also_replaces_nothing():
     assert not unused_change(compare_study(["plan"], {"state.USA.withdrawal_day": 50}), late)
 
 
+@pytest.mark.slow_cases(0)
 @pytest.mark.parametrize("step", [40, pytest.param(5, marks=pytest.mark.slow)])
 def test_a_suggested_key_works_as_typed(step):
     keys = [row.key for row in all_settings() if row.bounds and not re.search(r"state\.|tier_4", row.key)]

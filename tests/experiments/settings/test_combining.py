@@ -191,6 +191,7 @@ def test_a_name_means_the_same_on_every_route(name):
     assert_all_give(ONE_SOURCE, meaning(name, VALUES[name][0]), {name: VALUES[name][0]})
 
 
+@pytest.mark.slow_cases(17)
 @pytest.mark.parametrize(("first", "second"), cases(PAIRS))
 def test_the_later_source_wins_on_every_route(first, second):
     earlier, later = {first: VALUES[first][0]}, {second: VALUES[second][1]}

@@ -79,7 +79,7 @@ def test_a_stopped_briefing_resumes_and_gives_the_same_file(tmp_path, monkeypatc
     assert after_stop <= anew - 3 and (tmp_path / "none.json").read_text("utf-8") == text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_stopped_answers_of_the_page_resume_and_are_the_same(tmp_path, monkeypatch):
     questions, usual = answers.questions(), {grid.USUAL: grid.positions()[grid.USUAL]}
     monkeypatch.setattr(answers, "questions", lambda: {key: questions[key] for key in ("plan", "minsk")})
@@ -140,7 +140,7 @@ renewal()
 
 
 @posix
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("number", ["SIGTERM", "SIGKILL"])
 def test_a_signal_to_the_parent_command_ends_its_running_step(number, env, tmp_path):
     compiled = os.environ.get("CEASEFIRE_CACHE") or platformdirs.user_cache_dir("ceasefire")

@@ -76,6 +76,7 @@ def kill_and_resume(
     assert partly >= kills // 8, "too few kills hit a sweep half done to say anything"
 
 
+@pytest.mark.long
 def test_a_sweep_killed_at_random_times_resumes_to_the_same_bytes(tmp_path, env, whole):
     kill_and_resume(tmp_path, env, whole, kills=12, seed=1)
 
@@ -110,6 +111,7 @@ def test_the_command_killed_and_resumed_leaves_the_same_bytes(tmp_path, env, kil
     assert (checked.exit_code, json.loads(checked.stdout)["verdict"]) == (0, "whole")
 
 
+@pytest.mark.long
 def test_workers_end_when_their_coordinator_is_killed_alone(tmp_path, env):
     process = start(small_sweep(tmp_path / "out", "bare"), env)
     await_that(lambda: shards_in(tmp_path / "out"), "nothing was stored")
@@ -119,7 +121,7 @@ def test_workers_end_when_their_coordinator_is_killed_alone(tmp_path, env):
     process.communicate()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_workers_of_a_calibration_end_when_it_is_killed_alone(env):
     process = start([sys.executable, str(ROOT / "ceasefire.py"), "calibrate", "--workers", "2"], env)
     await_that(lambda: len(group_members(process.pid)) >= 4, "no workers")  # and a tracker of resources
@@ -173,6 +175,7 @@ def race(folder: Path, env: dict[str, str], count: int) -> list[tuple[subprocess
     return [(racer, racer.stdout.readline()) for racer in racers]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("trial", range(3))
 def test_exactly_one_of_eight_racing_processes_gets_the_lock(tmp_path, env, trial):
     racers = race(tmp_path, env, 8)
@@ -191,6 +194,7 @@ def test_the_lock_of_a_dead_process_is_taken_over(tmp_path, env):
     assert (second.returncode, answer) == (0, "held\n")
 
 
+@pytest.mark.long
 def test_of_two_sweeps_on_one_folder_the_second_exits_3_and_names_the_first(tmp_path, env, whole):
     first = start(small_sweep(tmp_path / "out"), env)
     await_that(lambda: (tmp_path / "out" / "ledger").is_file(), "the sweep did not begin")
@@ -203,6 +207,7 @@ def test_of_two_sweeps_on_one_folder_the_second_exits_3_and_names_the_first(tmp_
     assert stored(tmp_path / "out") == whole
 
 
+@pytest.mark.long
 def test_readers_see_only_whole_shards_while_a_sweep_runs(tmp_path, env):
     folder = tmp_path / "out"
     process = start(small_sweep(folder, "bare"), env)

@@ -158,7 +158,7 @@ def test_a_what_if_simulates_only_a_new_case_and_reports_its_copies_once(pool, c
         assert (pool.runs.total(), capsys.readouterr().err.count("copied")) == (new_runs, lines)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_runs_and_tables_are_the_same_with_and_without_copying_for_any_number_of_workers(monkeypatch, capsys):
     monkeypatch.setattr("experiments.running.pieces.SMALLEST_PIECE", 2)
@@ -192,7 +192,7 @@ sweep.run_sweep(stored_study(Path("afresh")), workers=2, progress=False)
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX signals")
 @pytest.mark.parametrize("name", ["SIGKILL", "SIGINT"])
 def test_a_sweep_that_is_stopped_while_it_copies_and_shares_runs_resumes_with_the_same_bytes(name):

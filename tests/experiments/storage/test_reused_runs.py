@@ -137,6 +137,7 @@ def test_the_answer_comes_before_other_incentives_tables_and_figures(pool, tmp_p
     assert str(ChangeResults.load(tmp_path)) == str(final)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("place", [("main", "full"), ("changed", "ukraine-acts"), ("main", "full-strongly")])

@@ -104,6 +104,7 @@ DAMAGE: dict[str, tuple[Callable[[Path], Any], str, list[int]]] = {
 }
 
 
+@pytest.mark.slow_cases(3)
 @pytest.mark.slow
 @pytest.mark.parametrize("what", DAMAGE)
 def test_resume_reports_damage_and_restores_only_lost_files(copy, whole, what, capfd):
@@ -366,7 +367,7 @@ def harms(whole: Path, kind: str) -> Iterator[tuple[str, bytes | None]]:
             yield name, None if kind == "delete file" else b"".join(harmed)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("kind", ["flip line", "end line", "delete line", "flip file", "delete file"])
 def test_any_damage_is_detected_and_repaired(whole, tmp_path, kind, monkeypatch):
     """The tables follow from the runs, which are compared, so they are copied; the tests above compute them."""
@@ -456,7 +457,7 @@ def test_a_file_is_flushed_then_renamed_then_recorded(copy, monkeypatch):
     assert flushed == [(file, False, False), (folder, True, False), (ledger, True, True)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_file_size_limit_ends_the_sweep_without_a_traceback(tmp_path, env, whole):
     resource = pytest.importorskip("resource")
     folder, sizes = tmp_path / "out", (100, 1000, 2500, 4000)
@@ -472,7 +473,7 @@ def test_a_file_size_limit_ends_the_sweep_without_a_traceback(tmp_path, env, who
     assert stored(sweep(folder, resume=True)) == stored(whole)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", ["24k", "60k", "80k"])
 def test_a_full_disk_ends_the_sweep_with_one_sentence_and_it_can_be_resumed(tmp_path, env, whole, size):
     with mounted(tmp_path / "disk", size) as remount:
@@ -494,7 +495,7 @@ def command(study: Path, folder: Path, *words: str) -> list[str]:
 
 
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path, env):
     with mounted(tmp_path / "disk", "60k") as remount:
         if remount is None:
@@ -548,7 +549,7 @@ def test_a_sweep_by_precision_ends_at_its_limit(tmp_path):
     assert rows["replication"].max() == 699 and len(rows) == 700 * 10
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
     study = precise(0.04)
     whole = sweep(tmp_path / "whole", study=study, stop=PrecisionRule(study), simulate=noisy_share)
@@ -565,7 +566,7 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
 
 
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_command_stops_by_precision_and_says_so(tmp_path):
     # With this seed, one design point first has an interval at 800 pairs, and the other has none at 1,000.
     chances = ("--seed", "14", "--set", "opportunities.russia_per_day=0.06")

@@ -24,7 +24,7 @@ def test_threads_do_not_change_the_runs():
     assert np.array_equal(one, two)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_cease_fires_last_as_often_in_the_talks_as_in_a_comparison():
     """The difference has a standard error of 2 points. At fixed parameters it is 15 points."""
     years = worth_of(resolve_talks()).simulate(resolve())[0]

@@ -272,7 +272,7 @@ def own_cache(tmp_path, monkeypatch):
     yield tmp_path / "worth"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_approximation_is_exact_if_one_issue_differs(own_cache):
     worth = real("guarantee term army sanctions", 24, guarantee="observe-only|multi-tier", term="5|15")
     table = worth.setting.space
@@ -293,6 +293,7 @@ SEVERAL = [
 ]
 
 
+@pytest.mark.slow_cases(0)
 @pytest.mark.parametrize(
     ("runs", "count"),
     [pytest.param(256, 2, marks=pytest.mark.slow), pytest.param(512, 6, marks=pytest.mark.long)],

@@ -100,6 +100,7 @@ def theory(peace, war, error):
     return pytest.approx(peace - war, abs=4.0 * error + 0.005 * abs(peace))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("hazard", HAZARDS)
 def test_gains_on_each_line_match_the_closed_form(hazard):
     """Ceding fortified ground makes renewed war worse, beyond the value of the land."""
@@ -129,6 +130,7 @@ def test_a_stake_that_ends_with_the_peace_matches_the_closed_form(hazard):
         assert (gains - without)[:, party] == pytest.approx(0.8 * rho / (rho + hazard), abs=0.05)
 
 
+@pytest.mark.long
 def test_ukraine_cedes_less_land_for_a_less_durable_cease_fire():
     """The effect reverses once cease-fires are so short that little power shifts."""
     kept, expected, accepted = [], [], []

@@ -165,6 +165,7 @@ def both(setting: Setting, seed: int, replication: int) -> Course:
     return compiled
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", long_except(range(12), 0, 1, 5))
 def test_both_engines_give_identical_runs(seed):
@@ -183,7 +184,7 @@ def test_both_engines_give_identical_runs_for_many_settings(seed):
         both(setting_of(random_settings(seed)), seed, replication)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("settings", [BRITTLE, DISTRUST, DANGER], ids=["brittle", "distrust", "danger"])
 def test_both_engines_agree_where_truces_break(settings):
     for replication in range(4):
@@ -240,7 +241,7 @@ def test_a_side_that_loses_trust_refuses_further_talks():
     assert found.ended == 1095 * DAY and (last.time == found.ended or found.exhausted)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_run_can_have_several_cease_fires_up_to_the_limit():
     found = _search(BRITTLE, lambda c: len(c.truces) >= 3)
     assert [row.x for row in rows_of(found, Event.TALKS_BEGIN)] == [k + 1 for k in range(len(found.meetings))]
@@ -258,7 +259,7 @@ REMEMBERING = DISTRUST | {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_observed_responses_decay_and_carry_over_to_the_next_cease_fire():
     """Through the pause and through the talks: to the day on which the next cease-fire takes effect."""
     checked = longer = 0
@@ -285,7 +286,7 @@ def test_observed_responses_decay_and_carry_over_to_the_next_cease_fire():
     assert checked >= 5 and longer >= 2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_trust_follows_from_the_memory_when_new_talks_are_considered():
     """Also after talks that failed, when more has faded; it is the factor under which promises are as believed."""
     settings = REMEMBERING | {"talks.breakdown_per_year": 12.0}  # some talks must fail after a truce
@@ -364,7 +365,7 @@ def test_the_delays_that_a_simulated_truce_ends_with_are_remembered():
     assert 0.0 < memory.settings()["carried.delay.tier_3"] == outcomes["remembered_delay_3"] < 50.0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("line", "left"), [("zone", 0.5), ("withdrawal", 0.0)])
 def test_land_is_ceded_once(line, left):
     """At later talks, the disputed area excludes ceded and captured land."""
@@ -384,7 +385,7 @@ def test_land_is_ceded_once(line, left):
     assert again >= 3
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("army", "factor"), [("800", 1.0), ("600", 1.4)])
 def test_a_truce_leaves_a_shift_of_power_that_grows_with_its_length(army, factor):
     """Several cease-fires shift power as much as one of their combined length."""
@@ -404,7 +405,7 @@ def test_a_truce_leaves_a_shift_of_power_that_grows_with_its_length(army, factor
 STUBBORN = talks_keys(protocol="alternating", russia="boulware", ukraine="boulware", boulware=0.01)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("strategies", [{}, STUBBORN], ids=["agree", "stubborn"])
 def test_the_war_ends_in_exhaustion_at_the_sampled_time(strategies):
     """Between talks, in the pause after a truce, or while they talk."""
@@ -423,7 +424,7 @@ def test_the_war_ends_in_exhaustion_at_the_sampled_time(strategies):
     assert not strategies or any(found.meetings[-1].outcome == EXHAUSTION for found in every)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_failed_talks_resume_after_a_pause_up_to_the_limit():
     settings = talks_keys(
         protocol="mediated", pressure=0.0, meetings=3, deadline_days=30.0, breakdown_per_year=3.0
@@ -526,7 +527,7 @@ def audit(found: Course, outcomes: dict[str, Outcome]) -> None:
     assert 0.0 <= share <= 1.0 or math.isnan(share)  # of no such packages
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_excluded_guarantees_do_not_influence_the_talks():
     """Unavailable packages affect neither the mediator's proposals nor the sides' demands."""
     table = (

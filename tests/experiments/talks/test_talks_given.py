@@ -154,7 +154,7 @@ def years_survived(reliability):
     return [each[0] for each in runs]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_troops_and_reliable_partners_each_lengthen_the_agreed_cease_fire():
     """Paired differences in years survived exceed two standard errors."""
     (none, rear), (_, unreliable) = years_survived(0.9), years_survived(0.0)

@@ -108,7 +108,7 @@ def test_versions_9_and_10_shift_the_others_unless_it_is_switched_on(version):
     assert [fixed_keys(resolve(settings=usual | own | {BESIDE: 0.5})) for own in ({}, ON)] == [[LOSS], []]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_a_low_incentive_raises_survival(tmp_path):
     """The gain is about 15 points, and the standard error about 3. In version 10, the sign is reversed."""
@@ -117,6 +117,7 @@ def test_a_low_incentive_raises_survival(tmp_path):
     assert low > high + 0.05
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("keep_others", "verdict"), [(1, RIGHT), (0, WRONG)])
 def test_a_directional_test_over_the_parameter_sets_notices_if_the_others_shift(keep_others, verdict):

@@ -156,7 +156,7 @@ def test_each_part_of_the_key_gives_its_reason(part, reason):
     assert reason in key.why_outdated(stored | {part: 0})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_probe_notices_a_payoff_that_is_halved_inside_the_engine(monkeypatch):
     packed = compiled.packed
 

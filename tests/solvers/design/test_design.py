@@ -546,6 +546,7 @@ def over(pool: ProcessPoolExecutor) -> Any:
     return mapped
 
 
+@pytest.mark.long
 def test_the_result_does_not_depend_on_the_number_of_processes():
     with ProcessPoolExecutor(2, mp_context=get_context("spawn")) as pool:
         many = search_frameworks(question(draws=2), Evaluations(plain, over(pool)), quiet)
@@ -554,6 +555,7 @@ def test_the_result_does_not_depend_on_the_number_of_processes():
     assert files.front_csv(many) == files.front_csv(one)
 
 
+@pytest.mark.long
 def test_the_exact_objectives_are_those_of_the_solution():
     one = frameworks.load("article-5")
     found, again = ExactEvaluation()(one), ExactEvaluation()(one)
@@ -566,6 +568,7 @@ def test_the_exact_objectives_are_those_of_the_solution():
     assert found.violence > 0.0 and 0.0 <= found.war <= 1.0
 
 
+@pytest.mark.long
 def test_the_exact_evaluation_rounds_sampled_durations_to_days():
     drawn = {
         "endings.collapse_hours": 131.0,
@@ -587,6 +590,7 @@ def test_the_exact_evaluation_meets_its_stated_precision():
     assert abs(found.war - within_a_year(finer.value, solution.rate)) < 1.05 * width
 
 
+@pytest.mark.long
 def test_the_risk_of_war_is_annual_at_any_discount_rate():
     """At a constant hazard h the chance before a time drawn at rate d is h / (h + d); within a year 1 - exp(-h)."""
     for hazard, rate in itertools.product((0.0, 0.03, 2.0), (0.25, 1.0, 4.0)):

@@ -332,7 +332,7 @@ def test_both_engines_run_the_policy_alike(plan, policies):
         assert list(model.log) == rows
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("runs", "compared"), [(300, 100), pytest.param(700, 350, marks=pytest.mark.long)])
 @pytest.mark.parametrize("framework", long_except(["observe-only", "multi-tier"], "multi-tier"))
 def test_the_simulated_policy_earns_its_value_and_beats_every_built_in_rule(
@@ -480,7 +480,7 @@ def test_violence_war_and_cost_are_evaluated_separately():
     assert worth[1].value < 1.0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_the_command_reports_value_policy_regret_and_assumptions(tmp_path):
     words = (
