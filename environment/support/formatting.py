@@ -88,6 +88,11 @@ def positional(value: float, digits: int) -> str:
     return f"{Decimal(significant(value, digits)):f}"
 
 
+def unrounded(value: float, is_share: bool = False) -> str:
+    """Format a chosen value with all its digits, apart from floating-point noise; a share is in per cent."""
+    return f"{round(100 * value, 12):.10g}%" if is_share else f"{round(value, 12):,.10g}"
+
+
 def exact(value: float) -> str:
     """Format a number with all the significant digits that results files store, and no trailing zeros.
 
