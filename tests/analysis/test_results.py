@@ -112,7 +112,10 @@ def test_results_display_as_text_and_html(results):
     for shown in (repr(results), results._repr_html_()):
         assert "Does it read back?" in shown and "reliability" in shown
     levels, effects, _ = results._repr_html_().split("</table>")
-    assert (levels.count("<tr>"), effects.count("<tr>")) == (1 + 2, len(results.answer().effects))
+    assert (levels.count("<tr>"), effects.count("<tr>")) == (
+        1 + 2 + 2,
+        1 + 2,
+    )  # the levels include both baselines
 
 
 @pytest.mark.long
