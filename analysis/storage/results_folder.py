@@ -161,15 +161,20 @@ class ResultsFolder:
 
     @cached_property
     def failed(self) -> int:
-        """The number of failed runs. Only the shards that have a failure log are read."""
+        """The number of failed runs."""
+        return self._count_failed(RUNS) + self.failed_baselines
+
+    def _count_failed(self, subfolder: str) -> int:
+        """Count the failed runs in a subfolder. Only the shards that have a failure log are read."""
         shards = (run_file(Path(name).stem) for name in self.entries if name.startswith(f"{FAILURES}/"))
-        tables = (read_shard(self.folder / name, ["status"]) for name in shards if name in self.entries)
+        own = (name for name in shards if name in self.entries and name.startswith(f"{subfolder}/"))
+        tables = (read_shard(self.folder / name, ["status"]) for name in own)
         return sum(table["status"].to_pylist().count("failed") for table in tables)
 
-    @property
+    @cached_property
     def failed_baselines(self) -> int:
         """The number of failed runs of Ukraine alone."""
-        return 0 if self._baselines is None else int((self._baselines["status"] == "failed").sum())
+        return self._count_failed(BASELINES)
 
     @cached_property
     def _baselines(self) -> pd.DataFrame | None:
