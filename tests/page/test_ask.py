@@ -161,6 +161,7 @@ def test_the_effect_on_violations_is_relative_to_ukraine_alone(difference, words
     assert f"attacks {words}" in wording(numbers, STORED["plan"], 2000)["effect"]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "question",

@@ -74,6 +74,7 @@ def more(context, served):
     return page
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("where", ["served", "exported"])
 def test_the_addresses_of_releases_0_5_and_0_6_still_work(context, request, where):
     home = request.getfixturevalue(where)

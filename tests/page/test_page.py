@@ -336,6 +336,7 @@ def test_the_documented_iframe_embeds_an_export(
     inner.wait_for_selector("#play:has-text('Pause')")
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     ("width", "colours"), long_except(product(SIZES, ["light", "dark"]), (1280, "light"), (390, "dark"))
 )

@@ -30,7 +30,7 @@ def few_changes(monkeypatch):
     monkeypatch.setattr(improve, "alternatives", lambda *given: every(*given)[:3])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(capsys):
     sources = ("article-5", DATA / "frameworks" / "article-5.toml", frameworks.load("article-5"))
     result, *others = (

@@ -415,6 +415,7 @@ def unlabelled(monkeypatch):
     monkeypatch.setattr(figure, "place_labels", lambda *_: [])
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("svg_only", "unlabelled")
 def test_the_command_prints_a_report_and_writes_reproducible_files(tmp_path):
     told_of = [
