@@ -14,16 +14,6 @@ from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
-PICTURES = {
-    **{
-        f"{width}-{each}": (width, {"color_scheme": each})
-        for width in (1280, 390)
-        for each in ("light", "dark")
-    },
-    "forced-colours": (1280, {"forced_colors": "active", "color_scheme": "dark"}),
-    "printed": (720, {"media": "print", "color_scheme": "dark"}),
-}
-ASK = "ask.png"  # for the README
 DRAFT = "10101"  # a first draft in the exercise to which all three parties object
 COLOURS = 256
 
@@ -69,29 +59,24 @@ def exercise(browser: Browser, path: Path) -> None:
     smaller(path)
 
 
-def main(folder: Path = FOLDER) -> None:
-    """Save screenshots at both widths in light and dark mode, in forced colours, as printed, and of the other pages."""
-    folder.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address, launched() as browser:
+def ask(browser: Browser, path: Path) -> None:
+    """Save a screenshot of the screen Ask, with the preset in which the United States leaves."""
+    page = browser.new_page(viewport={"width": 1280, "height": 900}, color_scheme="light")
+    with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address:
         Path(own, "index.html").write_text(single_file(stored(), documents=True), "utf-8", newline="\n")
-        for name, (width, media) in PICTURES.items():
-            context = browser.new_context(viewport={"width": width, "height": 900})
-            page = context.new_page()
-            page.emulate_media(**media)
-            open_page(page, address)
-            path = folder / f"{name}.png"
-            height = page.evaluate("() => document.querySelector('#limits').offsetTop")
-            clip = {"x": 0, "y": 0, "width": width, "height": height}
-            page.screenshot(path=path, clip=clip, full_page=True, animations="disabled")
-            smaller(path)
-            if name == "1280-light":
-                visit(page, "ask").click("[data-q=us]")
-                page.screenshot(path=folder / ASK, clip=clip | {"height": 810})
-                smaller(folder / ASK)
-            context.close()
-            print(path, flush=True)
+        open_page(page, address)
+        visit(page, "ask").click("[data-q=us]")
+        page.screenshot(path=path, clip={"x": 0, "y": 0, "width": 1280, "height": 810}, animations="disabled")
+    smaller(path)
+
+
+def main(folder: Path = FOLDER) -> None:
+    """Save screenshots of the screen Ask, the exercise and the Mesa dashboard."""
+    folder.mkdir(parents=True, exist_ok=True)
+    with launched() as browser:
+        ask(browser, folder / "ask.png")
         exercise(browser, folder / "exercise.png")
-        dashboard(browser, folder / "mesa.png")
+        dashboard(browser, folder / "dashboard.png")
 
 
 if __name__ == "__main__":
