@@ -1,4 +1,4 @@
-# Publishes the documentation site, with the exported web app under app/. See docs/site.md.
+# Publishes the documentation site, with the exported web app under app/. See CONTRIBUTING.md.
 name: pages
 
 on:

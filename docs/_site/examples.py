@@ -2,33 +2,65 @@
 
 A page is run if it has output. Its Python blocks all run, and a TOML block whose first line names a file writes that
 file. A shell block runs only if it has output, so a page can also mention commands that would take too long.
+To give a block its first output, put a blank line and the comments `START` and `END` below it, and refresh the page.
 """
 
 from __future__ import annotations
 
 import base64
+import inspect
 import re
 import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
 
 START, END = "<!-- output -->", "<!-- end of output -->"
 BLOCK = re.compile(
     rf"(?P<fence>^```(?P<language>\w*)\n(?P<code>.*?)^```\n)(?P<output>\n{START}\n.*?{END}\n)?",
     re.MULTILINE | re.DOTALL,
 )
-ALT_TEXT = "The chart that the code above plots"
-SET_UP = '%config InlineBackend.print_figure_kwargs = {"dpi": 120}'
 TIMEOUT = 1800
 """The seconds that one block may take. The first simulation may have to compile the model."""
 
 
+def title_of(figure: Figure) -> str:
+    """Return a figure's title on one line. A figure for a journal has none, and is named after its axes."""
+    host = figure.axes[0]
+    title = figure.get_suptitle() or host.get_title("left") or host.get_title()
+    if not title:
+        panels = [host, *host.child_axes]
+        vertical = next(filter(None, (panel.get_ylabel() for panel in panels)), "")
+        horizontal = next(filter(None, (panel.get_xlabel() for panel in panels)), "")
+        title = " against ".join(f"“{label}”" for label in (vertical, horizontal) if label)
+    return " ".join(title.split())
+
+
+SET_UP = f"""
+%config InlineBackend.print_figure_kwargs = {{"dpi": 120}}
+from matplotlib.figure import Figure
+{inspect.getsource(title_of)}
+Figure._repr_markdown_ = title_of
+del Figure, title_of
+"""
+"""The first cell of every page, which makes the kernel send each figure's title with its picture."""
+
+
+class Chart(NamedTuple):
+    """A figure's title, which is its alternative text, and its PNG file."""
+
+    title: str
+    png: bytes
+
+
 class Output(NamedTuple):
-    """The text that a block prints to standard output, and its figures as PNG files."""
+    """The text that a block prints to standard output, and its figures."""
 
     text: str
-    figures: Sequence[bytes] = ()
+    figures: Sequence[Chart] = ()
 
 
 def pages_with_output(docs: Path) -> list[Path]:
@@ -57,6 +89,11 @@ def stored_text(block: re.Match[str]) -> str:
     return found[1] if found else ""
 
 
+def stored_titles(block: re.Match[str]) -> list[str]:
+    """Return the titles of the figures that are stored under a block."""
+    return re.findall(r"^!\[(.*)\]\(\S+\)$", block["output"] or "", re.MULTILINE)
+
+
 def trimmed(text: str) -> str:
     """Return text without spaces at the ends of its lines, as it is stored."""
     return "\n".join(line.rstrip() for line in text.rstrip().splitlines())
@@ -77,7 +114,7 @@ def run_page(text: str) -> list[Output]:
         Output(
             trimmed("".join(each.text for each in cell.outputs if each.get("name") == "stdout")),
             [
-                base64.b64decode(png)
+                Chart(each.data["text/markdown"], base64.b64decode(png))
                 for each in cell.outputs
                 if (png := each.get("data", {}).get("image/png"))
             ],
@@ -87,9 +124,9 @@ def run_page(text: str) -> list[Output]:
 
 
 def is_current(text: str, outputs: Sequence[Output]) -> bool:
-    """Return whether a page shows the given text and as many figures. Pixels differ between machines."""
-    stored = [(stored_text(block), (block["output"] or "").count(ALT_TEXT)) for block in runnable(text)]
-    return stored == [(output.text, len(output.figures)) for output in outputs]
+    """Return whether a page shows the given text and the figures' titles. Pixels differ between machines."""
+    stored = [(stored_text(block), stored_titles(block)) for block in runnable(text)]
+    return stored == [(output.text, [figure.title for figure in output.figures]) for output in outputs]
 
 
 def store_output(page: Path, outputs: Sequence[Output]) -> None:
@@ -102,8 +139,8 @@ def store_output(page: Path, outputs: Sequence[Output]) -> None:
         output = next(remaining)
         parts = [f"```text\n{output.text}\n```"] if output.text else []
         for figure in output.figures:
-            figures[name := f"{page.stem}-{len(figures) + 1}.png"] = figure
-            parts.append(f"![{ALT_TEXT}]({name})")
+            figures[name := f"{page.stem}-{len(figures) + 1}.png"] = figure.png
+            parts.append(f"![{figure.title}]({name})")
         return block["fence"] + ("\n" + "\n\n".join([START, *parts, END]) + "\n" if parts else "")
 
     text = BLOCK.sub(with_output, page.read_text("utf-8"))

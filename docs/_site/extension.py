@@ -16,11 +16,14 @@ from docs._site.subpages import FOLDER, REFERENCE, SITE_ONLY, Subpage
 
 API = "docs/reference/api"
 APP_LINK = 'Or <a href="../app/index.html">explore the web app</a>, which needs no installation.'
-NOT_SEARCHED = re.compile(r"CHANGELOG|CONTRIBUTING|DESIGN|\w+/README|docs/site|docs/prediction-\d+")
+NOT_SEARCHED = re.compile(r"CHANGELOG|CONTRIBUTING|DESIGN|\w+/README")
 """Matches the pages on the project's history and upkeep, which would crowd the results of a user's search."""
+EARLIER_PREDICTION = re.compile(r"docs/prediction-\d+")
+"""Matches the dated pages that the current prediction links to. They are in neither the navigation nor the search."""
 MOVED = {
     "docs/gallery/table.html": "docs/tutorials/sweep-for-a-paper.html#export-a-table",
     "docs/gallery/two-factors.html": "docs/tutorials/sweep-for-a-paper.html",
+    "docs/site.html": "CONTRIBUTING.html#the-documentation-site",
 }
 """The addresses of earlier releases, with the pages that replace them."""
 REDIRECT = """<!doctype html>
@@ -74,7 +77,11 @@ def expand_page(app: Sphinx, name: str, source: list[str]) -> None:
         text = with_navigation(text, [(page.title, page.link) for page in pages])
         for page in pages:
             text = page.linked_in(text)
-    source[0] = f"---\nno-search: true\n---\n{text}" if NOT_SEARCHED.fullmatch(name) else text
+    if EARLIER_PREDICTION.fullmatch(name):
+        text = f"---\nno-search: true\norphan: true\n---\n{text}"
+    elif NOT_SEARCHED.fullmatch(name):
+        text = f"---\nno-search: true\n---\n{text}"
+    source[0] = text
 
 
 def setup(app: Sphinx) -> ExtensionMetadata:

@@ -12,7 +12,16 @@ import pytest
 
 import ceasefire
 from docs._site.api import public_objects
-from docs._site.examples import Output, cell_source, is_current, pages_with_output, runnable, store_output
+from docs._site.examples import (
+    Chart,
+    Output,
+    cell_source,
+    is_current,
+    pages_with_output,
+    run_page,
+    runnable,
+    store_output,
+)
 from docs._site.listings import parameter_pages
 from docs.lists import outdated_pages
 from environment.engine.agenda import EventKind
@@ -133,12 +142,25 @@ def test_every_parameter_is_on_exactly_one_page() -> None:
 def test_refreshing_a_page_replaces_its_output_and_nothing_else(tmp_path) -> None:
     page, source = tmp_path / "page.md", "# Title\n\n```python\nprint(x)\n```\n\n```sh\nls\n```\n\nText.\n"
     page.write_text(source, "utf-8")
-    for output in (Output("new", [b"picture"]), Output("old"), Output("new"), Output("")):
+    charts = [Output("new", [Chart(title, b"picture")]) for title in ("Attacks fall", "Attacks rise")]
+    for output in (*charts, Output("old"), Output("new"), Output("")):
         assert not is_current(page.read_text("utf-8"), [output])
         store_output(page, [output])
         assert is_current(page.read_text("utf-8"), [output])
         assert (tmp_path / "page-1.png").exists() == bool(output.figures)
     assert page.read_text("utf-8") == source
+
+
+@pytest.mark.slow
+def test_the_alternative_text_of_a_chart_is_its_title_or_else_its_axes() -> None:
+    pytest.importorskip("nbclient")
+    code = (
+        "from matplotlib import pyplot\n"
+        "pyplot.figure().gca().set_title('Attacks\\nfall', loc='left')\n"
+        "pyplot.figure().gca().set(xlabel='Hours', ylabel='Attacks')\n"
+    )
+    (output,) = run_page(f"```python\n{code}```\n")
+    assert [chart.title for chart in output.figures] == ["Attacks fall", "“Attacks” against “Hours”"]
 
 
 def test_a_shell_block_runs_only_if_it_has_output() -> None:

@@ -125,7 +125,7 @@ def test_a_built_in_study_runs_with_its_full_design(name: str, reader_folder) ->
     assert printed("sweep", name, "--set", "scenario.days=5", "--runs", "2", "--workers", "1")
 
 
-@pytest.mark.parametrize("name", [name for name in DOCUMENTS if name.startswith("docs/")])
+@pytest.mark.parametrize("name", [name for name in DOCUMENTS if name.startswith(("docs/", "README"))])
 def test_documented_commands_have_valid_options(name: str) -> None:
     """Also covers pages whose commands need a server, a cluster or a PDF, and are run by other tests."""
     for program, command, *words in (each for each in commands(fences(name)) if len(each) > 1):
@@ -139,23 +139,42 @@ def test_a_wrong_command_in_a_guide_would_fail(line: str, reader_folder) -> None
         run_small(line.split())
 
 
-def test_the_readme_is_short_and_has_only_commands_that_ci_runs() -> None:
-    assert commands(fences("README.md")) == [
-        ["ceasefire", "sweep", "reliability"],
-        ["ceasefire", "app"],
-        ["pytest"],
-    ]
-    assert len(text("README.md").splitlines()) <= 90
+def test_the_readme_is_short() -> None:
+    assert len(text("README.md").split()) <= 1000
+
+
+RUN_ELSEWHERE = ["ceasefire sweep reliability", "pytest", "ceasefire app --dashboard", "ceasefire app"]
+"""The README's commands that `.ci/run` or the tests of the web app run."""
 
 
 @pytest.mark.slow
+def test_the_commands_of_the_readme_run(reader_folder) -> None:
+    documented = [shlex.join(words) for words in commands(fences("README.md"))]
+    assert set(RUN_ELSEWHERE) < set(documented)
+    for line in documented:
+        if line not in RUN_ELSEWHERE:
+            run_small(shlex.split(line)[1:])
+    assert list(Path("results").glob("*/answer.csv"))
+
+
+def at_small_size(function, *arguments, **options):
+    """Call `compare` or `sweep` with eight short runs, whatever size the example asks for."""
+    return function(*arguments, **options | {"runs": 8, "days": 100, "workers": 1})
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("error")
 @pytest.mark.parametrize("name", ["README.md", "docs/reference/parameters.md"])
 def test_a_python_example_without_stored_output_runs(name: str, reader_folder, monkeypatch, capsys) -> None:
     for function in (compare, sweep):
-        monkeypatch.setattr(f"api.sweeps.{function.__name__}", partial(function, runs=8, days=30, workers=1))
-    (code,) = (block.body for block in fences(name) if block.language == "python")
-    exec(code, {})
-    assert "8 runs" in " ".join(capsys.readouterr().out.split())
+        monkeypatch.setattr(f"api.sweeps.{function.__name__}", partial(at_small_size, function))
+    blocks = [block.body for block in fences(name) if block.language == "python"]
+    assert blocks
+    variables = {"__name__": "__main__"}
+    for code in blocks:
+        exec(code, variables)
+        answer = " ".join(capsys.readouterr().out.split())
+        assert "8 runs" in answer and "failed" not in answer
 
 
 EXAMPLE = "examples/cautious_neighbour.py"
