@@ -1,4 +1,4 @@
-"""``ceasefire predict``: print a pre-registered prediction, make a new one, or compare event data with it."""
+"""``ceasefire predict``: print a recorded prediction, make a new one, or compare event data with it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Pre-registered predictions of how violations will change during a future cease-fire.
+"""Recorded predictions of how violations will change during a future cease-fire.
 
 Measures are relative to days 1 to 14, because the model does not simulate the open war that precedes the cease-fire.
 A comparison with event data only reads the recorded ranges, so later changes to the model cannot affect the test.
@@ -34,7 +34,7 @@ from experiments.versioning.identity import SEMANTICS
 
 FILE = Path(__file__).with_name("prediction.json")
 REGISTERED = {7: FILE, 9: FILE.with_name("prediction-9.json"), 10: FILE.with_name("prediction-10.json")}
-"""The files of the pre-registered predictions by model version. They are never edited or replaced."""
+"""The files of the recorded predictions by model version. They are never edited or replaced."""
 LATEST = REGISTERED[max(REGISTERED)]
 LOOKS = (21, 90)
 """Days on which the prediction is evaluated. A cease-fire signed in bad faith seldom lasts until the second."""
@@ -169,7 +169,7 @@ def digest(prediction: Mapping[str, Any]) -> str:
 
 
 def stored(path: Path = LATEST) -> Prediction:
-    """Read a prediction file, by default the latest pre-registered one, and verify its checksum.
+    """Read a prediction file, by default the latest recorded one, and verify its checksum.
 
     Raises
     ------

@@ -1,4 +1,4 @@
-"""Format a pre-registered prediction as a Markdown page, and its comparison with event data as text."""
+"""Format a recorded prediction as a Markdown page, and its comparison with event data as text."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ LABELS = {name: text.partition(":")[0] for name, text in MEASURES.items()}
 NONE = "-"
 WIDTH = 116
 
-PAGE = """# A pre-registered prediction
+PAGE = """# A recorded prediction
 
 A model cannot be tuned to events that have not happened yet. This page records what the model predicts about
 violations during a future cease-fire between Russia and Ukraine, so that anyone can test it later. It does not
@@ -104,7 +104,7 @@ digest of the model's rules at the time began with `{rules}`.
 EARLIER = """
 ## Earlier predictions
 
-A pre-registered prediction is never edited or replaced. The comparison above also reports the verdict of each
+A recorded prediction is never edited or replaced. The comparison above also reports the verdict of each
 earlier prediction. Add the option in the last column to see its full table.
 
 {table}
@@ -232,7 +232,7 @@ def _verdict(prediction: Prediction, observed: Observed) -> list[str]:
         result = "matches none of the predicted cases for which there are ranges"
     lines = [f"Up to day {observed.look} this cease-fire {result}."]
     if observed.start <= date.fromisoformat(prediction["date"]):
-        lines.append(f"It had already begun on {_date(prediction)}, so this is not a pre-registered test.")
+        lines.append(f"It had already begun on {_date(prediction)}, so this is not a blind test.")
     return lines
 
 

@@ -1,4 +1,4 @@
-"""Pre-registered predictions: their measures, the integrity of their records, and the comparison with event data."""
+"""Recorded predictions: their measures, the integrity of their records, and the comparison with event data."""
 
 import hashlib
 import json
@@ -63,11 +63,11 @@ def test_the_published_page_is_the_stored_prediction():
         (REGISTERED[10], "285d6b3b7735d9f8"),
     ],
 )
-def test_registered_predictions_are_unchanged(path, checksum):
+def test_recorded_predictions_are_unchanged(path, checksum):
     assert hashlib.sha256(path.read_text("utf-8").encode()).hexdigest().startswith(checksum)
 
 
-def test_each_registered_prediction_judges_events_by_its_own_ranges(tmp_path):
+def test_each_recorded_prediction_judges_events_by_its_own_ranges(tmp_path):
     highs = {
         version: case_of(stored(path), "observe-only", "taken hold", 90, 300)["ranges"]["level"][2]
         for version, path in REGISTERED.items()
@@ -116,7 +116,7 @@ def row(printed, measure):
 def test_a_typical_rise_matches_and_a_tenfold_rise_does_not(tmp_path):
     usual = compared(tmp_path, [30] * 14 + [39] * 100, accused="russia").stdout
     assert usual.startswith('Up to day 90 this cease-fire lies within the ranges predicted for "good faith')
-    assert "bad faith" not in usual.splitlines()[0] and "not a pre-registered" not in usual
+    assert "bad faith" not in usual.splitlines()[0] and "not a blind" not in usual
     assert (row(usual, "level")[0], row(usual, "attributed to Russia")[0]) == ("1.30", "100%")
     risen = compared(tmp_path, [30] * 14 + [300] * 100).stdout
     assert "matches none" in risen and all("MISS" in cell for cell in row(risen, "level")[1:3])
@@ -139,8 +139,8 @@ def test_the_share_attributed_to_russia_counts_incidents_not_rows(tmp_path):
     assert row(printed, "attributed to Russia")[0] == "90%"
 
 
-def test_a_past_cease_fire_is_flagged_as_not_pre_registered(tmp_path):
-    assert "not a pre-registered test" in compared(tmp_path, [30] * 30, start=date(2020, 7, 27)).stdout
+def test_a_past_cease_fire_is_flagged_as_not_blind(tmp_path):
+    assert "not a blind test" in compared(tmp_path, [30] * 30, start=date(2020, 7, 27)).stdout
 
 
 @pytest.mark.parametrize(("daily", "said"), [([30] * 20, "at least 21 days"), ([2] * 30, "at least 30")])
