@@ -1,4 +1,7 @@
-"""Choose the number of runs at which the printed survival, or its change, has a given Monte Carlo margin."""
+"""Choose the number of runs at which the printed survival, or its change, has a given Monte Carlo margin.
+
+A margin extends an ordinary folder, so no study stores it, and a memo's command repeats the result with ``--runs``.
+"""
 
 from __future__ import annotations
 

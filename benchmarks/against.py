@@ -2,6 +2,8 @@
 
 Both run in this Python environment. Caches are filled before anything is timed.
 Their programs import modules by the former names, which both checkouts know.
+
+Most figures are wall time, so this needs idle cores, as well as the extra ``cluster``.
 """
 
 from __future__ import annotations

@@ -1,4 +1,10 @@
-"""Measure the compiled engine: runs per second, time per event, and speed-up over Mesa and on two cores."""
+"""Measure the compiled engine: runs per second, time per event, and speed-up over Mesa and on two cores.
+
+``draws_per_event_time`` is the time per event divided by the time for a single Philox block, as runs generate them.
+``..._vectorised`` uses consecutive blocks, and ``..._chained`` blocks that depend on each other. ``speedup_two_cores``
+needs two idle cores; ``speedup_two_cores_cpu`` estimates it as the processor time of one process divided by that of the
+busier of two. ``ratio_mesa`` is per event, because the compiled engine needs more runs to be timed reliably.
+"""
 
 from __future__ import annotations
 

@@ -34,8 +34,8 @@ from experiments.uncertainty.posterior import draws
 from experiments.versioning.identity import SEMANTICS
 
 DOCS = ROOT / "docs"
-CHECKS, REAL = ("events.md", "Checks"), ("validation.md", "Truces in Donbas")
-"""Documentation page and heading for the checks, and for the real truces."""
+PAGE, HEADING = DOCS / "validation.md", "Truces in Donbas"
+"""Where the documentation shows the comparison with real truces."""
 START = date(2025, 6, 12)
 TRUCES = {
     "Minsk Protocol 2014": (date(2014, 9, 5), date(2014, 12, 31)),
@@ -193,7 +193,6 @@ def report(found: Mapping[str, Any]) -> str:
         for each in found["held"]
     ]
     parts = [
-        MADE,
         f"**Coverage.** {found['cases']} cease-fires were simulated at separate posterior draws. Their first "
         f"{found['after']} days were exported in ACLED's format and read back. The table gives the share that fell "
         "inside the model's range, with its 95% interval.",
@@ -209,14 +208,13 @@ def report(found: Mapping[str, Any]) -> str:
             ".0f",
         ),
     ]
-    return "\n\n".join(
-        [*parts, f"[Validation]({REAL[0]}#truces-in-donbas) compares the model with real truces."]
-    )
+    return "\n\n".join(parts)
 
 
 def compared(rows: Sequence[Mapping[str, str]]) -> str:
     """Format the comparisons with real truces as Markdown."""
     findings = {row["truce"]: f"{row['finding']}." for row in rows}
+    misses = [[row[column] for column in COLUMNS[:-1]] for row in rows if row["verdict"] == "outside"]
     parts = [
         MADE,
         "Five truces are compared with simulated cease-fires with monitoring only: the two Minsk agreements, and the "
@@ -226,8 +224,8 @@ def compared(rows: Sequence[Mapping[str, str]]) -> str:
         "have small counts and wide ranges, and the model was calibrated to monitors' counts from the same years. "
         "Both Minsk agreements followed major battles, whereas the model's pre-truce period has no open war, so a "
         "larger fall than in the model is to be expected.",
-        f"The verdicts are based on the following [measures]({CHECKS[0]}#measures).",
-        tabulate([[row[column] for column in COLUMNS] for row in rows], COLUMNS, "github"),
+        f"Of the {len(rows)} [measures](events.md#measures) compared, these lie outside the model's range:",
+        tabulate(misses, COLUMNS[:-1], "github"),
         "Data: Georeferenced Event Dataset, [Uppsala Conflict Data Program](https://ucdp.uu.se), Uppsala University, "
         "CC BY 4.0.",
     ]
@@ -256,14 +254,12 @@ def benchmark(
         "sizes": [size(number) for number in (events // 10, events)],
         "truces": truces(export, runs) if export else [],
     }
-    sections = {CHECKS: report(found)}
+    print(report(found))
     if export:
-        sections[REAL] = compared(found["truces"])
-    print(*sections.values(), sep="\n\n")
-    if write:
-        for (page, heading), text in sections.items():
-            path = DOCS / page
-            path.write_text(published(path.read_text("utf-8"), heading, text), "utf-8")
+        section = compared(found["truces"])
+        print(f"\n{section}")
+        if write:
+            PAGE.write_text(published(PAGE.read_text("utf-8"), HEADING, section), "utf-8")
     return finish(found)
 
 
@@ -273,7 +269,7 @@ def benchmark(
 @click.option("--runs", default=500, help="Simulated cease-fires that they are compared with.")
 @click.option("--after", default=28, help="Days since the beginning that are known of them.")
 @click.option("--events", default=1_000_000, help="Events of the large export.")
-@click.option("--write", is_flag=True, help="Write the tables into docs/events.md and docs/validation.md.")
+@click.option("--write", is_flag=True, help="Write the tables on the real truces into docs/validation.md.")
 @click.option("--read", hidden=True)
 def main(read: str | None, **options: Any) -> None:
     """Check the comparison with event data."""

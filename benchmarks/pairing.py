@@ -3,6 +3,8 @@
 Each comparison reports the ratio of unpaired to paired variance, the correlation, and the upper bound for any coupling
 of the two arms. It also reports how much of the paired variance comes from pairs that end differently. With
 ``--logs``, it finds the first event at which paired logs differ. benchmarks/README.md has the results.
+
+If the arms end early with probabilities p and q, the bound for that outcome is (p(1-p) + q(1-q)) / (|p-q| (1-|p-q|)).
 """
 
 from __future__ import annotations

@@ -2,6 +2,10 @@
 
 Both estimators use the same paired runs of the plan and of monitoring only. The control variates are described in
 `analysis.estimation.residuals`.
+
+``time_ratio_effect`` and ``time_ratio_war`` divide the time without control variates by the time with them. In
+``..._split``, the former includes the nested arms.
+``share_of_bound`` is the share of a run's time that its random draws and queue operations alone would take.
 """
 
 from __future__ import annotations

@@ -33,7 +33,7 @@ class Decision:
     kind : {"opportunity", "review", "reply", "strategic_review", "call"}
         What is decided.
     situation : dict
-        What the party sees, as numbers. docs/game.md lists the keys.
+        What the party sees, as numbers. game/spaces.py explains the keys.
     options : tuple of str
         The legal arguments of `Game.choose`.
     """

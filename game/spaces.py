@@ -1,4 +1,44 @@
-"""Observations and actions as arrays, shared by the PettingZoo and Gymnasium environments."""
+"""Observations and actions as arrays, shared by the PettingZoo and Gymnasium environments.
+
+An observation has these entries, in the order of `FEATURES`:
+
+``is_opportunity``, ``is_review``, ``is_reply``, ``is_strategic_review``, ``is_call``
+    1 for the kind of decision
+``hours``, ``sector``
+    time since the start; number of the sector from 0, or -1 in open war
+``level``
+    1 to 5: the level of the side's own violation or, in a call, the level that monitors see; 0 if none
+``stance``
+    of the United States: 0 disengaged, 1 conditional, 2 committed, 3 not considered
+``ramp``, ``in_force``, ``left``
+    share of the force that is deployed; whether the framework is in force; days until it lapses (-1: never)
+``value``, ``age``, ``attack``
+    value of the opportunity; hours since the violation began; hours since it became a major attack
+``clock``, ``confirmed``
+    hours on the clock of the case; whether a case is open
+``tier_1``, ``tier_2``, ``tier_3``, ``tier_4``
+    0 not called, 1 arrived, 2 did not arrive, 3 called
+``readiness``, ``attention``, ``watched``
+    the side's readiness; factor on the cost of being seen; share of the monitoring that is in place
+``at_stake``, ``counts``
+    share of US backing that a severe breach would cost Ukraine; whether fire alone would count as a breach
+``assessed_level``, ``own_level``, ``severity``
+    in a reply, the level of Russia's violation and of Ukraine's own; assessed severity, 0 to 1
+``standing``, ``unanswered``
+    Ukraine's standing with its partners; Russian violence that no partner has responded to, in line-days
+``tier``, ``accused``, ``automatic``
+    tier of the call from 0; 0 Russia, 1 Ukraine; whether the response is automatic
+``posterior``, ``record``
+    probability that the accused leadership ordered the breach; its earlier breaches, discounted
+``share``, ``expected_share``
+    share of the tier's strength committed so far, and the share to be expected by now
+``backing``, ``fatigue``, ``at_war``
+    US backing, 0 to 1; the coalition's common fatigue; whether the war has resumed
+``risk``, ``force``
+    risk of direct war if all called states fought; whether the tier and its lead allow force
+``leads``, ``again``
+    whether the seat leads the tier; whether the tier is called a second time
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Compare labelled cases on the same random numbers: which one leads, which are tied with it, and at what risk."""
+"""Compare labelled cases on the same random numbers: which one leads, which are tied with it, and at what risk.
+
+A case that is far behind is dismissed by a bound on the error, so a large study needs few differences.
+"""
 
 from __future__ import annotations
 

@@ -6,6 +6,9 @@ corrected by Holm (1979), which controls the family-wise error rate, and by Benj
 controls the false discovery rate.
 
 For calibrated runs, the units that are counted and resampled are blocks of pairs (`Paired.by_block`).
+
+Simultaneous intervals are too narrow for comparisons that rest on fewer than ten effective pairs; the column
+``deciding`` reports that count.
 """
 
 from __future__ import annotations

@@ -3,6 +3,9 @@
 This is nested simulation (Gordy and Juneja 2010, Management Science 56: 1833-1848): the means of the sets' runs are
 more widely spread than the sets' true means. Shrinking them all by one factor gives the right variance but the wrong
 shape, because a rare event leaves most sets with the same mean. A hierarchical model of the runs keeps the shape.
+
+The variance between sets is a posterior mean and never zero, so an interval has a least width, which more runs reduce.
+Regression on the calibrated parameters would tie a results folder to one posterior.
 """
 
 from __future__ import annotations

@@ -5,7 +5,7 @@ each replication's influence on its error, so that shared noise cancels in diffe
 Cochran, Sampling Techniques, 3rd ed., 6.3-6.4). An `Estimate` is the result, which is printed.
 
 Most intervals are Student's t intervals corrected for skewness. Outcomes are skewed because most runs are quiet and a
-few end in war. The plain t interval then covers too rarely (DESIGN.md has the measured coverage), because the estimate
+few end in war. The plain t interval then covers too rarely (see the measured coverage below), because the estimate
 and its error tend to be small together. Hall's transformation of the t statistic removes this to second order:
 Hall (1992), On the removal of skewness by transformation, Journal of the Royal Statistical
 Society B 54: 221-228. No formula is reliable with fewer than five endings in an arm.
@@ -13,6 +13,10 @@ Society B 54: 221-228. No formula is reliable with fewer than five endings in an
 Calibrated runs share a parameter set within a block of replications, so the block is their independent unit. Functions
 that take ``blocks`` (`analysis.estimation.quantities.blocks_of`) sum over each block first, which gives the
 cluster-robust standard error (Liang and Zeger 1986, Biometrika 73: 13-22). With ``blocks=None`` every run is a unit.
+
+In 10,000 synthetic samples in which one cease-fire in twenty ends, nominal 95% t intervals covered 90, 93, 94 and 95%
+with 60, 100, 300 and 1,000 pairs. Hall's covered 94, 95, 96 and 95%. For a mildly skewed outcome and 60 pairs, they
+cover slightly less than t intervals.
 """
 
 from __future__ import annotations

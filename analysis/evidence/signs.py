@@ -9,7 +9,8 @@ many pairs. It fails if it is significant again after Holm's (1979) correction f
 samples are independent, so the family-wise error rate is at most 0.05, with nearly the power of a single test.
 
 Both stages are group-sequential: the sample doubles until the test is decided. Each interim analysis (a "look") spends
-a small part of the significance level, and the final analysis has the rest (Bonferroni).
+a small part of the significance level, and the final analysis has the rest (Bonferroni). By default, the first stage
+looks after 100, 200, 400 and 800 pairs. It stops early at a one-sided p < 0.001, and its last look needs p < 0.022.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The colours of all figures and of the web app, each with one meaning."""
+"""The colours of all figures and of the web app, each with one meaning.
+
+Tests check their contrast (WCAG AA) and, with simulated colour blindness, their distances. `UKRAINE` and `HARM` are
+close for colour-blind readers, so do not put them in one panel.
+"""
 
 from __future__ import annotations
 

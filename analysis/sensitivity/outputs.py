@@ -1,6 +1,9 @@
 """Arrange the outputs of a sampled study as arrays of sampled points by replications.
 
 The mean over replications estimates a quantity at a point, and their covariance measures its Monte Carlo noise.
+
+Sobol indices of the relative effect are noisy where baseline violence is rare. If half of the total-order intervals are
+wider than 0.5, the report shows the absolute reduction.
 """
 
 from __future__ import annotations

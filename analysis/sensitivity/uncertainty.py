@@ -1,4 +1,7 @@
-"""The result of a study in which all assumptions are varied: its spread, and where the partners do harm."""
+"""The result of a study in which all assumptions are varied: its spread, and where the partners do harm.
+
+Half of the runs select the harmful sets, and the other half count their endings.
+"""
 
 from __future__ import annotations
 

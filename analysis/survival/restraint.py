@@ -5,6 +5,8 @@ level * (1 - s * 2^(-d / h)). This curve is fitted to daily means by least squar
 cease-fires still observed. Counts within a cease-fire are correlated and overdispersed, so intervals come from
 resampling whole cease-fires. If paired runs without restraint are given, counts are taken relative to them, which
 cancels other influences.
+
+Recorded violations rebound faster than restraint fades, since orders increase as attention wanes.
 """
 
 from __future__ import annotations

@@ -12,7 +12,7 @@ import click
 import ceasefire
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.estimation.event_kinds import EVENTS, LABELS
-from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES, SURVIVAL_COLUMNS
+from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES
 from analysis.estimation.quantity_names import SURVIVAL_NAMES, name_of
 from analysis.wording.phrases import capital
 from docs._site.subpages import Subpage
@@ -144,16 +144,16 @@ def quantities() -> Iterator[str]:
     for topic, keys in KEYS_BY_TOPIC.items():
         yield f"### {topic}"
         rows = ((ticked([name_of(key), key]), *_quantity_cells(key)) for key in keys)
-        yield table(["Quantity", "Meaning", "Printed in", "Columns of the runs"], rows)
+        yield table(["Quantity", "Meaning", "Printed in"], rows)
 
 
-def _quantity_cells(key: str) -> tuple[str, str, str]:
-    """Return a quantity's meaning, its unit and the columns that it needs."""
+def _quantity_cells(key: str) -> tuple[str, str]:
+    """Return a quantity's meaning and its unit."""
     if level := QUANTITIES.get(key):
-        return level.words.format(year="a year"), level.unit, ticked(level.columns)
+        return level.words.format(year="a year"), level.unit
     if relative := RELATIVE_QUANTITIES.get(key):
-        return relative.words, relative.unit, f"as for `{name_of(relative.of)}`"
-    return SURVIVAL_NAMES[key], "%" if key == "survival" else "percentage points", ticked(SURVIVAL_COLUMNS)
+        return relative.words, relative.unit
+    return SURVIVAL_NAMES[key], "%" if key == "survival" else "percentage points"
 
 
 def events() -> Iterator[str]:

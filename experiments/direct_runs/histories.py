@@ -1,4 +1,8 @@
-"""Simulate cease-fires up to a day, and follow those that are still in force into their future."""
+"""Simulate cease-fires up to a day, and follow those that are still in force into their future.
+
+This is rejection sampling. It bypasses the runner, because stored runs have no dated counts and most histories can be
+dropped early.
+"""
 
 from __future__ import annotations
 

@@ -3,6 +3,8 @@
 Dask sends each task to a worker, reassigns it if the worker dies, and returns the shard's bytes, so workers need no
 access to the results folder. Each Dask worker delegates to the processes of `experiments.running.workers`. A run that
 hangs or crashes therefore gives the same failed row as on a single machine.
+
+Tasks are text, so the scheduler needs none of our code, and a worker of any version can report a mismatch.
 """
 
 from __future__ import annotations

@@ -2,6 +2,10 @@
 
 A range is text, so studies, files and replay commands store it like any other setting. The ranges of a scenario form a
 Latin hypercube of `DRAWS` points, and each calibrated parameter set uses one of them.
+
+Each draw is a scenario of its own, because Russia's expectations depend on it. Preparing one costs as much as dozens of
+runs, which is why the sets share their draws. `resolve` refuses a range, so that no code silently runs the median;
+callers that draw parameter sets use `resolve_with_ranges`.
 """
 
 from __future__ import annotations

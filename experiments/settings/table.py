@@ -1,6 +1,9 @@
 """Describe every setting of a cease-fire: its key, other names, allowed values, parameters, label and unit.
 
 The rows are derived from the schemas of the parameters, the framework clauses and the what-ifs.
+
+Two names of one setting are refused where users enter them and not in `resolve`, so that stored results and games still
+open.
 """
 
 from __future__ import annotations

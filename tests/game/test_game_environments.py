@@ -176,7 +176,8 @@ def test_a_masked_action_changes_nothing() -> None:
 
 def test_the_manual_lists_every_observation_and_action() -> None:
     named = set(re.findall(r"`(\w+)`", (ROOT / "docs/game.md").read_text("utf-8")))
-    assert {*FEATURES, *OPTIONS, *(option for options in OPTIONS.values() for option in options)} <= named
+    assert set(FEATURES) <= set(re.findall(r"``(\w+)``", (ROOT / "game/spaces.py").read_text("utf-8")))
+    assert {*OPTIONS, *(option for options in OPTIONS.values() for option in options)} <= named
 
 
 @pytest.mark.long

@@ -143,8 +143,14 @@ def test_the_readme_is_short() -> None:
     assert len(text("README.md").split()) <= 1000
 
 
-RUN_ELSEWHERE = ["ceasefire sweep reliability", "pytest", "ceasefire app --dashboard", "ceasefire app"]
-"""The README's commands that `.ci/run` or the tests of the web app run."""
+RUN_ELSEWHERE = [
+    "ceasefire sweep reliability",
+    "pytest",
+    "ceasefire app --dashboard",
+    "ceasefire app",
+    "ceasefire talks",
+]
+"""The README's commands that `.ci/run` or the tests of the web app and the talks run."""
 
 
 @pytest.mark.slow

@@ -1,6 +1,8 @@
 """Generate ``environment/engine/record_types.py`` from the NumPy records of the default scenario.
 
 Run ``python -m tests.support.record_types`` after adding a parameter, an outcome, a party or any other field.
+
+The types are protocols, because only a protocol may annotate ``self`` in a decision.
 """
 
 from __future__ import annotations

@@ -38,7 +38,6 @@ from experiments.sweep import compare_study, design_of
 from experiments.uncertainty.parameter_sets import ordered_draws, over_sets
 from experiments.versioning.identity import SEMANTICS
 from tests.analysis.effects.test_headline import runs_of
-from tests.support.markdown import fences
 
 TYPES = tuple(VIOLATORS)
 USUAL = {
@@ -233,14 +232,6 @@ def test_an_answer_begins_with_its_estimate_and_interval(question, ends, interva
 )
 def test_an_answer_has_a_verdict_only_if_its_whole_interval_supports_it(key, quantity, ends, start):
     assert answer_to(key, **{quantity: ends}).answer.startswith(start)
-
-
-def test_the_manual_shows_the_answers_of_the_plan():
-    blocks = [block for block in fences("docs/report.md") if block.heading == "Briefing"]
-    (shown,) = (block.body for block in blocks if block.language == "text")
-    made = shipped.load("multi-tier")
-    answers = printed_answers(made)
-    assert shown.split() == " ".join(f"{each.question} {answers[each.key]}" for each in made.answers).split()
 
 
 def test_every_answer_has_a_number():

@@ -53,7 +53,7 @@ def test_the_long_side_of_an_interval_is_limited_and_tests_agree_with_it(skew):
 
 @pytest.mark.long
 def test_errors_and_the_ends_of_intervals_hold_over_40_seeds_of_2000_runs():
-    """Forty seeds measure a spread to 11%. With ``-s``, the test prints the table in DESIGN.md."""
+    """Forty seeds measure a spread to 11%. With ``-s``, the test prints its measurements."""
     scenarios = without_response(resolve()), without_partners(resolve()), resolve()
     studies = [[calibrated_runs(each, seed, 2000) for each in scenarios] for seed in range(1, 41)]
     pooled = [
