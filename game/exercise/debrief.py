@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import cycle
+
 from analysis.wording.limits import BROKEN_PROMISE
 from environment.support.formatting import counted, format_points, listed
 from game.exercise import content, lessons
@@ -9,13 +11,14 @@ from game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_
 from game.exercise.facts import Facts, Figure, Play
 from game.exercise.figures import COST, LABELS, cell, runs_note
 from game.exercise.lessons import DOES, Habit
-from game.exercise.story import PROMISES
+from game.exercise.story import ORDER_CAVEATS, PROMISES
 from game.guarantees import GUARANTEES, Draft, guarantee_words
 from game.replies import reply_with_guarantee
 from game.talks_game import ROUNDS
 from game.treaties import RESPONSES
 
 HEADS = [LABELS[name] for name in SHOWN]
+AVERAGES = {"survival": "Lasts, on average", "war_risk": "Risk of direct war, on average"}
 MOST_PER_GUARANTEE = 6
 """The largest number of signable drafts with one guarantee that a table lists, apart from the player's own."""
 NOTE = (
@@ -47,7 +50,7 @@ def _share(figure: Figure) -> str:
 
 
 def _orders(facts: Facts, play: Play) -> content.Section:
-    """Replay the player's orders, and say how the cease-fire was picked and how rare decisive orders are."""
+    """Replay the player's orders beside their average results, and say how the cease-fire was picked."""
     survey, section = facts.survey(play.regime), replayed_orders(facts, play)
     if facts.pick(play).is_decisive:
         kind = (
@@ -64,8 +67,22 @@ def _orders(facts: Facts, play: Play) -> content.Section:
         f"Of {survey['ceasefires']} cease-fires under your treaty that were chosen at random, "
         f"{_share(decisive) if decisive.value else 'none'} had a decisive order."
     )
+    for row, order in zip(section["rows"], cycle(RESPONSES)):
+        row["cells"] += [cell(measure, Figure(*survey["levels"][order][measure])) for measure in AVERAGES]
+    notes = [
+        section["note"],
+        f"The averages cover the rest of the three years after {survey['crises']} crises under your treaty, with "
+        "later promises kept. ± is the 95% margin of error.",
+    ]
+    if play.regime.doctrine.major == "decline":
+        notes.append(ORDER_CAVEATS["decline"])
     deeds, hindsight = section["text"]
-    return {**section, "text": [deeds, f"{kind} {rarity}", hindsight]}
+    return {
+        **section,
+        "text": [deeds, f"{kind} {rarity}", hindsight],
+        "heads": [*section["heads"], *AVERAGES.values()],
+        "note": " ".join(notes),
+    }
 
 
 def _endings(facts: Facts, play: Play) -> content.Section:

@@ -171,6 +171,17 @@ def test_a_debrief_names_a_day_exactly_if_a_replayed_order_changes_whether_the_c
     assert (2, True) in kinds and kinds <= {(1, False), (2, True)}
 
 
+def test_the_first_table_of_a_debrief_has_the_odds_that_each_order_showed_in_its_crisis(stored):
+    for draft in {each.guarantee: each for each in stored.facts.signable(8, False)}.values():
+        start = Play(8, 2, draft.regime)
+        options = stored.part(f"2/story/{start.path}")["crisis"]["options"]
+        odds = {each["label"].lower(): [effect["value"] for effect in each["effects"]] for each in options}
+        table = stored.part(f"2/debrief/flexible/{stored.facts.finished(start).path}")["sections"][0]
+        assert table["rows"] and table["heads"][-1].startswith("Risk of direct war")
+        for row in table["rows"]:
+            assert [each["text"] for each in row["cells"][1:]] == odds[row["label"].partition(": ")[2]]
+
+
 def test_a_firm_russia_is_offered_with_a_deal_and_otherwise_comes_with_a_warning(stored):
     offered, other = (stored.part(f"2/talks/firm/{seed}") for seed in (precomputed.firm_seed(), 8))
     assert offered["zone"]["drafts"] and not offered["warning"]
