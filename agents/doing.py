@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from environment.data import tables
 from environment.engine.agenda import EventKind
-from environment.engine.compiled_scenario import MAX_TIERS, SIDES
+from environment.engine.compiled_scenario import MAX_TIERS, QUORUM, SIDES
 from environment.engine.questions import overrides_decisions
 from environment.engine.registry import CAST
 from environment.errors import BadInput
@@ -29,6 +29,9 @@ RESPONSES = SENDS, DELIVERED, DECLINES, BLOCKED, IDLE
 """The possible activities of a responding state, in the order in which they are listed."""
 TAKES_PART = "takes part"
 """The activity that is reported for any third party."""
+OPEN_WAR = -1
+"""The case number with which the log records choices about the war that has ended a cease-fire."""
+NO_QUORUM = "It was willing, but too few others agreed to reach the tier's quorum."
 
 
 class Activity(NamedTuple):
@@ -64,7 +67,8 @@ class Snapshot:
         self._calls: dict[tuple[int, int], Row] = {}  # by case and tier
         self._answers: dict[tuple[int, int, int], Row] = {}  # by case, tier and state: its last row
         self._choices: dict[tuple[int, int, int], Row] = {}  # likewise: the option that it chose
-        first = min((cases.clock[slot] for slot in self._slots.values()), default=model.now + 1)
+        self._war_calls: list[Row] = []  # of the tiers that were asked to respond to an open war
+        first = min((cases.clock[slot] for slot in self._slots.values()), default=model.now)
         for row in self.log[bisect_left(self.log, first, key=lambda row: row.time) :]:
             if row.event in (Event.TIER_OPENED, Event.TIER_CALLED_AGAIN) and row.case in self._slots:
                 self._calls[row.case, row.tier] = row
@@ -72,6 +76,8 @@ class Snapshot:
                 self._choices[row.case, row.tier, row.actor - FIRST_STATE] = row
             elif row.event in (Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED):
                 self._answers[row.case, row.tier, row.actor - FIRST_STATE] = row
+            elif row.event == Event.WAR_ANSWERED and self._war_choices(row.tier):
+                self._war_calls.append(row)
         coming = model.agenda.waiting(EventKind.ARRIVE) if self._calls and not model.over else []
         self._due = {
             (entry.mark, entry.detail % MAX_TIERS + 1, entry.actor): entry.time / HOUR for entry in coming
@@ -140,7 +146,10 @@ class Snapshot:
         return None
 
     def responder(self, index: int) -> list[Activity]:
-        """Return a state's response to each active tier that has asked it, or one entry saying why it is idle."""
+        """Return a state's response to each active tier that has asked it, or one entry saying why it is idle.
+
+        Responses to the war that has ended the cease-fire come first, and have no sector.
+        """
         row, tiers = tables.states()[index], self.world.tiers
         who = "Ukraine's forces" if index == self.world.ukraine_state else row.name
         if not self.model.live.state["members"][index]["takes_part"]:
@@ -152,7 +161,19 @@ class Snapshot:
             for call in self._calls.values()
             if index in tiers.called[self._accused(call)][call.tier - 1]
         ]
-        found.sort(key=lambda each: (RESPONSES.index(each.what), -(each.tier or 0), -(each.since or 0.0)))
+        found += [
+            self._response_to_war(who, index, call)
+            for call in self._war_calls
+            if index in tiers.called[call.actor][call.tier - 1] and index != self.world.ukraine_state
+        ]
+        found.sort(
+            key=lambda each: (
+                each.sector is not None,
+                RESPONSES.index(each.what),
+                -(each.tier or 0),
+                -(each.since or 0.0),
+            )
+        )
         if not any(index in called for side in tiers.called for called in side[: tiers.size]):
             return [Activity(who, IDLE, "No tier of this framework asks it to respond.")]
         why = (
@@ -172,8 +193,7 @@ class Snapshot:
         if last is None:
             lead = self.world.tiers.lead[k]
             did = "declined" if (call.case, call.tier, lead) in self._answers else "takes no part"
-            why = f"The state that leads the tier ({tables.states()[lead].name}) {did}, so it was not asked."
-            return called._replace(why=why)
+            return called._replace(why=self._blocked_by_lead(k, did))
         why, chosen = self._explanation(index, call), self._choices.get(key)
         called = called._replace(option=OPTIONS[int(chosen.x)] if chosen else None)
         if last.event == Event.RESPONSE_ARRIVED:
@@ -183,10 +203,31 @@ class Snapshot:
         if not last.x:
             return called._replace(what=DECLINES, why=why)
         if not self.state.cases.committed[slot][k]:
-            return called._replace(
-                why="It was willing, but too few others agreed to reach the tier's quorum."
-            )
+            return called._replace(why=NO_QUORUM)
         return called._replace(what=SENDS, why=why, until=self._due.get(key))
+
+    def _war_choices(self, tier: int) -> dict[int, Row]:
+        """Return the choices about an open war at one tier, by state."""
+        return {key[2]: row for key, row in self._choices.items() if key[:2] == (OPEN_WAR, tier)}
+
+    def _response_to_war(self, who: str, index: int, call: Row) -> Activity:
+        choices, k = self._war_choices(call.tier), call.tier - 1
+        called = Activity(who, BLOCKED, "", since=call.time / HOUR, tier=call.tier)
+        if index not in choices:
+            return called._replace(why=self._blocked_by_lead(k, "declined"))
+        called = called._replace(why=self._explanation(index, call), option=OPTIONS[int(choices[index].x)])
+        if not choices[index].x:
+            return called._replace(what=DECLINES)
+        world = self.model.live.world[0]
+        asked = sum(self.world.weight[state] for state in choices)
+        willing = sum(self.world.weight[state] for state, row in choices.items() if row.x)
+        if not call.x and world["k_decision"][k] == QUORUM and willing < world["k_quorum"][k] * asked:
+            return called._replace(why=NO_QUORUM)
+        return called._replace(what=SENDS)
+
+    def _blocked_by_lead(self, k: int, did: str) -> str:
+        lead = tables.states()[self.world.tiers.lead[k]]
+        return f"The state that leads the tier ({lead.name}) {did}, so it was not asked."
 
     def _explanation(self, index: int, call: Row) -> str:
         """Describe how a state decided when it was asked to respond, with its logged reasons."""
@@ -201,7 +242,9 @@ class Snapshot:
         event = record(row)
         if "weak_evidence" in event["reasons"]:
             needed = self.world.p.response_posterior_to_act
-            return f"The evidence is too weak: {call.y:.0%} certainty, where states require {needed:.0%}."
+            return (
+                f"It finds the evidence too weak: {call.y:.0%} certainty, where states require {needed:.0%}."
+            )
         choice = f"It {CHOICES[event['option']]}"
         if overrides_decisions(self.model.parties.responders[index], CAST["states"]):
             return f"{choice}. It follows a user-defined decision rule."

@@ -1,4 +1,4 @@
-"""Show how Russia decides in the Mesa dashboard: the value of each option at its recent decisions, as bars.
+"""Show how Russia decides in the Mesa dashboard: the values of peace, war and its recent options, as bars.
 
 The event log does not record these values, so a replay follows the run and notes them. The model is not changed.
 """
@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import copy
 import math
+from collections.abc import Sequence
 from itertools import islice
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -14,20 +15,31 @@ from weakref import WeakKeyDictionary
 from analysis.one_run.history import LEVEL_PHRASES
 from environment.data import tables
 from environment.engine import questions
+from environment.engine.agenda import EventKind
 from environment.engine.compiled_scenario import RUSSIA
 from environment.engine.live import LiveRun
 from environment.engine.registry import CAST
+from environment.events.endings import SURVIVED
 from environment.log import Event, Row
 from environment.model import CeasefireModel
-from environment.rules.draws import HOUR
+from environment.rules.draws import DAY, HOUR
+from environment.support.formatting import typeset
 from game.news import when
-from page.dashboard.model import rows_since
+from page.dashboard.model import fatal_violation, renunciation, rows_since
+from page.dashboard.peace_or_war import (
+    Weighing,
+    current_weighing,
+    reviews_by_built_in_rule,
+    share_words,
+    weigh,
+)
 from page.replay.map import at
 
 OPTION_NAMES = {
     Event.OPPORTUNITY: ("Comply", *(phrase.removeprefix("a ").capitalize() for phrase in LEVEL_PHRASES[1:])),
     Event.REVIEW: ("Stop", "Continue", "Escalate"),
 }
+ONLY_BUILT_IN = "<p>The values of this decision are shown only for runs of the built-in agents.</p>"
 
 
 class _Recorder:
@@ -39,6 +51,7 @@ class _Recorder:
         self.state = self.replay.state
         self.state["own"][RUSSIA] = questions.IN_PYTHON
         self.values: dict[tuple[int, int, int], list[float]] = {}  # by time, event and sector
+        self.weighing: Weighing | None = None  # at the latest strategic review
         self.agrees = True  # whether the replay has reproduced the run so far
 
     def follow(self, live: LiveRun) -> None:
@@ -67,6 +80,7 @@ class _Recorder:
                 self.values[now, Event.REVIEW, int(seen["sector"])] = leader["options"][:3].tolist()
                 return float(russia.at_review.compiled(leader, seen))
             case questions.GIVES_UP:
+                self.weighing = weigh(leader, self.state["outlook"][0])
                 return float(russia.gives_up.compiled(leader, self.state["outlook"][0]))
             case questions.LEARNS:
                 russia.learns.compiled(leader, int(x), bool(y), hours)
@@ -78,11 +92,8 @@ class _Recorder:
 _RECORDERS: WeakKeyDictionary[CeasefireModel, _Recorder] = WeakKeyDictionary()
 
 
-def option_values(model: CeasefireModel, decision: Row) -> list[float] | None:
-    """Return the expected utility of each option at one of Russia's logged decisions, relative to the first option.
-
-    Return None if the built-in agents do not reproduce the model's log, or Russia does not use its built-in rule.
-    """
+def _recorded(model: CeasefireModel) -> _Recorder | None:
+    """Return the model's recorder, brought up to date; None unless the built-in agents reproduce the run."""
     if type(model.parties.leaderships[RUSSIA]) is not CAST["russia"]:
         return None
     if model not in _RECORDERS or _RECORDERS[model].replay.seed != model.live.seed:
@@ -90,16 +101,44 @@ def option_values(model: CeasefireModel, decision: Row) -> list[float] | None:
     recorder = _RECORDERS[model]
     if recorder.agrees:
         recorder.follow(model.live)
-    values = recorder.values.get((decision.time, decision.event, decision.sector))
-    if values is None or not recorder.agrees:
+    return recorder if recorder.agrees else None
+
+
+def option_values(model: CeasefireModel, decision: Row) -> list[float] | None:
+    """Return the expected utility of each option at one of Russia's logged decisions, relative to the first option.
+
+    Return None if the built-in agents do not reproduce the model's log, or Russia does not use its built-in rule.
+    """
+    recorder = _recorded(model)
+    values = recorder.values.get((decision.time, decision.event, decision.sector)) if recorder else None
+    if values is None:
         return None
     return [value - values[0] for value in values if math.isfinite(value)]
 
 
+def _russia_renounced(model: CeasefireModel) -> bool:
+    review = renunciation(model)
+    return review is not None and review.actor == RUSSIA
+
+
+def shown_weighing(model: CeasefireModel) -> Weighing | None:
+    """Return how Russia weighs peace against war now, or did when it renounced the cease-fire; None if unknown.
+
+    A renunciation is read from the replay, because Russia has since learned from the response to its war.
+    """
+    if not reviews_by_built_in_rule(model, RUSSIA):
+        return None
+    if _russia_renounced(model):
+        recorder = _recorded(model)
+        return recorder.weighing if recorder else None
+    return current_weighing(model) if not model.over or model.ending == SURVIVED else None
+
+
 def shown_decisions(model: CeasefireModel) -> list[Row]:
-    """Return the order and latest review of Russia's most severe current violation, or else its latest decision."""
-    violations = model.state.violations
-    sector = max(range(model.world.sectors), key=lambda k: violations.level[k])
+    """Return the order and latest review of Russia's fatal or most severe violation, or else its latest decision."""
+    violations, fatal = model.state.violations, fatal_violation(model)
+    worst = max(range(model.world.sectors), key=lambda k: violations.level[k])
+    sector = fatal[1] if fatal and fatal[0] == RUSSIA else worst
     began = violations.began[sector]
     rows = rows_since(model, began) if violations.level[sector] else []
     own = [row for row in rows if row.actor == RUSSIA and row.sector == sector]
@@ -109,25 +148,52 @@ def shown_decisions(model: CeasefireModel) -> list[Row]:
 
 
 def russias_options(model: CeasefireModel) -> str:
-    """Return HTML bar charts of the value of Russia's options at its recent decisions."""
-    charts = "".join(_bars(row, option_values(model, row)) for row in shown_decisions(model))
-    return f"""<div class="options russia"><h3>How Russia decides</h3>
-        {charts or "<p>Russia has had no opportunity for a violation yet.</p>"}
-        <p><small>Expected utility, relative to the first option; scales differ.
-        Better options are more likely to be taken (✓). A recent truce can hold back minor fire.</small></p></div>"""
+    """Return HTML bar charts of Russia's values of peace and war, and of its options at its recent decisions."""
+    note = "Points of expected utility; scales differ. Better options are more likely to be taken (✓)."
+    charts = _peace_or_war(model)
+    if not _russia_renounced(model):
+        decisions = "".join(_decision(row, option_values(model, row)) for row in shown_decisions(model))
+        charts += decisions or "<h4>Opportunities for a violation</h4><p>Russia has had none yet.</p>"
+        note += " A recent truce can hold back minor fire."
+    return (
+        f'<div class="options russia"><h3>How Russia decides</h3>{charts}<p><small>{note}</small></p></div>'
+    )
 
 
-def _bars(decision: Row, values: list[float] | None) -> str:
+def _peace_or_war(model: CeasefireModel) -> str:
+    weighing, names = shown_weighing(model), ("Keep the peace", "Renounce it")
+    if _russia_renounced(model):
+        heading = f"<h4>Peace or war<span>{when(model.now / HOUR)}</span></h4>"
+        if weighing is None:
+            return f"{heading}<p>Russia chose war.</p>{ONLY_BUILT_IN}"
+        return f"""{heading}{_bars(names, (weighing.peace, weighing.war), taken=1)}
+            <p>Its chance of renouncing was {share_words(weighing.probability)}.</p>
+            <p><small>Its gain from war is assumed, and grows as its forces recover. The response that it expects
+            depends on the partners’ promises, and on what it has seen them do.</small></p>"""
+    if weighing is None:
+        return ""
+    reviews = [entry.time for entry in model.agenda.waiting(EventKind.STRATEGIC) if entry.actor == RUSSIA]
+    due = f"next review on day {reviews[0] // DAY}" if reviews else "no further review"
+    return f"""<h4>Peace or war<span>{due}</span></h4>{_bars(names, (weighing.peace, weighing.war))}
+        <p><small>Today’s values. Russia chooses only at a review.</small></p>"""
+
+
+def _decision(decision: Row, values: list[float] | None) -> str:
     event = Event(decision.event)
     place = at(tables.sectors()[decision.sector].name)
-    html = f"<h4>{event.name.capitalize()} {place}<span>{when(decision.time / HOUR)}</span></h4>"
+    heading = f"<h4>{event.name.capitalize()} {place}<span>{when(decision.time / HOUR)}</span></h4>"
     if values is None:
-        return f"{html}<p>The values are shown only for runs of the built-in agents.</p>"
+        return heading + ONLY_BUILT_IN
     taken = decision.level if event == Event.OPPORTUNITY else int(decision.x)
-    low, span = min(values), max(values) - min(values) or 1.0
-    for k, (name, value) in enumerate(zip(OPTION_NAMES[event], values, strict=False)):
+    return heading + _bars(OPTION_NAMES[event], values, taken)
+
+
+def _bars(names: Sequence[str], values: Sequence[float], taken: int | None = None) -> str:
+    low, html = min(0.0, *values), ""
+    span = max(0.0, *values) - low or 1.0
+    for k, (name, value) in enumerate(zip(names, values, strict=False)):
         classes, label = ("bar taken", f"{name} ✓") if k == taken else ("bar", name)
         html += f"""<div class="{classes}"><span>{label}</span>
             <span class="track"><i style="left:{(min(value, 0) - low) / span:.1%};width:{abs(value) / span:.1%}"></i>
-            <b style="left:{-low / span:.1%}"></b></span><span>{value:z.1f}</span></div>"""
+            <b style="left:{-low / span:.1%}"></b></span><span>{typeset(value, 1)}</span></div>"""
     return html

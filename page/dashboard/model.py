@@ -5,11 +5,18 @@ from __future__ import annotations
 import copy
 import threading
 from bisect import bisect_left
+from collections.abc import Callable
 from itertools import islice
+from typing import Any
 
+import numpy as np
+
+from environment.engine.compiler import plain
+from environment.events.endings import COLLAPSE, DIRECT_WAR
 from environment.log import Event, Row
 from environment.model import CeasefireModel
 from environment.rules.draws import HOUR
+from environment.state import ATTACK
 
 NOTABLE = {
     Event.VIOLATION_BEGINS,
@@ -32,7 +39,7 @@ MODEL_LOCK = threading.RLock()
 
 
 class DashboardModel(CeasefireModel):
-    """A `CeasefireModel` that can run to its next notable event, even while the dashboard is playing it."""
+    """A `CeasefireModel` that can run to its next notable event or its ending, even while it is playing."""
 
     def run_to_next_event(self) -> None:
         """Advance to the next notable event, which is found by running a copy ahead."""
@@ -43,6 +50,43 @@ class DashboardModel(CeasefireModel):
                 if found := next((row for row in ahead.log[known:] if row.event in NOTABLE), None):
                     self.run_until(found.time / HOUR)
                     return
+
+    def run_to_ending(self) -> None:
+        """Take all remaining steps without drawing them."""
+        while not self.over:
+            with MODEL_LOCK:
+                self.run_for(self.hours_per_step)
+
+
+def call_in_python[R](function: Callable[..., R], *arguments: Any) -> R:
+    """Call a function of the compiled loop that only reads its records and calls no other such function."""
+    source: Callable[..., R] = getattr(function, "py_func", function)
+    return source(*(plain.seen(each) if isinstance(each, np.void) else each for each in arguments))
+
+
+def final_rows(model: CeasefireModel, event: Event) -> list[Row]:
+    """Return the rows of one event at the instant of the ending; none while the run goes on."""
+    return [row for row in rows_since(model, model.now) if row.event == event] if model.over else []
+
+
+def renunciation(model: CeasefireModel) -> Row | None:
+    """Return the strategic review at which a side renounced the cease-fire, if one has."""
+    return next((row for row in final_rows(model, Event.STRATEGIC_REVIEW) if row.x), None)
+
+
+def fatal_violation(model: CeasefireModel) -> tuple[int, int] | None:
+    """Return the side and sector of the violation that ended the cease-fire, if one has."""
+    if model.ending == DIRECT_WAR:
+        exchange = final_rows(model, Event.EXCHANGE)[-1]
+        return exchange.actor, exchange.sector
+    if model.ending != COLLAPSE:
+        return None
+    state, parameters = model.live.state, model.world.p
+    due = np.maximum(
+        state["v_reached"][:, ATTACK] / HOUR + parameters.endings_collapse_hours,
+        state["v_began"] / HOUR + parameters.halting_protected_hours,
+    )
+    return divmod(int(np.where(state["v_level"] == ATTACK, due, np.inf).argmin()), model.world.sectors)
 
 
 def latest_events(model: CeasefireModel) -> list[Row]:

@@ -1,7 +1,7 @@
 """Make each step of Mesa's Play button wait until the browser has drawn the previous one.
 
 SolaraViz steps in a thread of its own. If steps come faster than drawings, Solara never finishes rendering and fails
-with "Too many renders".
+with "Too many renders". That thread would also outlive its session, and keep a stopped server's process alive.
 """
 
 from __future__ import annotations
@@ -14,6 +14,8 @@ import ipyvue
 import solara
 import traitlets
 from mesa.visualization.utils import update_counter
+from solara.server import kernel_context
+from solara.util import CancelledError
 
 from environment.model import CeasefireModel
 from page.dashboard.model import MODEL_LOCK
@@ -41,6 +43,7 @@ class PacedStep:
 
     def __init__(self, step: Callable[[], None]) -> None:
         self.step = step
+        self.is_stopped = False
         self._drawn = update_counter.peek()
         self._answered = threading.Condition()
         self._receiver = threading.current_thread()
@@ -51,12 +54,20 @@ class PacedStep:
             self._drawn, self._receiver = update, threading.current_thread()
             self._answered.notify_all()
 
+    def stop(self) -> None:
+        """End Play at its waiting or next step, because the session has closed."""
+        with self._answered:
+            self.is_stopped = True
+            self._answered.notify_all()
+
     def __call__(self) -> None:
         """Take a step. The Step button does not wait, because its thread is the one that receives the answer."""
         if threading.current_thread() is not self._receiver:
             update = update_counter.peek()
             with self._answered:
-                self._answered.wait_for(lambda: self._drawn >= update, LONGEST_WAIT)
+                self._answered.wait_for(lambda: self.is_stopped or self._drawn >= update, LONGEST_WAIT)
+        if self.is_stopped:
+            raise CancelledError  # ends a task of Solara without an error
         with MODEL_LOCK:
             self.step()
 
@@ -69,10 +80,21 @@ class PacedStep:
 def pace(model: CeasefireModel) -> None:
     """Make a model's steps wait for the browser while this component is shown."""
     paced = solara.use_memo(lambda: PacedStep(model.step), [model])
+    latest = solara.use_ref(paced)
+    latest.current = paced
+
+    def stop_with_session() -> None:
+        if kernel_context.has_current_context():  # a notebook has none
+            kernel_context.get_current_context().on_close(lambda: latest.current.stop())
+
+    def uninstall() -> None:
+        if not paced.is_stopped:
+            model.__dict__.update(step=paced.step)
 
     def install() -> Callable[[], None]:
         model.__dict__.update(step=paced)
-        return lambda: model.__dict__.update(step=paced.step)
+        return uninstall
 
+    solara.use_effect(stop_with_session, [])
     solara.use_effect(install, [paced])
     Echo.element(sent=update_counter.value, on_drawn=paced.on_drawn)

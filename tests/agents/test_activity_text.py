@@ -24,6 +24,7 @@ ATTACKED = {
     "russia": "persist",
     "days": 8,
 }
+RENOUNCED = {"script.level": 0, "russia": "quantal", "abrogation.war_value": 1000.0, "endings.review_days": 1}
 
 
 def attack_steps(hours=12, **settings):
@@ -68,7 +69,8 @@ def test_states_are_blocked_by_a_lead_that_declines() -> None:
     }
 
 
-def test_willing_states_are_blocked_where_the_quorum_fails(tmp_path) -> None:
+@pytest.mark.parametrize("occasion", [{}, RENOUNCED], ids=["breach", "open war"])
+def test_willing_states_are_blocked_where_the_quorum_fails(tmp_path, occasion) -> None:
     (tmp_path / "all.toml").write_text(
         'name = "all"\ntitle = "All"\nsummary = "All or none."\nbinds = ["Russia"]\n[tier_1]\nname = "Support"\n'
         'trigger = "breach"\nopens_hours = 0\ndeadline_hours = 48\nexpected_hours = 36\ncalled = ["coalition"]\n'
@@ -76,7 +78,7 @@ def test_willing_states_are_blocked_where_the_quorum_fails(tmp_path) -> None:
         'measures.Russia = ["military_support"]\n',
         "utf-8",
     )
-    found, _ = state_activities(framework=str(tmp_path / "all.toml"), **{"cohesion.in_step": 0.0})
+    found, _ = state_activities(framework=str(tmp_path / "all.toml"), **occasion, **{"cohesion.in_step": 0.0})
     assert {each.what for each in found} == {IDLE, DECLINES, BLOCKED}
     assert all("quorum" in each.why for each in found if each.what == BLOCKED)
 

@@ -1,0 +1,85 @@
+"""Read how Russia weighs the peace against a new war (R29). Only copies of its record are used, so no run changes."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from agents.reasoning.choice import quantal_share
+from environment.engine.compiled_scenario import RUSSIA, SIDES
+from environment.engine.registry import CAST
+from environment.model import CeasefireModel
+from environment.parties import Outlook
+from environment.rules.draws import HOUR
+from environment.state import days_left
+from page.dashboard.model import call_in_python
+
+
+class Weighing(NamedTuple):
+    """The utilities that Russia compares at a strategic review, and its probability of renouncing the cease-fire."""
+
+    peace: float
+    gain: float  # from a war to which nobody responds
+    response: float  # the expected cost of the response
+    timing: float  # the gain from acting before the partners have deployed; negative if waiting pays
+    probability: float
+
+    @property
+    def war(self) -> float:
+        """The expected utility of renouncing the cease-fire."""
+        return self.gain - self.response + self.timing
+
+
+def weigh(leader: Any, outlook: Any) -> Weighing:
+    """Split the result of ``Russia.weighs_war`` into its terms, by switching them off in turn in a copied record."""
+    russia: Any = CAST["russia"]
+    copied = leader.copy()
+
+    def advantage(*switched_off: str) -> float:
+        for field in switched_off:
+            copied[field] = 0.0
+        russia.weighs_war.compiled(copied, outlook)
+        return float(copied["options"][1])
+
+    whole = advantage()
+    war = advantage("peace")
+    without_gain = advantage("war_value")
+    response = -advantage("peace_ends")
+    probability = quantal_share(whole, float(leader["resolve"]))
+    return Weighing(war - whole, war - without_gain, response, without_gain + response, probability)
+
+
+def reviews_by_built_in_rule(model: CeasefireModel, side: int) -> bool:
+    """Return whether a side decides on renouncing by the built-in rule, rather than a script or its own method."""
+    party, built_in = model.parties.leaderships[side], CAST[SIDES[side].lower()]
+    method = getattr(party, "party", party).gives_up  # a user's agent is wrapped
+    is_inherited = getattr(method, "__func__", None) is vars(built_in)["gives_up"]
+    return (
+        is_inherited and "gives_up" not in vars(party) and not model.live.state["leaders"][side]["scripted"]
+    )
+
+
+def current_weighing(model: CeasefireModel) -> Weighing:
+    """Return what the built-in Russia would weigh if it reviewed the cease-fire now."""
+    state = model.live.state
+    outlook = Outlook(
+        hours=model.now / HOUR,
+        readiness=state["readiness"][RUSSIA],
+        unanswered=0.0,
+        ramp=model.deployed,
+        in_force=model.in_force,
+        u=0.0,
+        stance=model.patron,
+        left=call_in_python(days_left, model.live.world[0], state),
+    )
+    return weigh(state["leaders"][RUSSIA], np.array([tuple(outlook)], state["outlook"].dtype)[0])
+
+
+def share_words(share: float) -> str:
+    """Format a probability or share, without rounding it to none or all."""
+    if 0.0 < share < 0.01:
+        return "under 1%"
+    if 0.99 < share < 1.0:
+        return "over 99%"
+    return f"{share:.0%}"

@@ -1,0 +1,126 @@
+"""The Mesa dashboard explains every kind of ending with the values that decided it, and changes no run."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+
+import pytest
+
+from agents.russia import Russia
+from environment.log import Event, actor_name
+from environment.model import CeasefireModel
+from page.dashboard import pictures
+from page.dashboard.decisions import russias_options, shown_weighing
+from page.dashboard.ending import explain_ending
+from page.dashboard.model import DashboardModel
+from page.dashboard.peace_or_war import current_weighing
+from page.dashboard.pictures import PICKED
+
+pytestmark = pytest.mark.slow
+
+ATTACK = {
+    "script.level": 5,
+    "script.window_hours": 1,
+    "halting.protected_hours": 110,
+    "endings.collapse_hours": 100,
+    "russia": "persist",
+}
+TEMPTED = {"violator": "strongly"}
+ENDINGS = [
+    (PICKED, "Russia renounces.*new war .23.7 points. above the peace .20.2.*little or no new help"),
+    ({**TEMPTED, "framework": "ad-hoc"}, "Russia renounces.*peace was worth more.*11%"),
+    ({"bad_faith": 1, "replication": 2}, "bad faith.*respond to the war at tier 3"),
+    ({"bad_faith": 1, "framework": "observe-only"}, "no response from partners"),
+    ({"abrogation.grievance": 1000}, "Ukraine renounces.*no partner had responded"),
+    ({"abrogation.grievance": 1000, "replication": 1}, "Ukraine renounces.*peace was worth more"),
+    ({**TEMPTED, "framework": "none"}, "collapses.*Lyman began on day 77.*120 hours.*asks no partner"),
+    ({**ATTACK, "reliability": 0}, "collapses.*110 hours.*At tier 2, 0 of 35 states"),
+    ({**ATTACK, "verification.delay_hours": 500}, "collapses.*not verified"),
+    ({**TEMPTED, "framework": "collective-defence", "replication": 5}, "direct war.*Pokrovsk.*at tier 2"),
+    ({**TEMPTED, "framework": "forward-tripwire", "replication": 5}, "direct war.*stationed on the line"),
+    ({"days": 3}, "did not end.*after 3 days"),
+]
+
+
+def text_of(html):
+    return " ".join(re.sub("<[^>]*>", " ", html).split())
+
+
+@pytest.mark.parametrize(("settings", "explanation"), ENDINGS)
+def test_each_ending_is_explained_and_looking_changes_no_byte_of_the_run(settings, explanation):
+    watched, skipped = (DashboardModel(**settings, hours_per_step=240) for _ in range(2))
+    while watched.running:
+        watched.step()
+        before = watched.live.states.tobytes()
+        screen = pictures.everybody(watched) + pictures.tiers(watched)
+        assert watched.live.states.tobytes() == before
+    skipped.run_to_ending()
+    assert skipped.log == watched.log and screen == pictures.everybody(skipped) + pictures.tiers(skipped)
+    assert re.search(explanation, text_of(explain_ending(watched)))
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [{}, {"entry.term_days": 90, "us.initial_stance": "disengaged"}, {"doctrine.major": "decline"}],
+)
+def test_the_bars_are_what_russia_weighed_before_it_saw_the_response_to_its_war(settings):
+    model, spied = (CeasefireModel(**PICKED, **settings) for _ in range(2))
+    russia, advantages = spied.parties.leaderships[0], []
+
+    def gives_up(outlook):
+        shown = current_weighing(spied)
+        russia.weighs_war(outlook)
+        advantages.append(float(russia.options[1]))
+        assert shown.war - shown.peace == pytest.approx(advantages[-1])
+        assert shown.gain == pytest.approx(russia.war_value * russia.gain_scale * outlook.readiness)
+        renounces = Russia.gives_up(russia, outlook)
+        assert shown.response == pytest.approx(russia.omitted_if_yes - advantages[-1])
+        assert renounces == (outlook.u < shown.probability)
+        return renounces
+
+    russia.gives_up = gives_up
+    assert model.run()["ending"] == spied.run()["ending"] == "abrogation"
+    weighing = shown_weighing(model)
+    assert weighing.war - weighing.peace == pytest.approx(advantages[-1])
+    assert re.findall(r">([\w ]+) ✓", russias_options(model)) == ["Renounce it"]
+
+
+def test_a_changed_reliability_moves_the_bars_at_the_next_step():
+    model = CeasefireModel(**PICKED)
+    model.run_until(40 * 24)
+    before = shown_weighing(model)
+    model.reliability = 0.9
+    assert shown_weighing(model) == before
+    model.step()
+    assert shown_weighing(model).response > 2 * before.response
+
+
+def test_the_bars_are_hidden_only_if_russia_has_its_own_rule_for_renouncing():
+    class Complying(Russia):
+        def at_opportunity(self, situation):
+            return 0
+
+    class Renouncing(Russia):
+        def gives_up(self, outlook):
+            return True
+
+    models = [CeasefireModel(russia=rule) for rule in (Complying, "persist", Renouncing)]
+    assert ["Keep the peace" in russias_options(each) for each in models] == [True, False, False]
+    models[-1].run()
+    screen = text_of(pictures.everybody(models[-1]))
+    assert (
+        "Russia renounces the cease-fire. It follows a user-defined" in screen
+        and "Keep the peace" not in screen
+    )
+
+
+def test_the_tiles_show_the_choices_about_the_war_and_name_each_only_once():
+    model = CeasefireModel(**PICKED)
+    model.run()
+    choices = [row for row in model.log if row.event == Event.OPTION_CHOSEN and row.time == model.now]
+    screen, counts = text_of(pictures.everybody(model)).replace("*", ""), Counter(row.x for row in choices)
+    assert len(choices) == 36 and "not asked: 0" in screen and f"uses force: {counts[2]}" in screen
+    for row in choices:
+        assert f"{actor_name(row.actor)} {'×SF'[int(row.x)]} {row.y:.0%}" in screen
+    assert "open war. It declines" in screen and "declines. It declines" not in screen
