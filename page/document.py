@@ -24,7 +24,7 @@ from packaging_support.names import VERSION
 from page.article import explainer
 from page.article.findings import findings
 from page.article.first_section import ARM_LABELS, DAYS, USUAL, headline, verdict
-from page.article.speed import contributions, speed_chart
+from page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from page.ask.controls import CONTROLS, HINTS
 from page.ask.screen import screen_data
 from page.replay.map import front_line as front_line
@@ -36,7 +36,7 @@ DATA = SITE / "data"
 ROOT = SITE.parent.parent
 """Root folder of the repository or of the installed package."""
 PAPER, FINDINGS = ROOT / "docs" / "paper.pdf", ROOT / "docs" / "findings.md"
-RESPONSE = ROOT / "docs" / "findings" / "response.csv"
+ESTIMATES = ROOT / "docs" / "findings"
 REPORTS = ("unn2026", "paris2026")
 """The entries of references.bib that describe the plan."""
 READINGS = ("fearon1995", "fortna2003", "powell2006", "raiffa1982", "schelling1966", "werner2005")
@@ -135,12 +135,13 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
         limits=limits,
         days=DAYS,
         scene=headline(position),
-        options=explainer.options_chart(answers["deterrence"][USUAL]),
+        assumed=assumptions(),
+        reliability=reliability_curve(ESTIMATES),
         survival=explainer.survival_chart(position),
-        found=findings(RESPONSE.parent),
+        found=findings(ESTIMATES),
         typeset=typeset,
         normal_95=NORMAL_95,
-        speed=speed_chart(contributions(RESPONSE)),
+        deterrence=deterrence_curves(ESTIMATES),
         compared=explainer.frameworks_chart(answers["frameworks"]),
         arms=ARM_LABELS,
         colours=explainer.COLOURS,

@@ -1,7 +1,7 @@
 """The web app's precomputed answers, and the answer for a visitor's own settings.
 
 Every estimate is that of ``ceasefire compare`` with the same settings and its default runs and seed.
-`page.article.grid` and `page.article.deterrence` add the data of the charts.
+`page.article.grid` adds the data of the charts, and `page.article.deterrence` the values of Russia's options.
 
 ``python -m page.article.answers [RUNS]`` regenerates the precomputed answers, as does ``ceasefire findings --all``.
 ``python -m page.article.answers texts`` rewrites only their sentences, without simulating.

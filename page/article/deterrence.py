@@ -3,6 +3,8 @@
 Each opportunity in a cease-fire under the plan is valued three times: by that run's Russia, with the beliefs that it
 has learned so far, and by a Russia with the same parameters that faces each baseline. An opportunity is *tempting* if
 a major attack is the best option with monitoring only, so no moment is picked by the plan's result.
+
+The result is the released key ``deterrence`` of ``data/answers.json``. The article does not draw it.
 """
 
 from __future__ import annotations
@@ -26,7 +28,7 @@ from page.estimates import as_json
 from page.request import CeasefireRequest
 
 SETS = 100
-"""Calibrated parameter sets behind the chart, with one cease-fire each."""
+"""Calibrated parameter sets behind the estimates, with one cease-fire each."""
 OPTIONS, MAJOR_ATTACK = 6, 5
 """Number of Russia's options at an opportunity, and the index of a major attack among them."""
 

@@ -7,30 +7,17 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from itertools import pairwise
 from typing import Any
 
-from analysis.estimation.reported import NORMAL_95, Estimate
+from analysis.estimation.reported import Estimate
 from analysis.wording import phrases
 from environment.frameworks import framework as frameworks
 from environment.frameworks.names import PLAN
 from environment.support.formatting import PARENTHESES, between, fixed, format_points, told_apart
 from page.article import labels
-from page.article.first_section import ARM_LABELS, DAYS, SQUARES, YEAR, Stored
+from page.article.first_section import ARM_LABELS, DAYS, YEAR, Stored
 from page.article.texts import in_hundred, more, risk
 
-FEW = 30
-"""Number of tempting opportunities below which they are not drawn as 100."""
-OPTIONS = (
-    "Comply",
-    "Harassing fire",
-    "Sustained shelling",
-    "Deep strikes",
-    "Local incursion",
-    "Major attack",
-)
-SHADES = {"attack": 5, "incursion": 4, "fire": 1, "comply": 0}
-"""CSS class of each kind of square, and the index of the least severe option that it includes."""
 COLOURS = {"monitors": "mo", "acts": "ua", "plan": "pa"}
 """CSS class of each arm."""
 MAIN_FRAMEWORKS = {PLAN: "plan", "ukraine-acts": "acts", "observe-only": "monitors"}
@@ -47,58 +34,6 @@ SHORT_TITLES = {
 }
 TOP, BOTTOM, LEFT = 36, 400, 34
 """Edges of the plotting area of the survival curves and the scatter plot, in pixels."""
-
-
-def options_chart(values: Stored) -> dict[str, Any]:
-    """Describe the blocks of 100 tempting moments, given the result of `page.article.deterrence.summarise`."""
-    if values["tempting"] < FEW:
-        often = "rarely" if values["tempting"] else "never"
-        title = f"In these runs, a major attack is {often} Russia’s best option, even with monitoring only"
-        return {**values, "title": title, "counts": None}
-    shares = values["shares"]
-    counts = {arm: _hundred([share for share, _ in shares[arm]]) for arm in ARM_LABELS}
-    left = counts["plan"]["attack"]
-    change, error = values["added"][-1]
-    added = Estimate(change) if error is None else Estimate.around(change, NORMAL_95 * error)
-    best = f"still Russia’s best option at {left}" if left else "Russia’s best option at none"
-    columns = {
-        "value_monitoring_only": values["monitors"],
-        "value_plan": values["plan"],
-        "value_removed": values["removed"],
-        "share_best_under_plan": shares["plan"],
-        "share_best_ukraine_alone": shares["acts"],
-        "share_best_monitoring_only": shares["monitors"],
-    }
-    return {
-        **values,
-        "title": f"With the plan, a major attack is {best} of 100 tempting moments",
-        "counts": counts,
-        "verdict": {0: "complete", SQUARES: "absent"}.get(left, "partial"),
-        "substantial": added.is_substantial,
-        "trend": phrases.trend(added),
-        "intervals": {
-            "added": _interval(abs(change), error),
-            **{arm: _interval(*shares[arm][-1]) for arm in ("acts", "plan")},
-        },
-        "rows": [
-            ["option", *(name + end for name in columns for end in ("", "_standard_error"))],
-            *([name, *(x for each in columns.values() for x in each[k])] for k, name in enumerate(OPTIONS)),
-        ],
-    }
-
-
-def _hundred(shares: Sequence[float]) -> dict[str, int]:
-    """Round the shares of Russia's options to 100 squares; return their counts by `SHADES`."""
-    totals = [0, *(round(SQUARES * sum(shares[least:])) for least in SHADES.values())]
-    return {shade: high - low for shade, (low, high) in zip(SHADES, pairwise(totals), strict=True)}
-
-
-def _interval(share: float, error: float | None) -> str:
-    """Format the 95% interval of a share as counts out of 100, such as ``28 to 45``."""
-    if error is None:
-        return "not known"
-    ends = (max(0, share - NORMAL_95 * error), min(1, share + NORMAL_95 * error))
-    return " to ".join(format_points(end, 0) for end in ends)
 
 
 def survival_chart(position: Stored) -> dict[str, Any]:

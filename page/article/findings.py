@@ -33,6 +33,10 @@ class CommittedTable:
         with path.open(encoding="utf-8", newline="") as file:
             self.rows = [*csv.DictReader(file)]
 
+    def levels(self, factor: str) -> list[str]:
+        """Return the values of a numeric factor in ascending order, as the file spells them."""
+        return sorted({row[factor] for row in self.rows}, key=float)
+
     def estimate(self, key: str, *, is_versus: bool = False, **columns: str) -> Estimate:
         """Return the estimate whose row has some `columns`; with `is_versus`, its change from the reference case."""
         wanted = {"incentive": "calibrated", "quantity_key": key, "under": "", "baseline": ""} | columns
@@ -50,7 +54,9 @@ def findings(folder: Path) -> dict[str, Any]:
         CommittedTable(folder / f"{name}.csv")
         for name in ("violations", "parts", "help-in-war", "monitoring", "arming")
     )
+    [war] = (row for row in CommittedTable(folder / "all-assumptions.csv").rows if row["quantity"] == "war")
     return {
+        "varied_war": {column: float(war[column]) for column in ("mean", "p05", "p95")},
         "violations": {key: _violation(violations, key) for key in VIOLATIONS},
         "parts": {
             label: parts.estimate(
@@ -90,7 +96,7 @@ def _violation(table: CommittedTable, key: str) -> dict[str, Any]:
 
 def _arming(table: CommittedTable) -> dict[str, Any]:
     """Return the simulated values of ``war_denial`` around the break-even value, and survival at the higher one."""
-    shares = sorted({row["war_denial"] for row in table.rows}, key=float)
+    shares = table.levels("war_denial")
     alone, plan = (
         [table.estimate("holds", framework=name, war_denial=share) for share in shares]
         for name in (UKRAINE_ACTS, PLAN)

@@ -22,8 +22,8 @@ pytestmark = pytest.mark.slow
 ATTACK = {
     "script.level": 5,
     "script.window_hours": 1,
-    "halting.protected_hours": 110,
-    "endings.collapse_hours": 100,
+    "halting.protected_hours": 23,
+    "endings.collapse_hours": 24,
     "russia": "persist",
 }
 TEMPTED = {"violator": "strongly"}
@@ -35,8 +35,8 @@ ENDINGS = [
     ({"abrogation.grievance": 1000}, "Ukraine renounces.*no partner had responded"),
     ({"abrogation.grievance": 1000, "replication": 1}, "Ukraine renounces.*peace was worth more"),
     ({**TEMPTED, "framework": "none"}, "collapses.*Lyman began on day 77.*120 hours.*asks no partner"),
-    ({**ATTACK, "reliability": 0}, "collapses.*110 hours.*At tier 2, 0 of 35 states"),
-    ({**ATTACK, "verification.delay_hours": 500}, "collapses.*not verified"),
+    ({**TEMPTED, "framework": "article-5"}, "collapses.*At tier 1, 0 of 36 states"),
+    ({**ATTACK, "verification.delay_hours": 500}, "collapses.*24 hours.*not verified"),
     ({**TEMPTED, "framework": "collective-defence", "replication": 5}, "direct war.*Pokrovsk.*at tier 2"),
     ({**TEMPTED, "framework": "forward-tripwire", "replication": 5}, "direct war.*stationed on the line"),
     ({"days": 3}, "did not end.*after 3 days"),

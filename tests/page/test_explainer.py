@@ -14,9 +14,9 @@ from environment.errors import BadInput
 from page.article import explainer, labels
 from page.article.deterrence import option_values, summarise
 from page.article.findings import findings
-from page.article.first_section import ARM_LABELS, DAYS, USUAL, YEAR, headline
-from page.article.speed import contributions, speed_chart
-from page.document import FINDINGS, RESPONSE, TEMPLATES, served_page, stored
+from page.article.first_section import ARM_LABELS, DAYS, USUAL, YEAR
+from page.article.sweeps import assumptions, deterrence_curves, reliability_curve
+from page.document import ESTIMATES, served_page, stored
 from page.request import CeasefireRequest, alone
 from page.tools.design_comparison import compare_design, verdict
 from page.tools.negotiation import talks
@@ -33,15 +33,6 @@ def opportunities(*attacks):
     The best other option is a local incursion, which is worth 4.
     """
     return np.array([[[0, 1, 2, 3, 4, value] for value in cases] for cases in attacks], float)
-
-
-def screen(*runs):
-    """Return the title and text of the tempting moments, given one opportunity for each run."""
-    chart = explainer.options_chart(summarise([opportunities(each) for each in runs]))
-    charts = TEMPLATES.get_template("charts.html.j2").make_module(
-        {"arms": ARM_LABELS, "colours": explainer.COLOURS}
-    )
-    return charts.options_screen(chart).striptags()
 
 
 @pytest.mark.slow
@@ -70,56 +61,25 @@ def test_moments_of_one_run_do_not_count_as_independent():
     assert narrow == pytest.approx(0.5 / 39**0.5, rel=0.02) and wide > 3 * narrow
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("runs", "phrases"),
-    [
-        (
-            [(9, 9, 9)] * 10 + [(9, 9, 2)] * 20 + [(9, 2, 2)] * 10,
-            [
-                "With the plan, a major attack is still Russia’s best option at 25 of 100",
-                "Deterrence is partial",
-                "still the best option at 75",
-                "lower that by 50 (95% interval 34 to 66)",
-                "a smaller violation is best at 75 of the 100 moments, and complying at none",
-                "61 to 89 with Ukraine alone and 11 to 39 under the plan",
-            ],
-        ),
-        ([(9, 9, 2)] * 40, ["best option at none of 100", "Deterrence is complete"]),
-        ([(9, 2, 9)] * 40, ["best option at 100 of 100", "Deterrence is absent", "raise that by 100"]),
-        ([(9, 9, 2)] * 21 + [(9, 2, 9)] * 19, [NO_CLEAR_DIFFERENCE]),
-        ([(9, 9, 2)] * 5 + [(1, 1, 1)] * 35, ["is rarely Russia’s best option", "5 of 40 opportunities"]),
-        ([(1, 9, 9)] * 40, ["is never Russia’s best option", "too few"]),
-    ],
-)
-def test_the_sentences_on_tempting_moments_follow_the_values(runs, phrases):
-    text = screen(*runs)
-    assert [phrase for phrase in phrases if phrase not in text] == []
+def test_both_sweeps_pass_through_the_headline(answers):
+    assumed, best = assumptions(), answers["questions"]["plan"]["best"]
+    survival = reliability_curve(ESTIMATES)["survival"][assumed["reliability"]]
+    assert survival.value == pytest.approx(best["plan"]["holds"][0], abs=1e-6)
+    attacks = findings(ESTIMATES)["violations"]["attacks"]
+    fall = deterrence_curves(ESTIMATES)["falls"][assumed["reliability"]][assumed["hours"]]
+    assert fall.value == pytest.approx(1 - attacks["plan"].value / attacks["alone"].value)
 
 
-def test_each_block_has_100_moments_and_rounds_the_share_of_major_attacks(answers):
-    charts = [explainer.options_chart(each) for each in answers["deterrence"].values()]
-    drawn = [chart for chart in charts if chart["counts"]]
-    assert len(drawn) >= 16
-    for chart in drawn:
-        for arm, counts in chart["counts"].items():
-            assert sum(counts.values()) == 100 and min(counts.values()) >= 0
-            assert abs(counts["attack"] - 100 * chart["shares"][arm][-1][0]) <= 0.5
-
-
-def test_the_speed_chart_has_the_numbers_of_the_findings_and_of_the_blocks(answers):
-    groups = speed_chart(contributions(RESPONSE))["groups"]
-    assert [[bar["usual"] for bar in bars] for bars in groups.values()] == [[False, True, False]] * 4
-    (_, usual, reliable), *_, (_, slow, slow_but_reliable) = groups.values()
-    findings = FINDINGS.read_text("utf-8").partition("## How fast do the partners")[2].partition("\n## ")[0]
-    for bar in (usual, reliable, slow, slow_but_reliable):
-        assert "{estimate} points [{low}, {high}]".format(**bar["points"]) in findings
-    added = headline(answers["grid"]["positions"][USUAL])["added"]
-    assert added == "{estimate} more (90% interval {p05} to {p95})".format(**usual["points"])
+def test_the_committed_estimates_support_the_titles_of_the_sweeps():
+    survival = [each.value for each in reliability_curve(ESTIMATES)["survival"].values()]
+    assert survival == sorted(survival)
+    for falls in deterrence_curves(ESTIMATES)["falls"].values():
+        fastest, *_, slowest = falls.values()
+        assert 0 < slowest.value < slowest.high < fastest.low / 4
 
 
 def test_the_committed_estimates_support_the_articles_words(answers):
-    found = findings(RESPONSE.parent)
+    found = findings(ESTIMATES)
     attacks, lesser, incursions, *_ = found["violations"].values()
     assert attacks["added"].high < 0 < incursions["added"].low
     assert lesser["plan"].value == pytest.approx(lesser["alone"].value, rel=0.02)
@@ -132,17 +92,6 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     assert better.high < 0 < absent.low
     arming = found["arming"]
     assert arming["below"] < arming["above"] and arming["alone"].high < arming["plan"].low
-
-
-def test_the_claims_of_the_speed_chart_follow_the_estimates():
-    estimates = contributions(RESPONSE)
-    chart = speed_chart(estimates)
-    assert (
-        "take a week to arrive, their contribution falls from" in chart["title"] and not chart["outweighed"]
-    )
-    assert speed_chart({**estimates, (170, 1.0): estimates[170, 0.14]})["outweighed"]
-    chart = speed_chart({(hours, chance): estimates[18, chance] for hours, chance in estimates})
-    assert chart["title"].endswith(f"shows {NO_CLEAR_DIFFERENCE}") and not chart["outweighed"]
 
 
 @pytest.mark.parametrize(

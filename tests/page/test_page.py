@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import quote
 from xml.etree import ElementTree
 
+import numpy as np
 import pytest
 
 from analysis.figures.colours import Colour
@@ -50,31 +51,25 @@ def test_the_headline_equals_compare(opened: Page, default_comparison: Results) 
         default_comparison.estimate(f"major_attacks{case}").value for case in ("_ukraine_alone", "")
     )
     quoted = [*map(int, re.findall(r"\d+", opened.inner_text("#verdict")))]
-    assert quoted == [numbers(opened)[2], 100, numbers(opened)[1], round(100 * (1 - plan / alone))]
+    assert quoted == [numbers(opened)[2], 100, numbers(opened)[1], 41, 18, round(100 * (1 - plan / alone))]
 
 
-def test_the_tempting_moments_match_their_title_and_data(opened: Page) -> None:
-    blocks = opened.locator("#options figure svg").all()
-    attacks = [block.locator(".attack").count() for block in blocks]
-    assert [block.locator("rect").count() for block in blocks] == [100] * 3
-    assert [*map(str, attacks)] == opened.locator("#options strong").all_inner_texts()
-    assert f"best option at {attacks[2]} of 100" in opened.inner_text("#options-title")
-    rows = csv.DictReader(downloaded(opened, "Data (CSV) of the chart: russia options").decode().splitlines())
-    (row,) = (row for row in rows if row["option"] == "Major attack")
-    cases = ("monitoring_only", "ukraine_alone", "under_plan")
-    assert attacks == [round(100 * float(row[f"share_best_{case}"])) for case in cases]
-    assert float(row["value_removed"]) > 0  # a released column
-    picture = ElementTree.fromstring(downloaded(opened, "SVG of the chart: russia options"))
-    squares = [each for each in picture.iter() if each.get("width", "").startswith("8.")]
-    assert (
-        len(squares) == 304 and len({(each.get("fill"), each.get("fill-opacity")) for each in squares}) == 4
-    )
+def test_the_dots_of_the_sweeps_read_on_their_axes_as_in_their_data(opened: Page) -> None:
+    charts = [("options", "reliability", "survival"), ("arrival", "speed", "fall_in_major_attacks")]
+    for section, name, column in charts:
+        data = downloaded(opened, f"Data (CSV) of the chart: {name}").decode().splitlines()
+        rows = sorted(csv.DictReader(data), key=lambda row: float(row["reliability"]))
+        chart = ElementTree.fromstring(opened.locator(f"#{section} svg").evaluate("(each) => each.outerHTML"))
+        ticks = [(float(each.get("y")), float(each.text.rstrip("%"))) for each in chart.findall("text[@dx]")]
+        heights = [float(each.get("cy")) for each in chart.iter("circle")]
+        read = np.interp(heights, *zip(*sorted(ticks), strict=True))
+        assert read == pytest.approx([100 * float(row[column]) for row in rows], abs=0.05)
 
 
 def test_charts_download_with_their_titles_and_data(opened: Page) -> None:
     charts = {
         "answer": "blocks",
-        "options": "russia options",
+        "options": "reliability",
         "arrival": "speed",
         "survival": "survival",
         "frameworks": "frameworks",
