@@ -20,7 +20,7 @@ AGAINST = {
     "doubt": "it doubts the evidence",
     "fatigue": "it is fatigued",
     "war_risk": "it fears direct war",
-    "open_war": "it would join an open war",
+    "open_war": "it is reluctant to join an open war",
     "us_backing": "the United States gives little backing",
     "doctrine": "it follows the partners' policy",
 }

@@ -71,8 +71,8 @@ def _orders(facts: Facts, play: Play) -> content.Section:
         row["cells"] += [cell(measure, Figure(*survey["levels"][order][measure])) for measure in AVERAGES]
     notes = [
         section["note"],
-        f"The averages cover the rest of the three years after {survey['crises']} crises under your treaty, with "
-        "later promises kept. ± is the 95% margin of error.",
+        f"The averages are over {survey['crises']} simulated crises under your treaty, on any day, so they are not "
+        "the odds of your own crisis. ± is the 95% margin of error.",
     ]
     if play.regime.doctrine.major == "decline":
         notes.append(ORDER_CAVEATS["decline"])

@@ -173,9 +173,9 @@ def _peace_or_war(model: CeasefireModel) -> str:
     if weighing is None:
         return ""
     reviews = [entry.time for entry in model.agenda.waiting(EventKind.STRATEGIC) if entry.actor == RUSSIA]
-    due = f"next review on day {reviews[0] // DAY}" if reviews else "no further review"
+    due = f"next choice on day {reviews[0] // DAY}" if reviews else "no further choice"
     return f"""<h4>Peace or war<span>{due}</span></h4>{_bars(names, (weighing.peace, weighing.war))}
-        <p><small>Today’s values. Russia chooses only at a review.</small></p>"""
+        <p><small>Today’s values; they change until Russia chooses.</small></p>"""
 
 
 def _decision(decision: Row, values: list[float] | None) -> str:

@@ -122,15 +122,17 @@ def _response_to_attack(model: CeasefireModel, side: int, sector: int) -> str:
         return "This framework asks no partner to respond to it."
     if not model.in_force:
         return "The framework was not in force."
-    serial = int(model.live.state["c_serial"][call_in_python(case_slot, model.live.world[0], side, sector)])
+    slot = call_in_python(case_slot, model.live.world[0], side, sector)
+    serial = int(model.live.state["c_serial"][slot])
     if not serial:
         return (
             f"It was not verified as a breach by {SIDES[side]} in time, so no partner was asked to halt it."
         )
     case = Playback(map(record, recent_rows(model))).numbered_cases[serial]
+    arrived, requested = model.live.state["c_arrived"][slot], model.live.world[0]["k_weight"][side]
     sentences = [
         f"At tier {number}, {len(tier.honoured)} of {counted(len(tier.answers), 'state')} asked agreed to respond, "
-        f"and {share_words(tier.share)} of the requested strength arrived before the collapse."
+        f"and {share_words(arrived[number - 1] / requested[number - 1])} of the requested strength had arrived."
         for number, tier in case.tiers.items()
         if tier.choices
     ]
