@@ -23,7 +23,8 @@ MOST_PER_GUARANTEE = 6
 """The largest number of signable drafts with one guarantee that a table lists, apart from the player's own."""
 NOTE = (
     "The stakes, and what each term does to the defence, are assumptions. So is a Russia that weighs costs and can be "
-    "deterred, and so are partners who keep their promises and arrive within days. The model counts no casualties."
+    "deterred, and so are partners who keep their promises and arrive within about a day, which is optimistic. "
+    "The model counts no casualties."
 )
 
 

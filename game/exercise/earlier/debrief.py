@@ -31,7 +31,8 @@ NOTABLE = 0.03
 MOST_LESSONS = 3
 NOTE = (
     "The stakes, and what each term does to the defence, are judgement. The sides judged each draft by partners of "
-    "ordinary reliability, whereas yours follow your doctrine and arrive within days. Real partners may do neither."
+    "ordinary reliability, whereas yours follow your doctrine and arrive within about a day. "
+    "Real partners may do neither."
 )
 
 
