@@ -54,7 +54,10 @@ CONTROLS = {
         Option("72", "3 days", {"arrival_hours": 72}),
         Option("144", "6 days", {"arrival_hours": 144}),
     )),
-    "us": EXPLAINER_CONTROLS["us"],
+    "us": Control("Role of the United States", "agreed", (
+        Option("agreed", "takes part"),
+        Option("without", "leaves it to Europe", framework="multi-tier-europe"),
+    )),
     "tempted": EXPLAINER_CONTROLS["tempted"],
     "bad_faith": Control("Chance of bad faith", "0", (
         Option("0", "0%"),
@@ -66,8 +69,9 @@ CONTROLS = {
 HINTS = {
     "response": "Snapback promises sanctions and arms, but no fighting. Collective defence is like NATO’s Article 5.",
     "partners": "How likely each partner is to keep its promise.",
-    "arrival_hours": "From a partner’s decision until its help arrives, on average.",
-    "us": "Only the plan has a US step that Europe can take over.",
+    "arrival_hours": "From any partner’s decision until its help arrives, on average. 18 hours is optimistic, "
+    "and Russia disregards forces that take over 48.",
+    "us": "If left to Europe, the others respond without the US, also in the plan’s US step. US sensors still monitor.",
     "tempted": "How often a major attack pays. “Calibrated” fits past cease-fires.",
     "bad_faith": "The chance that Russia signs only to gain a pause.",
 }
@@ -102,7 +106,7 @@ KEYS = {
     "tempted": ("violator", "ladder.expanded_attack.loss"),
     "bad_faith": (BAD_FAITH, *UNDERLYING[BAD_FAITH]),
 }
-"""The settings that decide what each control describes."""
+"""The settings that decide what each control describes. The first one replaces a scenario's value."""
 SCENARIOS = Path(__file__).parents[2] / "experiments" / "scenarios"
 """Read directly, because the web app is rendered before the model is loaded."""
 

@@ -19,8 +19,10 @@ from page.article.texts import MEANING, SMALL, minsk_note, rate_trend, risk
 from page.ask.controls import FURTHER_QUESTIONS, PRESETS, combinations, overrides
 
 ESTIMATES = Path(__file__).with_name("estimates.json")
-DIGITS = {"attacks": 1, "lesser": 0}
+DIGITS = {"attacks": 2, "lesser": 0}
 """The decimals of each yearly rate."""
+RATE_NAMES = {"attacks": "Major attacks", "lesser": "Lesser violations"}
+MINSK_LIMIT = "Both Minsk agreements lie outside the model's range."
 DOWNLOADED = {
     **{arm: (arm, "survival") for arm in ARM_LABELS},
     "war": ("plan", "war_risk"),
@@ -61,7 +63,7 @@ def screen_data(answers: Mapping[str, Any]) -> dict[str, Any]:
 
 def _meaning(key: str, asked: Mapping[str, Any], answer: Mapping[str, Any]) -> str:
     """Return what a preset assumes, and the limits that apply to it."""
-    history = [minsk_note(answer["lasting"])] if "lasting" in answer else []
+    history = [minsk_note(answer["lasting"]), MINSK_LIMIT] if "lasting" in answer else []
     return " ".join([MEANING.get(key, ""), *history, *limit_notes(asked.get("settings", ()))])
 
 
@@ -104,11 +106,20 @@ def _size(change: Estimate, digits: int) -> str:
 
 
 def _violations(numbers: Numbers, kind: str, before: Numbers, arm: str) -> str:
-    """Return a sentence on the stored differences of a `kind`, relative to the rates of an `arm` in `before`."""
-    attacks, lesser = (
-        rate_trend(_paired(numbers[f"{name}_{kind}"]), before[f"{name}_{arm}"][0]) for name in DIGITS
-    )
-    return f"Major attacks {attacks}, and lesser violations {lesser}."
+    """Return a line on each stored difference of a `kind`, relative to the rates of an `arm` in `before`.
+
+    The interval is that of the difference. One for the ratio would need a covariance that is not stored.
+    """
+    lines = []
+    for name, noun in RATE_NAMES.items():
+        change = _paired(numbers[f"{name}_{kind}"])
+        digits = change_digits(
+            change.times(0.01), max(DIGITS[name], 1)
+        )  # it counts the decimals of percentages
+        interval = f" {between(change.low, change.high, digits)}" if change.low < change.high else ""
+        trend = rate_trend(change, before[f"{name}_{arm}"][0])
+        lines.append(f"{noun} {trend}: {fixed(change.value, digits, signed=True)} a year{interval}.")
+    return "\n".join(lines)
 
 
 def _effect(numbers: Numbers, runs: int) -> str:
@@ -122,7 +133,7 @@ def _effect(numbers: Numbers, runs: int) -> str:
         )
         interval = _monte_carlo(survival, digits) if low == high else f" ({low} to {high})"
         lasting = f"The partners add {added} percentage points{interval} to survival."
-    return f"{lasting} {_violations(numbers, 'effect', numbers, 'acts')}"
+    return f"{lasting}\n{_violations(numbers, 'effect', numbers, 'acts')}"
 
 
 def _change(numbers: Numbers, default: Numbers, runs: int) -> str:
@@ -143,4 +154,4 @@ def _change(numbers: Numbers, default: Numbers, runs: int) -> str:
         before, after = told_apart(default["war"][0], numbers["war"][0], rounding.levels)
         danger = f"{danger} from {before} to {after} a year"
     danger += f": {_size(war, rounding.change)}"
-    return f"{lasting}. {_violations(numbers, 'change', default, 'plan')} {danger}."
+    return f"{lasting}.\n{_violations(numbers, 'change', default, 'plan')}\n{danger}."

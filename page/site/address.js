@@ -28,7 +28,7 @@ function section(given) {
   if (given.has("questions")) return "ask"; // a section of release 0.5
   if (anchor || given.has("seat")) return anchor ?? "seat";
   if (given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key))) return "stage";
-  return ["q", "own", "target", "quantity"].some((key) => given.has(key)) ? "ask" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
+  return ["q", "own", "vary", "target", "quantity"].some((key) => given.has(key)) ? "ask" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
 }
 
 export function write(view) {
@@ -39,7 +39,7 @@ export function write(view) {
   if (found.has("run") && !isUsual(view)) found.set("cease-fire", JSON.stringify(changes(view)));
   if (found.has("run")) found.set("model", MODEL);
   if (view.own) found.set("own", JSON.stringify(changes(view.own)));
-  if (view.target) found.set("target", JSON.stringify(view.target));
+  if (view.vary) found.set("vary", JSON.stringify(view.vary));
   if (!found.size) return view.at === "answer" ? "" : view.at;
   if (ARTICLE.includes(view.at) && differing(view, DEFAULTS).length) return `${view.at}&${found}`; // with `at`, it would open "Ask"
   if (view.at !== section(found)) found.set("at", view.at);
@@ -99,15 +99,16 @@ export async function read(address) {
     }
   }
 
-  async function quantityAndTarget() {
+  async function quantityAndVaried() {
     const known = given.has("quantity") ? (await json("data/settings.json")).quantities : [];
     const named = known.find(({ name }) => name === given.get("quantity"));
     const quantity = among("quantity", named?.key ?? given.get("quantity"), known.map(({ key }) => key), SURVIVAL);
-    const found = optional(() => JSON.parse(given.get("target")));
-    const goal = typeof found?.setting === "string" && [...Object.keys(FORMER_GOALS), "at_least", "at_most", "matches"].find((key) => key in found);
-    if (!goal) return { quantity, target: kept("target", given.get("target"), null) };
-    if (goal in FORMER_GOALS) return { quantity: goal, target: { setting: found.setting, within: found.within, [FORMER_GOALS[goal]]: found[goal] } };
-    return { quantity: goal === "matches" ? kept("quantity", quantity, SURVIVAL) : quantity, target: found };
+    const name = given.has("vary") ? "vary" : "target"; // its name up to release 0.7
+    const found = optional(() => JSON.parse(given.get(name)));
+    if (typeof found?.setting !== "string" || !Array.isArray(found.values ?? [])) return { quantity, vary: kept(name, given.get(name), null) };
+    const goal = Object.keys(FORMER_GOALS).find((key) => key in found);
+    if (goal) return { quantity: goal, vary: { setting: found.setting, within: found.within, [FORMER_GOALS[goal]]: found[goal] } };
+    return { quantity: "matches" in found ? kept("quantity", quantity, SURVIVAL) : quantity, vary: found };
   }
 
   try {
@@ -129,7 +130,7 @@ export async function read(address) {
     design: kept("design", given.get("design"), encode(decode(given.get("design")))),
     talks: given.get("talks") ? Math.floor(within("talks", given.get("talks"), 0, 2 ** 32 - 1, 0)) : null,
     own: await choice("own"),
-    ...await quantityAndTarget(),
+    ...await quantityAndVaried(),
     at: among("at", given.get("at")?.replace("questions", "ask"), SECTIONS, section(given)),
   };
   const model = among("model", given.get("model"), [MODEL, ...MODELS], UNVERSIONED);

@@ -1,11 +1,17 @@
 // The screen "Ask": its controls and presets, and the precomputed answer beside them.
 
-import { CONTROLS, DEFAULTS, DOWNLOADED, PRESETS, SURVIVAL, assumptionsText, notchWords, precomputed } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, DOWNLOADED, PRESETS, SURVIVAL, assumptionsText, differing, precomputed } from "./assumptions.js";
 import { $, all, files, link } from "./dom.js";
 import { downloads } from "./download.js";
-import { isSpecial, isStored, moving, notches, questionOf, storedAnswer } from "./question.js";
+import { isSpecial, isStored, moving, nearest, notches, presetIn, questionOf, storedAnswer } from "./question.js";
 
-const NOTHING_ADDED = { own: null, target: null, quantity: SURVIVAL };
+const NOTHING_ADDED = { own: null, vary: null, quantity: SURVIVAL };
+
+/** Return the name of a precomputed case. */
+function caseName(view) {
+  if (isSpecial(view)) return `What if ${PRESETS[view.q].words}, and all else is as by default?`;
+  return assumptionsText(view, differing(view, DEFAULTS)) || "The default plan.";
+}
 
 /** `choose(change, way)` applies a change to the view, and pushes or replaces its address. */
 export function ask(view, { choose, watch }) {
@@ -18,23 +24,30 @@ export function ask(view, { choose, watch }) {
 
   /** Select each control's notch. A further notch, which has no value, appears if none describes the question. */
   function showControls() {
-    const shown = notches(questionOf(view), view.target);
-    for (const control of CONTROLS) {
-      const other = (isStored(view) && PRESETS[view.q].notch) || "see More";
-      for (const input of all(`#ask-controls input[name=${control.name}]`)) {
-        input.checked = input.value === (shown[control.name] ?? "");
-        input.parentElement.hidden = !input.value && !input.checked;
-        input.nextSibling.textContent = input.value ? notchWords(control, { ...DEFAULTS, ...shown, [control.name]: input.value }) : other;
-      }
+    const shown = notches(questionOf(view), view.vary);
+    const preset = presetIn(questionOf(view));
+    for (const { name, keys } of CONTROLS) {
+      const inputs = all(`#ask-controls input[name=${name}]`);
+      for (const input of inputs) input.checked = input.value === (shown[name] ?? "");
+      const other = inputs.at(-1);
+      const isPreset = preset && keys.some((key) => key in (precomputed(preset).asked.settings ?? {}));
+      other.parentElement.hidden = !other.checked;
+      if (keys.includes(view.vary?.setting)) other.nextSibling.textContent = "varied";
+      else other.nextSibling.textContent = isPreset ? PRESETS[preset].notch : "see More";
     }
-    for (const button of all("[data-q]")) button.ariaPressed = isStored(view) && button.dataset.q === view.q;
+    $("#ask-controls [name=us]").disabled = !shown.response; // any other framework has its own role for the United States
+    for (const button of all("[data-q]")) button.ariaPressed = [view.q, preset].includes(button.dataset.q);
+    Object.assign($("#ask-preset"), { hidden: !preset, textContent: preset ? `Your question assumes that ${PRESETS[preset].words}.` : "" });
   }
 
   function show() {
     showControls();
     for (const each of all("[data-stored]")) each.hidden = !isStored(view);
     for (const each of all("[data-simulated]")) each.hidden = isStored(view);
-    if (!isStored(view)) return;
+    if (!isStored(view)) {
+      $("#nearest button").textContent = caseName(nearest(questionOf(view)));
+      return;
+    }
     const answer = storedAnswer(view);
     const { meaning } = PRESETS[view.q];
     for (const each of all("[data-ask]")) each.textContent = answer[each.dataset.ask];
@@ -44,6 +57,9 @@ export function ask(view, { choose, watch }) {
       all("rect", block).forEach((square, k) => square.classList.toggle("lasts", k < answer.squares[arm]));
     });
     $("#ask-finding").textContent = `With ${framework()}, ${answer.squares.at(-1)} of 100 simulated cease-fires last a year${condition()}`;
+    const moved = differing(view, DEFAULTS);
+    $("#ask-case").hidden = !moved.length;
+    $("#ask-case").textContent = moved.map(({ name, question, words, usual }) => `${question}: ${words[view[name]]} (default: ${words[usual]}).`).join(" ");
     $("#ask-withheld").hidden = !answer.withheld;
     Object.assign($("#reply"), { hidden: !meaning, textContent: meaning });
     if (!files) $("#reply").append(" ", link("Watch one", () => watch({ ...answer.asked, replication: view.replication })));
@@ -62,11 +78,14 @@ export function ask(view, { choose, watch }) {
     };
   }
 
-  const dropped = files ? NOTHING_ADDED : {}; // an export cannot simulate what a link has added
-  const startFrom = (q, quantity) => choose({ ...DEFAULTS, ...PRESETS[q].controls, ...NOTHING_ADDED, q, quantity, ...dropped }, "push");
-  $("#ask-controls").onchange = ({ target }) => choose({ ...moving(view, target.name, target.value), ...dropped }, "replace");
+  const startFrom = (q, quantity) => choose({ ...DEFAULTS, ...PRESETS[q].controls, ...NOTHING_ADDED, q, quantity }, "push");
+  $("#ask-controls").onchange = ({ target }) => choose(moving(view, target.name, target.value), "replace");
   $("#reset").onclick = () => startFrom("plan", SURVIVAL);
-  for (const button of all("[data-q]")) button.onclick = () => startFrom(button.dataset.q, view.quantity);
+  $("#nearest button").onclick = () => {
+    choose({ ...nearest(questionOf(view)), ...NOTHING_ADDED }, "push");
+    $("#ask").focus({ preventScroll: true });
+  };
+  for (const button of all("[data-q]")) button.onclick = () => startFrom(button.dataset.q, files ? SURVIVAL : view.quantity);
   for (const each of all("[data-default]")) each.textContent = precomputed("plan")[each.dataset.default];
   $("#ask-details").append(downloads("your-question", chart));
   return { show };

@@ -21,9 +21,7 @@ export const precomputed = (key) => Object.fromEntries(fields.map((field, k) => 
 /** Return the framework and the settings that the controls stand for. */
 export const assumptions = (view) => precomputed(combinationKey(view)).asked;
 export const differing = (first, second) => CONTROLS.filter(({ name }) => first[name] !== second[name]);
-/** Return the words for a control's value. Only the plan has a step in which Europe can replace the United States. */
-export const notchWords = ({ name, words }, view) => (view[name] === "without" && view.response !== "plan" ? presets.us.notch : words[view[name]]);
-export const assumptionsText = (view) => CONTROLS.map((control) => `${control.question}: ${notchWords(control, view)}.`).join(" ");
+export const assumptionsText = (view, controls = CONTROLS) => controls.map(({ name, question, words }) => `${question}: ${words[view[name]]}.`).join(" ");
 
 /** Return the names that visitors read for a framework, and for a setting's key and value. */
 export const plainFramework = (name) => (name === "multi-tier" ? "plan" : name);

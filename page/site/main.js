@@ -10,7 +10,6 @@ import { explainer } from "./explainer.js";
 import { more } from "./more.js";
 import { negotiation } from "./negotiation.js";
 import { typedNumber } from "./numbers.js";
-import { isStored, questionOf } from "./question.js";
 import { replay } from "./replay.js";
 import { seat } from "./seat.js";
 import { share } from "./share.js";
@@ -62,9 +61,8 @@ function edit(change, way = "replace") {
 const ownQuestion = more(view, { edit });
 const question = ask(view, {
   watch,
-  choose(change, way) { // a control answers at once, by simulation if need be
-    const next = { ...view, ...change };
-    edit(isStored(next) ? change : { ...change, own: questionOf(next), q: "own" }, way);
+  choose(change, way) {
+    edit(change, way);
     ownQuestion.show();
   },
 });
@@ -72,7 +70,7 @@ const question = ask(view, {
 const tools = analysts({
   watch,
   ask(own) {
-    Object.assign(view, { q: "own", own, target: null, quantity: SURVIVAL });
+    Object.assign(view, { q: "own", own, vary: null, quantity: SURVIVAL });
     remember("push", "ask");
     scrollToSection("ask");
     question.show();

@@ -1,44 +1,54 @@
-// The form under "More", which adds to the six controls: a quantity to measure, further settings, and a target.
+// The form under "More", which adds to the six controls: a quantity to measure, a setting to vary, and further settings.
 
 import { SURVIVAL } from "./assumptions.js";
+import { HORIZON, currentSettings } from "./current.js";
 import { $, link, make } from "./dom.js";
-import { typedNumber, typedText } from "./numbers.js";
+import { typedNumber, typedText, typedValues } from "./numbers.js";
 import { addedKeys, notches } from "./question.js";
 import { field, frameworkFields, labelled, search, select, specs, title } from "./settings.js";
 
-const HORIZON = "scenario.days";
-const PLAIN = {
-  reliability: { typedIn: "%", scale: 100, hint: "One value, or a range that you are 90% sure of, such as 20 to 70. The default is 41, so that range also raises the average." },
-  arrival_hours: { typedIn: "hours", hint: "From a partner’s decision. One value, or a range such as 24 to 96." },
-  bad_faith: { typedIn: "%", scale: 100, hint: "One value, or a range such as 10 to 40." },
-  [HORIZON]: { typedIn: "years", scale: 1 / 365, ranges: false, hint: "How long a cease-fire must last, up to 10 years." },
+/** The settings that are offered for varying before any search, and the values that each starts with. */
+const FIRST_VALUES = {
+  reliability: [0, 0.2, 0.41, 0.6, 0.8, 1],
+  arrival_hours: [18, 36, 72, 144],
+  bad_faith: [0, 0.25, 0.5],
+  "framework.tier_2.opens_hours": [24, 48, 72],
+  "framework.tier_3.opens_hours": [72, 120, 168, 240, 336],
 };
 const GOALS = { at_least: "is at least", at_most: "is at most", matches: "matches that of another framework" };
 const FIRST_LEVELS = { [SURVIVAL]: 0.8, contribution: 0.1, war_risk: 0.005 };
 
 const group = (name, ...inside) => make("fieldset", {}, make("legend", {}, name), ...inside);
+const goalOf = (vary) => Object.keys(GOALS).find((each) => each in vary);
+export const varying = (setting = "reliability") => ({ setting, values: FIRST_VALUES[setting] });
 
 /** Return a search whose results are radio buttons. It lists the `main` options and the `chosen()` one at first. */
 function picker(known, label, { among, examples, chosen, pick }) {
   const option = (spec) => make("label", {},
-    make("input", { type: "radio", name: label, value: spec.key, checked: spec.key === chosen(), onchange: () => pick(spec.key) }), title(spec));
+    make("input", { type: "radio", name: label, value: spec.key, checked: spec.key === chosen(), onchange: () => pick(spec.key) }),
+    make("span", {}, title(spec), spec.now ? make("small", {}, `Now ${spec.now}`) : ""));
   const [box, options] = search(known, label, option, ({ key, main }) => main || key === chosen(), { among, examples });
   options.className = "options";
   return [box, options];
 }
 
-/** Draw the form. It edits `own` and the view's `quantity` and `target` in place, and then calls `changed`. */
+/** Draw the form. It edits `own` and the view's `quantity` and `vary` in place, and then calls `changed`. */
 export function drawForm(known, own, view, changed) {
   const measured = () => known.quantities.find(({ key }) => key === view.quantity);
   function drawTarget() {
-    $("#has-target").checked = Boolean(view.target);
-    $("#more-target").hidden = !view.target;
-    $("#more-target").replaceChildren(...(view.target ? targetFields(known, view.target, measured(), changed) : []));
+    const hasTarget = Boolean(view.vary && goalOf(view.vary));
+    $("#has-target").checked = hasTarget;
+    $("#more-target").replaceChildren(...(hasTarget ? targetFields(known, view.vary, measured(), changed) : []));
+  }
+  function drawVaried() {
+    $("#is-varied").checked = Boolean(view.vary);
+    $("#more-vary").hidden = !view.vary;
+    $("#more-varied").replaceChildren(...(view.vary ? variedFields(known, own, view.vary, changed) : []));
+    drawTarget();
   }
   function resetTarget() {
-    const { setting = "reliability", within } = view.target ?? {};
-    const goal = measured().better === "lower" ? "at_most" : "at_least";
-    view.target = $("#has-target").checked ? { setting, within, [goal]: FIRST_LEVELS[view.quantity] ?? null } : null;
+    if (view.vary) delete view.vary[goalOf(view.vary)];
+    if ($("#has-target").checked) view.vary[measured().better === "lower" ? "at_most" : "at_least"] = FIRST_LEVELS[view.quantity] ?? null;
     drawTarget();
     changed();
   }
@@ -47,56 +57,85 @@ export function drawForm(known, own, view, changed) {
     drawForm(known, own, view, changed);
     $("#more-settings [type=search]").focus();
   }
+  function settingChanged() {
+    $("#more-varied [type=search]")?.oninput(); // its results state current values
+    changed();
+  }
   const pick = (quantity) => { view.quantity = quantity; resetTarget(); };
   $("#has-target").onchange = resetTarget;
-  $("#more-fields").replaceChildren(
-    group("What to measure", ...picker(known, "Search all quantities", { among: known.quantities, examples: "ground, strikes", chosen: () => view.quantity, pick })),
-    Object.assign(group("Further settings", ...settingFields(known, own, changed, redraw)), { id: "more-settings" }));
-  drawTarget();
+  $("#is-varied").onchange = ({ target }) => {
+    view.vary = target.checked ? varying() : null;
+    drawVaried();
+    changed();
+  };
+  $("#more-quantity").replaceChildren(
+    group("What to measure", ...picker(known, "Search all quantities", { among: () => known.quantities, examples: "ground, strikes", chosen: () => view.quantity, pick })));
+  $("#more-settings").replaceChildren(group("Further settings", ...settingFields(known, own, settingChanged, redraw)));
+  drawVaried();
 }
 
 /** Return the search over all settings, frameworks and scenarios. It lists the period and what the controls do not show. */
 function settingFields(known, own, changed, redraw) {
   const menu = (key, titles, isChanged) => ({ key, label: key, meaning: Object.values(titles).join(" "), isChanged });
   const menus = [menu("frameworks", known.frameworks, () => !notches(own).response), menu("scenarios", known.scenarios, () => own.scenario !== "baseline")];
-  const fieldOf = (spec) => (menus.includes(spec) ? frameworkFields(known, own, redraw)[menus.indexOf(spec)] : field(spec, own, { changed, ranges: true, ...PLAIN[spec.key] }));
+  const fieldOf = (spec) => (menus.includes(spec) ? frameworkFields(known, own, redraw)[menus.indexOf(spec)] : field(spec, own, { ...spec, changed }));
   const isListed = ({ key, isChanged }) => key === HORIZON || isChanged?.() || (key in own.settings && addedKeys(own).includes(key));
   const withoutField = addedKeys(own).filter((key) => !specs(known).some((spec) => spec.key === key));
   return [
-    make("small", {}, "Find a state, another framework or any assumption. Numbers can be exact values or ranges."),
-    ...search(known, "Search all settings", fieldOf, isListed, { among: [...menus, ...specs(known)] }),
-    ...withoutField.map((key) => make("p", { className: "caveat" }, `${key} = ${own.settings[key]}. `,
-      link("Undo", () => { delete own.settings[key]; redraw(); }, { ariaLabel: `Undo: ${key}` })))];
+    make("small", {}, "Find a state, another framework or any assumption. A range such as 20 to 70 means that you are unsure of the value."),
+    ...search(known, "Search all settings", fieldOf, isListed, { among: () => [...menus, ...currentSettings(known, own)], examples: "France, step 3" }),
+    ...withoutField.map((key) => make("p", { className: "caveat" }, `${known.other_labels[key] ?? key}: ${own.settings[key]}. `,
+      link("Undo", () => { delete own.settings[key]; redraw(); }, { ariaLabel: `Undo: ${known.other_labels[key] ?? key}` })))];
 }
 
-function targetFields(known, target, quantity, changed) {
-  const goal = () => Object.keys(GOALS).find((each) => each in target);
+/** Return the search for the setting to vary, and the field for its values. */
+function variedFields(known, own, vary, changed) {
+  const isNumeric = ({ key, choices, unit }) => !choices.length && !unit.includes("yes") && key !== HORIZON;
+  const among = () => currentSettings(known, own).filter(isNumeric).map((spec) => ({ ...spec, main: spec.key in FIRST_VALUES }));
   const values = make("div", { className: "fields" });
-  function numberField(key, options, properties) {
-    const input = make("input", { value: typedText(target[key], options.scale), ...properties });
+  function drawValues() {
+    const { scale, typedIn, min, max, range, description = "" } = among().find(({ key }) => key === vary.setting) ?? {};
+    const hasUsualRange = range?.[0] < range?.[1] || (min === 0 && max === 1);
+    const ends = Array.isArray(vary.within) ? vary.within.join("..") : vary.within;
+    const input = make("input", {
+      value: vary.values?.map((value) => typedText(value, scale)).join(", ") ?? typedText(ends, scale),
+      required: !hasUsualRange,
+      placeholder: hasUsualRange ? "the usual range" : "",
+    });
     input.onchange = () => {
-      target[key] = typedNumber(input, options) ?? (input.required ? target[key] : undefined);
+      Object.assign(vary, { within: undefined, values: undefined }, typedValues(input, { scale, min, max, most: known.most_values }));
       changed();
     };
-    return input;
+    values.replaceChildren(labelled(title({ label: "values" }, typedIn), input, `Two ends, such as 10 to 90, or a list of up to ${known.most_values}. ${description}`));
   }
-  function drawValues() {
-    const { scale, typedIn } = PLAIN[target.setting] ?? {};
-    values.replaceChildren(
-      goal() === "matches" ? labelled("Framework to match", select(Object.entries(known.frameworks), target.matches, (name) => { target.matches = name; changed(); }))
-        : labelled(quantity.unit ? `Target (${quantity.unit})` : "Target", numberField(goal(), quantity, { required: true })),
-      labelled(title({ label: "range to search" }, typedIn), numberField("within", { ranges: true, scale }), "Such as 10 to 90. If it is empty, the usual range is searched."));
+  function pick(setting) {
+    Object.assign(vary, { within: undefined }, varying(setting));
+    drawValues();
+    changed();
   }
-  const use = (change) => { Object.assign(target, change); drawValues(); changed(); };
-  function useGoal(other) {
-    const level = target.at_least ?? target.at_most ?? null;
-    delete target[goal()];
-    use({ [other]: other === "matches" ? "multi-tier" : level });
-  }
-  const among = specs(known).filter(({ key, choices, unit }) => !choices.length && unit !== "yes/no" && key !== HORIZON).map((spec) => ({ ...spec, main: spec.key in PLAIN }));
-  const goals = Object.entries(GOALS).filter(([key]) => key !== "matches" || quantity.key === SURVIVAL);
   drawValues();
-  return [
-    group("Find the", ...picker(known, "Search what to find", { among, chosen: () => target.setting, pick: (setting) => use({ setting, within: undefined }) })),
-    labelled(`at which ${quantity.label}`, select(goals, goal(), useGoal)), values];
+  return [group("Setting to vary", ...picker(known, "Search what to vary", { among, examples: "Europe, step 3", chosen: () => vary.setting, pick })), values];
+}
+
+function targetFields(known, vary, quantity, changed) {
+  const level = make("div");
+  function levelField(goal) {
+    if (goal === "matches") return labelled("Framework to match", select(Object.entries(known.frameworks), vary.matches, (name) => { vary.matches = name; changed(); }));
+    const input = make("input", { value: typedText(vary[goal], quantity.scale), required: true });
+    input.onchange = () => {
+      vary[goal] = typedNumber(input, quantity) ?? vary[goal];
+      changed();
+    };
+    return labelled(quantity.unit ? `Target (${quantity.unit})` : "Target", input);
+  }
+  function useGoal(goal) {
+    const value = vary.at_least ?? vary.at_most ?? null;
+    delete vary[goalOf(vary)];
+    vary[goal] = goal === "matches" ? "multi-tier" : value;
+    level.replaceChildren(levelField(goal));
+    changed();
+  }
+  const goals = Object.entries(GOALS).filter(([key]) => key !== "matches" || quantity.key === SURVIVAL);
+  level.append(levelField(goalOf(vary)));
+  return [labelled(title(quantity), select(goals, goalOf(vary), useGoal)), level];
 }

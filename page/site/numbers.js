@@ -36,12 +36,25 @@ function numberOrRange(text, allowed) {
 export const typedText = (value, scale = 1, digits = 12) => (value == null ? ""
   : String(value).split("..").map((end) => (scale === 1 ? end : tidy(end * scale, digits))).join(" to "));
 
-/** Return the number in a field, or null if it is empty or invalid. An invalid field shows the reason. */
-export function typedNumber(input, allowed) {
+/** Return the two ends (`within`) or the list (`values`) in a text. Beside other separators, "0,5" is one number. */
+function endsOrList(text, allowed) {
+  const ends = !/[,;]\s*-/.test(text) && ENDS.exec(text); // after a comma, a dash is a minus sign
+  const separator = /[;\s]/.test(text) ? /\s*;\s*|\s*,\s+|\s+/ : ",";
+  const items = ends ? null : text.split(separator).filter(Boolean);
+  const values = [...new Set((items ?? ends.slice(1)).map((item) => parsed(item, allowed)))].sort((a, b) => a - b);
+  if (values.length < 2 || values.length > allowed.most) throw new Error(`Type two ends, or a list of 2 to ${allowed.most} different numbers.`);
+  return items ? { values } : { within: values.join("..") };
+}
+
+export const typedNumber = (input, allowed) => typed(input, allowed, numberOrRange);
+export const typedValues = (input, allowed) => typed(input, allowed, endsOrList);
+
+/** Return what `read` finds in a field, or null if it is empty or invalid. An invalid field shows the reason. */
+function typed(input, allowed, read) {
   const text = (allowed.scale === 100 ? input.value.replaceAll("%", "") : input.value).trim().replaceAll("−", "-");
   input.setCustomValidity("");
   try {
-    return text ? numberOrRange(text, allowed) : null;
+    return text ? read(text, allowed) : null;
   } catch (error) {
     input.setCustomValidity(error.message);
     input.reportValidity();

@@ -2,57 +2,83 @@
 
 import { isUsual, one } from "./address.js";
 import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, combinationKey, precomputed } from "./assumptions.js";
-import { withoutClauses } from "./settings.js";
 
-const SELECT_THE_FRAMEWORK = ["response", "us"];
+const controlNamed = (name) => CONTROLS.find((control) => control.name === name);
+const askedBy = (values) => assumptions({ ...DEFAULTS, ...values });
+const hasSettings = (question, settings) => Object.entries(settings).every(([key, value]) => String(question.settings[key]) === String(value));
 
 /** Return whether the view shows a preset that the controls cannot express. */
 export const isSpecial = (view) => PRESETS[view.q]?.controls === null;
-export const isStored = (view) => !view.own && !view.target && view.quantity === SURVIVAL;
+export const isStored = (view) => !view.own && !view.vary && view.quantity === SURVIVAL;
 export const storedAnswer = (view) => precomputed(isSpecial(view) ? view.q : combinationKey(view));
 /** Return a copy of the framework, scenario and settings that the view asks about. */
 export const questionOf = (view) => one(view.own ?? storedAnswer(view).asked);
 
+/** Return the key of the special preset whose assumptions are all part of a question, if there is one. */
+export function presetIn(question) {
+  const isPart = ({ scenario = question.scenario, settings = {} }) => scenario === question.scenario && hasSettings(question, settings);
+  return Object.keys(PRESETS).find((q) => isSpecial({ q }) && isPart(precomputed(q).asked));
+}
+
+/** Return the values of the two controls that together select a question's framework; none for any other framework. */
+function frameworkControls(question) {
+  const pairs = Object.keys(controlNamed("response").words).flatMap((response) => ["without", "agreed"].map((us) => ({ response, us })));
+  const fits = ({ framework, settings }) => !question.text && framework === question.framework && hasSettings(question, settings);
+  return pairs.find((pair) => fits(askedBy(pair))) ?? {};
+}
+
+/** Return the settings for a control's value. Even its usual value needs one if the scenario has another. */
+function settingsFor({ name, keys, scenarios }, value, question) {
+  return scenarios.includes(question.scenario) ? { [keys[0]]: Number(value) } : askedBy({ [name]: value }).settings;
+}
+
 /** Return the value of each control that describes a question. A control is left out if none of its values does. */
-export function notches(question, target) {
-  const hasFramework = (values) => !question.text && assumptions({ ...DEFAULTS, ...values }).framework === question.framework;
+export function notches(question, vary) {
+  const pair = frameworkControls(question);
   const found = {};
-  for (const { name, words, keys, scenarios } of CONTROLS) {
-    const fits = (value) => {
-      if (name === "response") return ["agreed", "without"].some((us) => hasFramework({ response: value, us }));
-      if (name === "us" && !hasFramework({ ...found, us: value })) return false;
-      const { settings } = assumptions({ ...DEFAULTS, ...found, [name]: value });
-      return keys.every((key) => String(settings[key]) === String(question.settings[key]));
-    };
-    const value = Object.keys(words).find(fits);
-    if (value && !keys.includes(target?.setting) && !scenarios.includes(question.scenario)) found[name] = value;
+  for (const control of CONTROLS) {
+    const { name, words, keys } = control;
+    const agrees = (settings) => keys.every((key) => String(settings[key]) === String(question.settings[key]));
+    const value = ["response", "us"].includes(name) ? agrees(askedBy(pair).settings) && pair[name]
+      : Object.keys(words).find((each) => agrees(settingsFor(control, each, question)));
+    if (value && !keys.includes(vary?.setting)) found[name] = value;
   }
   return found;
 }
 
 /** Return the keys of a question's settings that the controls do not show. */
 export function addedKeys(question) {
-  const { settings } = assumptions({ ...DEFAULTS, ...notches(question) });
+  const { settings } = askedBy({ ...frameworkControls(question), ...notches(question) });
   return Object.keys(question.settings).filter((key) => !(key in settings));
 }
 
-/** Return the parts of the view that ask a question. It is the visitor's `own` unless the controls express all of it. */
-export function asking(question) {
-  const found = notches(question);
-  const isExpressed = found.response && found.us && !addedKeys(question).length && isUsual({ ...question, framework: null, settings: {} });
-  return { ...DEFAULTS, ...found, q: "plan", own: isExpressed ? null : question };
+/** Return the parts of the view for the precomputed case that is nearest to a question. */
+export function nearest(question) {
+  const q = presetIn(question);
+  return q ? { ...DEFAULTS, q } : { ...DEFAULTS, ...notches(question), q: "plan" };
 }
 
-/** Return the parts of the view after a control is moved. This ends a preset, and whatever else had set that control. */
+/** Return the parts of the view that ask a question. It is the visitor's `own` unless it is precomputed. */
+export function asking(question) {
+  const stored = questionOf(nearest(question));
+  const isSame = ["framework", "scenario"].every((part) => stored[part] === question[part])
+    && hasSettings(question, stored.settings) && hasSettings(stored, question.settings)
+    && isUsual({ ...question, framework: null, scenario: null, settings: {} });
+  return isSame ? { ...nearest(question), own: null } : { ...DEFAULTS, ...notches(question), q: "plan", own: question };
+}
+
+/** Return the parts of the view after a control is moved. It replaces its own assumption, and keeps all others. */
 export function moving(view, name, value) {
-  const question = questionOf({ ...view, q: "plan" });
-  const { keys, scenarios } = CONTROLS.find((control) => control.name === name);
-  const { framework, settings } = assumptions({ ...DEFAULTS, ...notches(question), [name]: value });
-  if (SELECT_THE_FRAMEWORK.includes(name) && (question.text || question.framework !== framework)) {
-    Object.assign(question, { framework, text: "", settings: withoutClauses(question.settings) });
+  const question = questionOf(view);
+  const control = controlNamed(name);
+  const pair = frameworkControls(question);
+  for (const key of control.keys) delete question.settings[key];
+  if (["response", "us"].includes(name)) {
+    for (const key of Object.keys(askedBy(pair).settings)) delete question.settings[key];
+    const { framework, settings } = askedBy({ ...pair, [name]: value });
+    Object.assign(question, { framework, text: "", settings: { ...question.settings, ...settings } });
+  } else {
+    Object.assign(question.settings, settingsFor(control, value, question));
   }
-  if (scenarios.includes(question.scenario)) question.scenario = "baseline";
-  for (const key of keys) delete question.settings[key];
-  Object.assign(question.settings, settings);
-  return { ...asking(question), target: keys.includes(view.target?.setting) ? null : view.target };
+  return { ...asking(question), vary: control.keys.includes(view.vary?.setting) ? null : view.vary };
 }

@@ -5,9 +5,10 @@ import { $, make } from "./dom.js";
 import { typedNumber, typedText } from "./numbers.js";
 
 const MOST_SHOWN = 60;
+const FILLERS = ["a", "an", "the", "of", "to", "if", "is", "when", "comes"];
 
 export const specs = (known) => [...known.parameters, ...known.optional];
-export const withoutClauses = (settings) => Object.fromEntries(Object.entries(settings).filter(([key]) => !key.startsWith("framework.")));
+const withoutClauses = (settings) => Object.fromEntries(Object.entries(settings).filter(([key]) => !key.startsWith("framework.")));
 export const labelled = (name, input, hint = "") => make("label", {}, make("b", {}, name), input, make("small", {}, hint));
 
 export function select(options, value, onchange, ariaLabel) {
@@ -28,14 +29,16 @@ export const title = ({ label }, unit) => `${label[0].toUpperCase()}${label.slic
 /**
  * Return a field that edits one of `choice.settings` and then calls `changed`.
  * With `ranges` it accepts a range. `typedIn` and `scale` give it another unit, and `hint` replaces its description.
+ * `inherited` is the value that the setting has if it is left alone, where the caller knows it.
  */
-export function field(spec, choice, { changed, ranges = false, typedIn, hint, scale = 1 }) {
+export function field(spec, choice, { changed, ranges = false, typedIn, hint, scale = 1, inherited }) {
   const { key, value, unit, range, allowed, min, max, source } = spec;
-  const choices = unit === "yes/no" && !spec.choices.length ? [1, 0] : spec.choices;
+  const choices = unit.includes("yes") && !spec.choices.length ? [1, 0] : spec.choices;
   // If a field starts blank, then any value in it, even the default, replaces what the model would use.
   let blank = value === null || choice.scenario !== "baseline" ? "unchanged" : "";
   if (spec.calibrated && !choice.fixed_parameters) blank = "calibrated";
-  const usual = blank ? null : value;
+  if (inherited !== undefined) blank = inherited === null ? blank || "unchanged" : "";
+  const usual = blank ? null : inherited ?? value;
   const text = (setting) => (choices.length ? String(setting ?? "") : typedText(setting, scale));
   const options = [...(blank ? [["", blank]] : []), ...choices.map((each) => [each, spec.choice_labels[each] ?? (each ? "yes" : "no")])];
   const input = choices.length ? select(options) : make("input", { inputMode: ranges || (min ?? -1) < 0 ? "text" : "decimal", placeholder: blank });
@@ -43,7 +46,7 @@ export function field(spec, choice, { changed, ranges = false, typedIn, hint, sc
   const [plainKey, plainValue] = plainSetting([key, value]);
   const facts = [plainKey, unit, value !== null && `default ${plainValue}`, range && `evidence ${range.join(" to ")}`, spec.meaning.replace(", or FILE.py:CLASS", "")];
   const item = labelled(title(spec, typedIn), input, hint ?? facts.filter(Boolean).join(" · "));
-  item.lastChild.title = `${source}. Allowed: ${allowed}`;
+  item.lastChild.title = scale === 1 ? `${source}. Allowed: ${allowed}` : source;
   const mark = () => item.classList.toggle("changed", key in choice.settings);
   input.onchange = () => {
     const typed = choices.length ? choices.find((each) => String(each) === input.value)
@@ -60,16 +63,30 @@ export function field(spec, choice, { changed, ranges = false, typedIn, hint, sc
   return item;
 }
 
-/** Return a search box and the fields that it finds `among` some entries. Without a search, those for which `isListed` holds are shown. */
-export function search(known, label, fieldOf, isListed, { among = specs(known), examples = "France, drone" } = {}) {
+/** Return a text as lower-case words between spaces. "Step 3" and "tier_3" become one word, and "72h" two. */
+function searchable(text) {
+  const words = text.toLowerCase().replace(/['’]s\b/g, "").replace(/\bu\.s\b/g, "us").replaceAll("united states", "us").match(/\p{L}+|\d+(\.\d+)?/gu) ?? [];
+  return ` ${words.join(" ")} `
+    .replace(/(first|second|third) (step|tier)/g, (_, place) => `tier ${["first", "second", "third"].indexOf(place) + 1}`)
+    .replace(/(?:step|tier) (\d)/g, "tier$1").replace(/(\d) h /g, "$1 hours ");
+}
+
+/** Return whether a word of a `searchable` text starts with a term. Numbers and "US" must be whole words. */
+const hasTerm = (text, term) => text.includes(/^ (us|[\d.]+) $/.test(term) ? term : term.trimEnd());
+
+/** Return a search box and the fields that it finds `among()` some entries. Without a search, those for which `isListed` holds are shown. */
+export function search(known, label, fieldOf, isListed, { among = () => specs(known), examples = "France, drone" } = {}) {
   const box = make("input", { type: "search", ariaLabel: label, placeholder: `${label}: ${examples}, …` });
   const fields = make("div", { className: "fields" });
   box.onkeydown = ({ key }) => key !== "Enter"; // Enter would submit the form
   box.oninput = () => {
-    const words = box.value.toLowerCase().split(/[\s,]+/).filter(Boolean).map((word) => [word].concat(known.related[word] ?? []));
-    const hasWords = (text) => words.every((terms) => terms.some((term) => text.toLowerCase().includes(term)));
-    const matches = ({ key, label: name, meaning }) => hasWords(`${key} ${name} ${meaning}`);
-    const found = among.filter(words.length ? matches : isListed).sort((a, b) => hasWords(b.label) - hasWords(a.label));
+    const words = searchable(box.value).split(" ").filter((word) => word && !FILLERS.includes(word))
+      .map((word) => [word, ...(Object.hasOwn(known.related, word) ? known.related[word] : [])].map(searchable));
+    const hasWords = (text) => words.every((terms) => terms.some((term) => hasTerm(text, term)));
+    const matches = ({ key, label: name, meaning, now = "" }) => hasWords(searchable(`${key} ${name} ${now} ${meaning}`));
+    // Labels and values count most. Then come the main settings, and then the terms of the framework.
+    const rank = ({ key, label: name, now = "", main }) => 4 * hasWords(searchable(`${name} ${now}`)) + 2 * Boolean(main) + key.startsWith("framework.");
+    const found = words.length ? among().filter(matches).sort((a, b) => rank(b) - rank(a)) : among().filter(isListed);
     fields.replaceChildren(...found.slice(0, MOST_SHOWN).map(fieldOf));
     if (words.length && !found.length) fields.append("Nothing matches this search.");
     if (found.length > MOST_SHOWN) fields.append(`These are the first ${MOST_SHOWN} of ${found.length} matches. Add a word to narrow the search.`);

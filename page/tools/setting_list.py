@@ -10,15 +10,20 @@ from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS
 from analysis.estimation.quantity_names import name_of, released_name
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import framework_title
+from analysis.wording.phrases import capital
 from analysis.wording.setting_words import setting_label, value_words
 from environment.data import tables
 from environment.frameworks import framework as frameworks
 from environment.parameters import Spec
+from experiments.designs.targets import MOST_VALUES
 from experiments.settings.explaining import RELATED
-from experiments.settings.scenario import shipped, title_and_summary
-from experiments.settings.table import Setting, all_settings
+from experiments.settings.labels import label_of
+from experiments.settings.plain_names import ARRIVAL, UNDERLYING, expanded
+from experiments.settings.scenario import read_patch, shipped, title_and_summary
+from experiments.settings.table import CLAUSE, SETS, Setting, all_settings
 from experiments.settings.what_ifs import PARTNER_RULES
 from experiments.uncertainty.parameter_sets import ordered_draws
+from page.ask.labels import with_labels
 from page.request import MOST_DAYS
 
 MAIN = (
@@ -37,13 +42,27 @@ MAIN = (
     "scenario.days",
 )
 """Parameters that the form shows before anything is searched."""
-MAIN_QUANTITIES = ("survival", "contribution", "war_risk", "violations", "outages", "cost")
+MAIN_QUANTITIES = ("survival", "contribution", "war_risk", "major_attacks", "violations", "outages", "cost")
 SURVIVAL_LABELS = {
     "survival": "the share of cease-fires that last",
     "contribution": "the partners' contribution to survival",
     "gain": "the gain in survival over monitoring only",
 }
 """Labels that hold for any period."""
+STEP_NAMES = {"ukraine": "Ukraine's step", "coalition": "the coalition's step", "europe": "Europe's step"}
+"""What the web app calls a tier that asks only one group."""
+PAGE_WORDS = {
+    **dict.fromkeys(("europe", "european", "europeans", "eu"), ("europe", "coalition")),
+    **dict.fromkeys(("usa", "america", "american"), ("us",)),
+    **dict.fromkeys(("step", "steps"), ("tier",)),
+    **dict.fromkeys(
+        ("late", "later", "earlier", "sooner", "start", "timing"), ("activation", "arrival", "deadline")
+    ),
+    **dict.fromkeys(("reliable", "unreliable", "promise", "promises"), ("reliability",)),
+    **dict.fromkeys(("leave", "leaves"), ("withdrawal", "participation")),
+    "allies": ("partner", "coalition"),
+}
+"""Maps the web app's own words to the terms in labels and descriptions."""
 
 
 def settings() -> dict[str, Any]:
@@ -58,11 +77,43 @@ def settings() -> dict[str, Any]:
         "optional": [_without_default(row) for row in rows if not row.has_default],
         "quantities": [*map(_quantity, quantities)],
         "states": _partners(),
-        "related": RELATED,
+        "related": RELATED | PAGE_WORDS,
+        "other_labels": {row.key: capital(row.label) for row in all_settings() if not _fits_a_form(row)},
+        "most_values": MOST_VALUES,
+        "clauses": {name: _clauses(name) for name in titles},
+        "steps": {name: _steps(name) for name in titles},
+        "scenario_values": {name: _scenario_values(name) for name in shipped()},
         "frameworks": titles,
         "caveats": {name: frameworks.caveats([name]) for name in titles},
         "scenarios": {name: title_and_summary(name)[0] for name in shipped()},
     }
+
+
+def _clauses(framework: str) -> dict[str, Any]:
+    return {CLAUSE + key: leaf.value for key, leaf in frameworks.leaves(frameworks.load(framework)).items()}
+
+
+def _steps(framework: str) -> list[str]:
+    """Return the web app's name for each tier of a framework; an empty string if it has none."""
+    return [
+        "the US step" if "usa" in tier.called.value else STEP_NAMES.get(" ".join(tier.called.value), "")
+        for tier in frameworks.load(framework).tiers
+    ]
+
+
+def _scenario_values(scenario: str) -> dict[str, Any]:
+    """Return the values that a scenario gives to parameters and to their shorthands."""
+    _, given, _ = read_patch(scenario)
+    values = given | expanded(given)
+    if values.keys() >= {*UNDERLYING[ARRIVAL]}:
+        values[ARRIVAL] = sum(values[key] for key in UNDERLYING[ARRIVAL])
+    return values
+
+
+def _description(spec: Spec) -> str:
+    """Return a setting's meaning for a visitor, without keys and without what a form cannot take."""
+    meaning = spec.meaning.removesuffix(", or FILE.py:CLASS").partition("; sets ")[0].partition("; -1: ")[0]
+    return f"{capital(with_labels(meaning))}."
 
 
 def _described(spec: Spec) -> dict[str, Any]:
@@ -72,7 +123,11 @@ def _described(spec: Spec) -> dict[str, Any]:
         "choice_labels": {choice: value_words(spec.key, choice) for choice in spec.choices},
         "value": spec.value,
         "unit": spec.unit,
+        "display_unit": label_of(spec.key).unit,
         "meaning": spec.meaning,
+        "description": _description(spec),
+        "unset": spec.unset,
+        "shorthand": next((name for name, keys in SETS.items() if spec.key in keys), None),
         "choices": list(spec.choices),
         "allowed": spec.allowed,
         "min": spec.min if math.isfinite(spec.min) else None,
@@ -118,4 +173,4 @@ def _fits_a_form(row: Setting) -> bool:
 def _without_default(row: Setting) -> dict[str, Any]:
     """Describe a setting of a single state, of the form's one scheduled change, or of a framework."""
     meaning = row.spec.meaning.replace("changes called NAME", "scheduled changes")
-    return _described(row.spec) | {"value": None, "choices": [*row.choices], "meaning": meaning}
+    return _described(replace(row.spec, meaning=meaning)) | {"value": None, "choices": [*row.choices]}
