@@ -70,7 +70,7 @@ HINTS = {
     "response": "Snapback promises sanctions and arms, but no fighting. Collective defence is like NATO’s Article 5.",
     "partners": "How likely each partner is to keep its promise.",
     "arrival_hours": "From any partner’s decision until its help arrives, on average. 18 hours is optimistic, "
-    "and Russia disregards forces that take over 48.",
+    "and Russia is assumed to disregard forces that take over 48.",
     "us": "If left to Europe, the others respond without the US, also in the plan’s US step. US sensors still monitor.",
     "tempted": "How often a major attack pays. “Calibrated” fits past cease-fires.",
     "bad_faith": "The chance that Russia signs only to gain a pause.",

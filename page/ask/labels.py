@@ -7,6 +7,7 @@ from textwrap import shorten
 
 from analysis.wording.setting_words import setting_label, value_words
 from environment.errors import BadInput
+from experiments.settings.ranges import is_range
 from experiments.settings.table import CLAUSE, setting
 
 KEY = re.compile(r"\b(?P<name>[a-z]\w*[._]\w+(?:\.\w+)*)(?:=(?P<value>[\w.-]*\w))?")
@@ -34,9 +35,11 @@ class Refusal(BadInput):
         allowed = with_labels(COMMAND_ADVICE.sub("", self.allowed))
         if self.received is None:
             return f"Fill in “{label}”. Allowed: {allowed}."
-        received = value_words(key, self.received) if key else str(self.received).replace("..", " to ")
-        guess = f" Did you mean {with_labels(self.nearest)}?" if self.nearest else ""
-        return f"Correct “{label}”, which cannot be {shorten(received, LONGEST_VALUE)}. Allowed: {allowed}.{guess}"
+        received = value_words(key, self.received) if key else with_labels(str(self.received))
+        advice = f" Did you mean {with_labels(self.nearest)}?" if self.nearest else ""
+        if key and is_range(key, self.received):
+            advice += " To compare several values, use “Vary one setting”."
+        return f"Correct “{label}”, which cannot be {shorten(received, LONGEST_VALUE)}. Allowed: {allowed}.{advice}"
 
 
 def with_labels(text: str) -> str:

@@ -19,7 +19,7 @@ from page.article.texts import MEANING, SMALL, minsk_note, rate_trend, risk
 from page.ask.controls import FURTHER_QUESTIONS, PRESETS, combinations, overrides
 
 ESTIMATES = Path(__file__).with_name("estimates.json")
-DIGITS = {"attacks": 2, "lesser": 0}
+DIGITS = {"attacks": 1, "lesser": 0}
 """The decimals of each yearly rate."""
 RATE_NAMES = {"attacks": "Major attacks", "lesser": "Lesser violations"}
 MINSK_LIMIT = "Both Minsk agreements lie outside the model's range."
@@ -83,10 +83,11 @@ def wording(numbers: Numbers, default: Numbers, runs: int) -> dict[str, Any]:
 
 
 def _rate(estimate: Sequence[Any], digits: int) -> str:
-    """Format a yearly rate with its 90% interval on a second line. A rate below 1 gets two decimals."""
+    """Format a yearly rate with its 90% interval on a second line. Small rates get two decimals."""
     digits = 2 if estimate[0] < 1 else digits
-    value, low, high = (None if each is None else fixed(each, digits) for each in estimate)
-    return f"{value}" if low == high else f"{value}\n({low} to {high})"
+    value = fixed(estimate[0], 2 if estimate[0] < 10 else digits)
+    low, high = (None if each is None else fixed(each, digits) for each in estimate[1:])
+    return value if low == high else f"{value}\n({low} to {high})"
 
 
 def _paired(difference: Sequence[Any], runs: int = 0) -> Estimate:
@@ -113,9 +114,7 @@ def _violations(numbers: Numbers, kind: str, before: Numbers, arm: str) -> str:
     lines = []
     for name, noun in RATE_NAMES.items():
         change = _paired(numbers[f"{name}_{kind}"])
-        digits = change_digits(
-            change.times(0.01), max(DIGITS[name], 1)
-        )  # it counts the decimals of percentages
+        digits = change_digits(change.times(0.01), DIGITS[name] + 1)  # it expects a share
         interval = f" {between(change.low, change.high, digits)}" if change.low < change.high else ""
         trend = rate_trend(change, before[f"{name}_{arm}"][0])
         lines.append(f"{noun} {trend}: {fixed(change.value, digits, signed=True)} a year{interval}.")

@@ -12,6 +12,8 @@ from environment.errors import BadInput
 from environment.frameworks.framework import Framework
 from experiments.designs.study import Study
 from experiments.designs.targets import GOALS, MOST_VALUES, values_to_try
+from experiments.settings.scenario import Scenario
+from experiments.settings.table import key_of
 from page.request import CeasefireRequest
 
 SURVIVAL = "survival"
@@ -47,7 +49,7 @@ class Varied:
         target = {key: value for key, value in data.items() if key in (*GOALS, *BOUNDS)}
         if target.keys() & BOUNDS or (target and quantity != SURVIVAL):
             target["quantity"] = quantity
-        setting, within = data["setting"], data.get("within")
+        setting, within = key_of(data["setting"]), data.get("within")
         if "values" in data:
             return cls(setting, _listed_values(setting, data["values"]), True, None, target)
         return cls(setting, values_to_try(setting, within), False, within, target)
@@ -64,6 +66,12 @@ class Varied:
             ends = {"within": self.within} if self.within else {}
             return "threshold", {"setting": self.setting, **ends, **self.target, "framework": framework}
         return "sweep", {"study": self._fields(framework)}
+
+    def check_applies(self, scenario: Scenario) -> None:
+        """Raise `BadInput` if the scenario of one of the values has no use for the setting."""
+        for each in scenario.adjustments:
+            if each.key == self.setting and each.dropped_because:
+                raise BadInput("setting", self.setting, f"another setting, because {each.dropped_because}")
 
     def _fields(self, framework: str | Framework) -> dict[str, Any]:
         fields: dict[str, Any] = {"framework": framework, "parameters": {self.setting: self.values}}

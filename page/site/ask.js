@@ -1,7 +1,7 @@
 // The screen "Ask": its controls and presets, and the precomputed answer beside them.
 
 import { CONTROLS, DEFAULTS, DOWNLOADED, PRESETS, SURVIVAL, assumptionsText, differing, precomputed } from "./assumptions.js";
-import { $, all, files, link } from "./dom.js";
+import { $, all, files, link, make } from "./dom.js";
 import { downloads } from "./download.js";
 import { isSpecial, isStored, moving, nearest, notches, presetIn, questionOf, storedAnswer } from "./question.js";
 
@@ -51,6 +51,7 @@ export function ask(view, { choose, watch }) {
     const answer = storedAnswer(view);
     const { meaning } = PRESETS[view.q];
     for (const each of all("[data-ask]")) each.textContent = answer[each.dataset.ask];
+    for (const each of all("[data-lines]")) each.replaceChildren(...answer[each.dataset.lines].split("\n").map((line) => make("li", {}, line)));
     for (const each of all("[data-changed]")) each.toggleAttribute("hidden", !answer.change);
     for (const each of all("[data-framework]")) each.textContent = framework()[0].toUpperCase() + framework().slice(1);
     all("#ask-picture svg").forEach((block, arm) => {

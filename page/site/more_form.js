@@ -13,7 +13,7 @@ const FIRST_VALUES = {
   arrival_hours: [18, 36, 72, 144],
   bad_faith: [0, 0.25, 0.5],
   "framework.tier_2.opens_hours": [24, 48, 72],
-  "framework.tier_3.opens_hours": [72, 120, 168, 240, 336],
+  "framework.tier_3.opens_hours": [72, 96, 120, 168, 240],
 };
 const GOALS = { at_least: "is at least", at_most: "is at most", matches: "matches that of another framework" };
 const FIRST_LEVELS = { [SURVIVAL]: 0.8, contribution: 0.1, war_risk: 0.005 };
@@ -76,7 +76,7 @@ export function drawForm(known, own, view, changed) {
 
 /** Return the search over all settings, frameworks and scenarios. It lists the period and what the controls do not show. */
 function settingFields(known, own, changed, redraw) {
-  const menu = (key, titles, isChanged) => ({ key, label: key, meaning: Object.values(titles).join(" "), isChanged });
+  const menu = (key, titles, isChanged) => ({ key, label: key, options: Object.values(titles).join(" "), main: true, isChanged });
   const menus = [menu("frameworks", known.frameworks, () => !notches(own).response), menu("scenarios", known.scenarios, () => own.scenario !== "baseline")];
   const fieldOf = (spec) => (menus.includes(spec) ? frameworkFields(known, own, redraw)[menus.indexOf(spec)] : field(spec, own, { ...spec, changed }));
   const isListed = ({ key, isChanged }) => key === HORIZON || isChanged?.() || (key in own.settings && addedKeys(own).includes(key));

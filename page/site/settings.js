@@ -24,7 +24,11 @@ export function checkFields(form) {
 }
 
 /** Return a setting's label, with the unit in which it is typed if that is given. */
-export const title = ({ label }, unit) => `${label[0].toUpperCase()}${label.slice(1)}${unit ? `, in ${unit}` : ""}`;
+export function title({ label }, unit) {
+  const name = `${label[0].toUpperCase()}${label.slice(1)}`;
+  if (!unit) return name;
+  return /^(in|on|per) /.test(unit) ? `${name}, ${unit}` : `${name}, in ${unit}`;
+}
 
 /**
  * Return a field that edits one of `choice.settings` and then calls `changed`.
@@ -65,10 +69,10 @@ export function field(spec, choice, { changed, ranges = false, typedIn, hint, sc
 
 /** Return a text as lower-case words between spaces. "Step 3" and "tier_3" become one word, and "72h" two. */
 function searchable(text) {
-  const words = text.toLowerCase().replace(/['’]s\b/g, "").replace(/\bu\.s\b/g, "us").replaceAll("united states", "us").match(/\p{L}+|\d+(\.\d+)?/gu) ?? [];
-  return ` ${words.join(" ")} `
+  const plain = text.toLowerCase().replace(/['’]s\b/g, "").replace(/\bu\.s\b|united states/g, "us")
     .replace(/(first|second|third) (step|tier)/g, (_, place) => `tier ${["first", "second", "third"].indexOf(place) + 1}`)
-    .replace(/(?:step|tier) (\d)/g, "tier$1").replace(/(\d) h /g, "$1 hours ");
+    .replace(/(?:step|tier)[ _]?(\d)\b/g, "tier$1").replace(/(\d) ?h\b/g, "$1 hours");
+  return ` ${(plain.match(/tier\d|\p{L}+|\d+(\.\d+)?/gu) ?? []).join(" ")} `;
 }
 
 /** Return whether a word of a `searchable` text starts with a term. Numbers and "US" must be whole words. */
@@ -83,9 +87,9 @@ export function search(known, label, fieldOf, isListed, { among = () => specs(kn
     const words = searchable(box.value).split(" ").filter((word) => word && !FILLERS.includes(word))
       .map((word) => [word, ...(Object.hasOwn(known.related, word) ? known.related[word] : [])].map(searchable));
     const hasWords = (text) => words.every((terms) => terms.some((term) => hasTerm(text, term)));
-    const matches = ({ key, label: name, meaning, now = "" }) => hasWords(searchable(`${key} ${name} ${now} ${meaning}`));
+    const matches = ({ key, label: name, meaning = "", now = "", options = "" }) => hasWords(searchable(`${key} ${name} ${now} ${options} ${meaning}`));
     // Labels and values count most. Then come the main settings, and then the terms of the framework.
-    const rank = ({ key, label: name, now = "", main }) => 4 * hasWords(searchable(`${name} ${now}`)) + 2 * Boolean(main) + key.startsWith("framework.");
+    const rank = ({ key, label: name, now = "", options = "", main }) => 4 * hasWords(searchable(`${name} ${now} ${options}`)) + 2 * Boolean(main) + key.startsWith("framework.");
     const found = words.length ? among().filter(matches).sort((a, b) => rank(b) - rank(a)) : among().filter(isListed);
     fields.replaceChildren(...found.slice(0, MOST_SHOWN).map(fieldOf));
     if (words.length && !found.length) fields.append("Nothing matches this search.");

@@ -96,7 +96,9 @@ def _clauses(framework: str) -> dict[str, Any]:
 def _steps(framework: str) -> list[str]:
     """Return the web app's name for each tier of a framework; an empty string if it has none."""
     return [
-        "the US step" if "usa" in tier.called.value else STEP_NAMES.get(" ".join(tier.called.value), "")
+        "the US step"
+        if tier.lead and tier.lead.value == "USA"
+        else STEP_NAMES.get(" ".join(tier.called.value), "")
         for tier in frameworks.load(framework).tiers
     ]
 

@@ -4,12 +4,14 @@ import base64
 import io
 import json
 import random
+import re
 import runpy
 
 import pandas as pd
 import pytest
 from docx import Document
 
+from analysis.answers.quantity_results import SAME_DAYS
 from analysis.formats.table_files import csv_text
 from analysis.wording.limits import BAD_FAITH_INTERVAL, WITHHELD_INTERVAL
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
@@ -19,7 +21,7 @@ from experiments.running import in_memory
 from page.article.answers import questions
 from page.ask import estimates as ask_estimates
 from page.ask import more as ask_more
-from page.ask.controls import CONTROLS, FURTHER_QUESTIONS, KEYS, PRESETS, combinations
+from page.ask.controls import CONTROLS, FURTHER_QUESTIONS, KEYS, PRESETS, combinations, overrides
 from page.ask.screen import ESTIMATES, wording
 from page.request import CeasefireRequest
 from page.tools import analysts
@@ -29,6 +31,7 @@ from tests.support.tiers import long_except
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
 SURVIVAL = ("plan", "acts", "monitors", "added")
 NOISY_GAIN = "snapback 0.2 144 without hardly 0"
+US_STEP = "framework.tier_3.opens_hours"
 MONTH = {"scenario.days": 30}
 
 
@@ -149,8 +152,8 @@ def test_only_a_clear_change_is_called_a_rise():
 @pytest.mark.parametrize(
     ("difference", "words"),
     [
-        ([-0.5, -0.6, -0.4], "fall by 25%"),
-        ([0.2, 0.1, 0.3], "rise by 10%"),
+        ([-0.5, -0.6, -0.4], "fall by 25%: -0.50 a year [-0.60, -0.40]."),
+        ([0.2, 0.002, 0.3], "rise by 10%: +0.200 a year [0.002, 0.300]."),
         ([0.02, 0.01, 0.03], "hardly change"),
         ([0.02, -0.3, 0.3], f"show {NO_CLEAR_DIFFERENCE}"),
         ([0.02, None, None], f"show {NO_CLEAR_DIFFERENCE}"),
@@ -176,8 +179,21 @@ def test_the_effect_on_violations_is_relative_to_ukraine_alone(difference, words
         },
         {"settings": MONTH | {"reliability": 0.9}, "quantity": "outages"},
         {"settings": MONTH, "quantity": "violations", "target": {"setting": "reliability", "at_most": 100}},
+        {"settings": MONTH, "quantity": "major_attacks", "vary": {"setting": US_STEP, "values": [168, 72]}},
+        {"settings": MONTH | {"arrival_hours": 36}, "vary": {"setting": "reliability", "within": "0..1"}},
+        {"settings": MONTH, "vary": {"setting": "reliability", "values": [0, 1], "matches": "snapback"}},
     ],
-    ids=["comparison", "what-if", "own framework", "threshold", "quantity", "threshold of a quantity"],
+    ids=[
+        "comparison",
+        "what-if",
+        "own framework",
+        "threshold",
+        "quantity",
+        "threshold of a quantity",
+        "list",
+        "two ends",
+        "list with a target",
+    ],
 )
 def test_the_downloaded_code_gives_the_same_answer_table_chart_and_memo(
     question, few_runs, tmp_path, monkeypatch
@@ -187,7 +203,8 @@ def test_the_downloaded_code_gives_the_same_answer_table_chart_and_memo(
     (tmp_path / "question.py").write_text(shown["code"], "utf-8")
     results = runpy.run_path("question.py")["results"]
     answer = results.answer()
-    assert [shown[key] for key in ("lead", "rows", "notes")] == [answer.lead, answer.rows, answer.notes]
+    notes = [note.replace(f" {SAME_DAYS}", "") for note in answer.notes]
+    assert [shown[key] for key in ("lead", "rows", "notes")] == [answer.lead, answer.rows, notes]
     assert question.get("quantity", "survival") in {*results.tidy()["quantity"]}
     assert shown["csv"] == csv_text(results.tidy())
     assert [shown["chart"].encode()] == [*results.figure_files(["svg"]).values()]
@@ -246,6 +263,11 @@ def test_the_cache_drops_the_shard_that_was_used_longest_ago():
         ({"target": {"setting": "reliability", "matches": "own.toml"}}, "snapback"),
         ({"target": {"setting": "reliability", "survival": 0.8, "out": "folder"}}, "war_risk"),
         ({"target": {"setting": "speed", "survival": 0.8}}, "numeric setting"),
+        ({"vary": {"setting": "arrival_hours", "values": [*range(8)]}}, "from 2 to 7"),
+        ({"vary": {"setting": "arrival_hours", "values": [5, 5]}}, "different numbers"),
+        ({"vary": {"setting": "days", "values": [1, 9999]}}, "horizon"),
+        ({"vary": {"setting": "scenario.days", "values": [1, 9999]}}, "horizon"),
+        ({"vary": {"setting": "framework", "values": ["own.toml", "plan"]}}, "numbers"),
         ({"quantity": "outage"}, "power_outage_hours"),
         ({"quantity": "war_risk", "target": {"setting": "reliability", "at_most": 5}}, "at most 1"),
     ],
@@ -253,6 +275,35 @@ def test_the_cache_drops_the_shard_that_was_used_longest_ago():
 def test_a_bad_question_or_one_that_names_a_file_is_refused(question, words):
     with pytest.raises(BadInput, match=words):
         ask_more.ask(question)
+
+
+@pytest.mark.parametrize(
+    "question",
+    [
+        {"settings": {US_STEP: "24..336"}},
+        {"settings": {US_STEP: 200, "framework.tier_3.deadline_hours": 100}},
+        {"vary": {"setting": US_STEP, "values": [72, 1000]}},
+        {"vary": {"setting": US_STEP}},
+        {"vary": {"setting": US_STEP, "values": [72, 96]}, "framework": "snapback"},
+    ],
+)
+def test_a_refusal_names_labels_and_no_keys_or_options(question):
+    with pytest.raises(BadInput, match="“earliest activation of tier 3”") as refused:
+        ask_more.ask(question)
+    assert not re.search("--|[_=`]", str(refused.value))
+
+
+@pytest.mark.slow
+def test_no_description_of_a_setting_has_a_key():
+    known = settings()
+    for spec in known["parameters"] + known["optional"]:
+        assert not re.search(r"[a-z][._][a-z]", f"{spec['label']} {spec['description']}"), spec["key"]
+
+
+def test_a_control_that_a_scenario_sets_has_the_values_of_its_first_key():
+    for name in (name for name, each in overrides().items() if each["scenarios"]):
+        for option in CONTROLS[name].options:
+            assert option.settings in ({}, {KEYS[name][0]: float(option.value)})
 
 
 def test_the_optional_settings_of_the_forms_are_valid_keys():

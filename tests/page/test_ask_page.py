@@ -3,14 +3,20 @@
 import csv
 import io
 import json
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from docx import Document
 
-from page.ask.screen import ESTIMATES
+from api.sweeps import sweep
+from page.ask import more as ask_more
+from page.ask.controls import CONTROLS, PRESETS
+from page.ask.estimates import all_questions
+from page.ask.screen import ESTIMATES, wording
 from page.document import single_file, stored
 from page.tools.setting_list import settings
 from tests.support.browsers import assume, downloaded, open_page, visit
+from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
 NO_SERVER = "cannot simulate"
@@ -31,7 +37,7 @@ RELEASED = {  # address: the section that it opens, and words there on a server 
         "so it needs a server",
     ),
     "q=hawkish&partners=0.9": ("ask", "more combative", "more combative"),
-    "options": ("options", "tempting", "tempting"),
+    "options": ("options", "Precomputed", "Precomputed"),
     "arrival": ("arrival", "Partners arrive in", "Partners arrive in"),
     "survival": ("survival", "After five years", "After five years"),
     "frameworks": ("frameworks", "direct war", "direct war"),
@@ -63,6 +69,14 @@ def squares(page):
 
 def expected_squares(key):
     return [round(100 * STORED[key][arm][0]) for arm in ("monitors", "acts", "plan")]
+
+
+def in_address(address, name):
+    return json.loads(parse_qs(urlsplit(address).fragment)[name][0])
+
+
+def in_full(question):
+    return {"framework": "multi-tier", "scenario": "baseline", "settings": {}, **question}
 
 
 @pytest.fixture
@@ -140,10 +154,79 @@ def test_each_preset_has_its_squares_and_back_returns(opened):
     opened.go_back()
     opened.wait_for_selector("#ask-finding:has-text('nobody replaces it')")
     assert notches(opened) == "plan 0.41 18 other open 0"
-    opened.check("[name=partners][value='0.6']")
-    assert squares(opened) == expected_squares("plan 0.6 18 agreed open 0") and not opened.is_visible(
-        "#reply"
-    )
+
+
+CLICK_THROUGH = """(moves) => moves.map(([name, value]) => {
+  document.querySelector(`input[name=${name}][value='${value}']`).click();
+  const shown = [...document.querySelectorAll("#ask [data-ask], #ask [data-lines]")]
+    .filter((each) => each.offsetParent)
+    .map((each) => [each.dataset.ask ?? each.dataset.lines, each.textContent]);
+  return [location.href, Object.fromEntries(shown)];
+})"""
+
+
+@pytest.mark.parametrize("preset", long_except(PRESETS, "us"))
+def test_from_a_preset_every_control_changes_only_its_own_assumption(context, exported, preset):
+    page, precomputed = open_page(context.new_page(), f"{exported}#q={preset}"), all_questions()
+    chosen = {name: control.usual for name, control in CONTROLS.items()} | (PRESETS[preset].controls or {})
+    extra = in_full(precomputed[preset] if PRESETS[preset].controls is None else {})
+    values = {name: [option.value for option in control.options] for name, control in CONTROLS.items()}
+    others = [name for name in CONTROLS if name != "us"]  # it ends one preset, and so comes late
+    moves = [(name, value) for name in others for value in (*values[name], chosen[name])]
+    moves += [(name, value) for name in (*others, "us", "response") for value in values[name]]
+    for (name, value), (address, shown) in zip(moves, page.evaluate(CLICK_THROUGH, moves), strict=True):
+        chosen[name] = value
+        if name == preset == "us":
+            extra = in_full({})
+        asked = precomputed[" ".join(chosen.values())]
+        expected = extra | asked | {"settings": extra["settings"] | asked["settings"]}
+        if key := next((key for key, each in precomputed.items() if in_full(each) == expected), None):
+            texts = wording(STORED[key], STORED["plan"], ask_more.RUNS)
+            assert shown["plan"] == texts["plan"] and shown["effect"] == texts["effect"].replace("\n", "")
+        else:
+            assert not shown and in_full(in_address(address, "own")) == expected
+
+
+def test_an_export_says_that_it_cannot_answer_and_names_the_nearest_case(context, exported):
+    page = open_page(context.new_page(), f"{exported}#q=us")
+    page.check("[name=partners][value='0.9']")
+    assert "cannot answer" in page.inner_text("#more-status") and not page.is_visible("#resume")
+    page.locator("#nearest").get_by_role("button", name=PRESETS["us"].words).click()
+    assert squares(page) == expected_squares("us") and notches(page) == "plan 0.41 18 other open 0"
+
+
+def test_the_values_to_vary_are_two_ends_or_a_list(more):
+    more.click("#vary")
+    field = more.get_by_label("Values, in %")
+    for text, expected in {
+        "0 to 100": {"within": "0..1"},
+        "20–70 %": {"within": "0.2..0.7"},
+        "90,20,50": {"values": [0.2, 0.5, 0.9]},
+        "0,5; 10": {"values": [0.005, 0.1]},
+    }.items():
+        field.fill(text)
+        field.blur()
+        assert in_address(more.url, "vary") == {"setting": "reliability", **expected}
+    for text, reason in {"50": "two ends", "1 2 3 4 5 6 7 8": "2 to 7", "5, 120": "maximum of 100"}.items():
+        field.fill(text)
+        field.press("Enter")
+        assert reason in more.inner_text("#more-status")
+
+
+@pytest.mark.long
+def test_a_varied_setting_gives_the_librarys_answer_and_a_link(more, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    more.click("#vary")
+    more.check("#more [value=major_attacks]")
+    more.get_by_label("the US step").check()
+    more.get_by_label("Values, in hours").fill("72, 168")
+    more.click("#resume")
+    more.wait_for_selector("#more-answer img")
+    grid = {"framework.tier_3.opens_hours": [72, 168]}
+    results = sweep(grid, quantity="major_attacks", days=14.6, runs=ask_more.RUNS, workers=1, figures=False)
+    colleague = open_page(more.context.new_page(), more.url)
+    colleague.wait_for_selector("#more-answer img")
+    assert colleague.inner_text("#more-lead") == more.inner_text("#more-lead") == results.answer().lead
 
 
 @pytest.mark.long
@@ -158,7 +241,6 @@ def test_the_controls_follow_what_is_set_under_more(opened):
     opened.check("[name=partners][value='0.2']")
     assert squares(opened) == expected_squares("broken") and "own=" not in opened.url
     for words, value, shown, control in (
-        ("scenario", "certain", "plan other other agreed open 0", "[name=partners][value='0.2']"),
         ("framework", "ad-hoc", "other 0.2 18 other open 0", "[name=response][value=snapback]"),
         ("state.USA.takes_part", "0", "snapback 0.2 18 other open 0", "[name=us][value=without]"),
     ):
@@ -168,6 +250,13 @@ def test_the_controls_follow_what_is_set_under_more(opened):
         assert opened.is_visible("#ask-finding") and squares(opened) == expected_squares(notches(opened))
     opened.check("[name=response][value=plan]")
     assert notches(opened) == "plan 0.2 18 without open 0" and opened.is_visible("#ask-finding")
+    setting(opened, "scenario").select_option("certain")
+    assert notches(opened) == "plan 0.2 other without open 0"
+    setting(opened, "earliest step 2").fill("30")
+    for control in ("[name=arrival_hours][value='18']", "[name=us][value=agreed]"):
+        opened.check(control)
+    kept = {"reliability": 0.2, "arrival_hours": 18, "framework.tier_2.opens_hours": 30}
+    assert in_address(opened.url, "own") == {"scenario": "certain", "settings": kept}
 
 
 @pytest.mark.long
@@ -180,7 +269,7 @@ def test_the_article_is_short_and_keeps_the_defaults_while_the_tools_follow_ask(
     opened.wait_for_selector("html[data-ready]")
     assert opened.locator("main > section:visible").all_inner_texts() == article
     visit(opened, "stage")
-    opened.wait_for_selector("#which:has-text('United States: out, not replaced')")
+    opened.wait_for_selector("#which:has-text('United States: leaves it to Europe')")
     visit(opened, "seat")
     opened.click("[data-seat=coalition]")
     opened.wait_for_selector("#seat-step:has-text('Decision 1')")
@@ -193,6 +282,7 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     assert "smaller number first" in more.inner_text("#more-status")
     more.get_by_label("Partners' reliability, in").fill("20–70 %")
     more.check("[name=arrival_hours][value='36']")
+    more.click("#resume")
     more.wait_for_selector("#more-answer:has-text('Provisional. This rests on only 100 runs')")
     more.wait_for_selector("#more-status:has-text('2,000 runs')")
     assert notches(more) == "plan other 36 agreed open 0" and not more.is_visible("#ask-finding")
@@ -212,20 +302,22 @@ def test_a_question_that_is_not_yet_simulated_keeps_its_button_in_view(more):
     more.check("[name=partners][value='0.9']")
     assert more.inner_text("#ask-finding").endswith("in your case")
     more.check("#more [value=outages]")
-    more.locator("#has-target").scroll_into_view_if_needed()
+    more.locator("#is-varied").scroll_into_view_if_needed()
     assert more.locator("#ask-title").bounding_box()["y"] < -200
     assert more.locator("#resume").bounding_box()["y"] >= 0
 
 
 def test_a_target_is_sent_in_the_librarys_units_and_can_be_stopped(more):
     more.check("#more [value=contribution]")
+    more.check("#is-varied")
     more.check("#has-target")
-    more.get_by_label("Search what to find").fill("speed")
+    more.get_by_label("Search what to vary").fill("speed")
     more.check("#more [value=arrival_hours]")
+    more.get_by_label("Values, in hours").clear()
     more.get_by_label("Target (percentage points)").fill("12")
     with more.expect_request("**/api/ask") as sent:
         more.keyboard.press("Enter")
-    assert sent.value.post_data_json["target"] == {"setting": "arrival_hours", "at_least": 0.12}
+    assert sent.value.post_data_json["vary"] == {"setting": "arrival_hours", "at_least": 0.12}
     assert sent.value.post_data_json["quantity"] == "contribution"
     more.wait_for_selector("#more-answer:has-text('12 percentage points')")
     more.click("#stop")
@@ -254,12 +346,25 @@ def test_the_search_finds_settings_by_everyday_words(more):
     for word, found in {
         "speed": "mean arrival time",
         "pause": "signs in bad faith",
-        "France": "state.FRA.strength",
-        "withdraw": "withdrawal_day",
-        "drone": "deep_strike",
-        "energy": "deep_strike",
+        "France": "Strength of France",
+        "withdraw": "Withdrawal day",
+        "drone": "deep strike",
+        "energy": "deep strike",
     }.items():
         more.get_by_label("Search all settings").fill(word)
         assert found in more.inner_text("#more-settings"), word
+    more.check("[name=partners][value='0.9']")
+    for words, label, value in (
+        ("72 hours", "Earliest activation of tier 3 (the US step)", "72"),
+        ("step 3", "Deadline of tier 3", "120"),
+        ("US step comes later", "Earliest activation of tier 3", "72"),
+        ("Europe", "Coalition's reliability", "90"),
+    ):
+        setting(more, words)
+        assert more.locator("#more-settings").get_by_label(label).input_value() == value
+        assert "_" not in more.inner_text("#more-settings")
+    assert not setting(more, "step 4").count()
+    more.check("[name=response][value=snapback]")
+    assert not setting(more, "step 3").count()
     more.get_by_label("Search all quantities").fill("power cuts")
     assert more.locator("#more .options input").input_value() == "outages"
