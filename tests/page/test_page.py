@@ -289,7 +289,7 @@ def test_a_link_of_the_earlier_page_opens_the_nearest_view(context: BrowserConte
     a |= {"seed": "7", "replication": "3"}
     view = {"a": a, "b": {**a, "settings": {"verification.delay_hours": 6}}, "tab": "ask", "hours": 48.0}
     page = open_page(context.new_page(), f"{served.address}#view={quote(json.dumps(view))}")
-    assert page.locator("#more label:has-text('verification.delay_hours') input").input_value() == "6"
+    assert page.locator("#more label:has-text('in hours') input").input_value() == "6"
     assert page.is_visible("#simulate") and "settings A" in page.inner_text("#notice")
     assert "run=7-3" in page.url and "hour=48" in page.url and "view=" not in page.url
 
@@ -372,6 +372,7 @@ def test_no_horizontal_overflow_and_no_axe_violations(
     page.click("#simulate")
     page.wait_for_selector("#more-answer img")
     check()
+    page.check("#is-varied")
     page.check("#has-target")
     page.get_by_label("Search all settings").fill("Germany")
     check()
