@@ -136,6 +136,8 @@ def _response_to_attack(model: CeasefireModel, side: int, sector: int) -> str:
         for number, tier in case.tiers.items()
         if tier.choices
     ]
+    if any(tier.choices and tier.arrivals for tier in case.tiers.values()):
+        sentences.append("Such help makes a halt more likely, but not certain.")
     return " ".join(sentences) or "No partner had yet been asked to halt it."
 
 
@@ -144,7 +146,7 @@ def _aftermath(model: CeasefireModel) -> str:
     answers, sentences = final_rows(model, Event.WAR_ANSWERED), []
     if joined := [f"tier {row.tier}" for row in answers if row.y]:
         sentences.append(
-            f"Afterwards, partners respond to the war at {listed(joined)}; their choices are below."
+            f"Afterwards, new help arrives for the war at {listed(joined)}; the partners’ choices are below."
         )
     elif answers:
         sentences.append(

@@ -30,7 +30,7 @@ TEMPTED = {"violator": "strongly"}
 ENDINGS = [
     (PICKED, "Russia renounces.*new war .23.7 points. above the peace .20.2.*little or no new help"),
     ({**TEMPTED, "framework": "ad-hoc"}, "Russia renounces.*peace was worth more.*11%"),
-    ({"bad_faith": 1, "replication": 2}, "bad faith.*respond to the war at tier 3"),
+    ({"bad_faith": 1, "replication": 2}, "bad faith.*help arrives for the war at tier 3"),
     ({"bad_faith": 1, "framework": "observe-only"}, "no response from partners"),
     ({"abrogation.grievance": 1000}, "Ukraine renounces.*no partner had responded"),
     ({"abrogation.grievance": 1000, "replication": 1}, "Ukraine renounces.*peace was worth more"),
@@ -39,6 +39,7 @@ ENDINGS = [
     ({**ATTACK, "verification.attack_hours": 500}, "collapses.*24 hours.*not verified"),
     ({**TEMPTED, "framework": "collective-defence", "replication": 5}, "direct war.*Pokrovsk.*at tier 2"),
     ({**TEMPTED, "framework": "forward-tripwire", "replication": 5}, "direct war.*stationed on the line"),
+    ({"replication": 10}, "collapses.*At tier 2, 24 of 35 states.*54%.*not certain"),
     ({"days": 3}, "did not end.*after 3 days"),
 ]
 
