@@ -137,5 +137,5 @@ function targetFields(known, vary, quantity, changed) {
   }
   const goals = Object.entries(GOALS).filter(([key]) => key !== "matches" || quantity.key === SURVIVAL);
   level.append(levelField(goalOf(vary)));
-  return [labelled(title(quantity), select(goals, goalOf(vary), useGoal)), level];
+  return [labelled(`The value at which ${quantity.label}`, select(goals, goalOf(vary), useGoal)), level];
 }
