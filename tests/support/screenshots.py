@@ -66,7 +66,7 @@ def ask(browser: Browser, path: Path) -> None:
         Path(own, "index.html").write_text(single_file(stored(), documents=True), "utf-8", newline="\n")
         open_page(page, address)
         visit(page, "ask").click("[data-q=us]")
-        page.screenshot(path=path, clip={"x": 0, "y": 0, "width": 1280, "height": 900}, animations="disabled")
+        page.screenshot(path=path, clip={"x": 0, "y": 0, "width": 1280, "height": 862}, animations="disabled")
     smaller(path)
 
 
