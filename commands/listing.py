@@ -71,7 +71,7 @@ def _quantities() -> Iterator[Entry]:
     for topic, keys in KEYS_BY_TOPIC.items():
         for key in keys:
             if level := QUANTITIES.get(key):
-                title, note = level.words.format(year="a year"), level.note
+                title, note = level.words.format(year="a year"), f"{level.definition} {level.note}".strip()
                 unit = (level.unit or "number") + (" per year in force" if level.yearly else "")
             elif relative := RELATIVE_QUANTITIES.get(key):
                 baseline = "Ukraine alone" if relative.kind == "split" else "monitoring only"

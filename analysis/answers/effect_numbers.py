@@ -83,6 +83,11 @@ class EffectNumbers:
             return format_percent(value, self._digits)  # never rounded to certainty
         return self._number(value) + (self._measure.unit if with_unit or self._measure.unit == "%" else "")
 
+    def levels(self, values: Sequence[float], with_unit: bool = False) -> str:
+        """Return the range of some values of the quantity, or one `level` if they all read the same."""
+        low, high = self.level(min(values)), self.level(max(values), with_unit)
+        return high if low == self.level(max(values)) else f"{low.removesuffix('%')}\N{EN DASH}{high}"
+
     def entry(self, level: Estimate, over_sets: bool) -> str:
         """Return a level and its interval for a table, whose heading has the unit."""
         if not level.is_known:
@@ -115,13 +120,12 @@ class EffectNumbers:
     def percentage(self, effect: Effect) -> str:
         """Return a clear change of an amount in per cent of its start; empty for a share, or below 1%.
 
-        From 200%, the two levels say it better. An average has no levels to quote, so its limit is 1,000%.
+        From 200%, or for a fall to zero, the two levels say it better.
         """
-        most = 10 if self._factorial.is_averaged(effect) else 2
         start, size = effect.means[effect.start], abs(effect.change.value)
         is_amount = self._measure.kind == "amount" and self._measure.bounds[0] >= 0
-        is_telling = is_amount and effect.change.is_clear and start / 100 <= size < most * start
-        return f"{fixed(100 * size / start, 0)}%" if is_telling else ""
+        is_telling = is_amount and effect.change.is_clear and start / 100 <= size < 2 * start
+        return f"{fixed(100 * size / start, 0)}%" if is_telling and effect.means[effect.end] else ""
 
     def _ends(self, effect: Effect, digits: int) -> list[float]:
         return [float(self._measure.number(effect.means[k], digits)) for k in (effect.start, effect.end)]

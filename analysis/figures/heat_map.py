@@ -13,7 +13,8 @@ from analysis.effects.factorial import evenly_chosen
 from analysis.estimation.reported import NOTHING
 from analysis.figures.axes import axes_or_new
 from analysis.figures.case_chart import WIDTH, add_heading, heading_lines
-from analysis.figures.factor_chart import COLUMN_WIDTH, FactorChart, tick_label
+from analysis.figures.factor_chart import FactorChart
+from analysis.figures.factor_drawing import COLUMN_WIDTH, tick_label
 from analysis.figures.frame import in_percent, plain
 from analysis.wording.phrases import capital
 

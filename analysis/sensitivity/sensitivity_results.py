@@ -15,6 +15,7 @@ from analysis.answers.result import EstimateRow, Result
 from analysis.answers.without_effect import as_simulated, study_notes
 from analysis.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
+from analysis.figures.factor_chart import FactorChart
 from analysis.formats.tables import Table, latex_text, text_table
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
 from analysis.sensitivity.drivers import IMPOSSIBLE, WIDEST_INTERVAL
@@ -31,7 +32,6 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
     from analysis.figures.axes import ChartAxes
-    from analysis.figures.factor_chart import FactorChart
 
 MOST_PARAMETERS, MOST_CASES = 10, 4
 """The parameters that are printed and plotted, and the values of a grid that get a sentence."""
@@ -150,14 +150,16 @@ class SensitivityResults(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
+        from analysis.figures.factor_drawing import plot_chart  # printing needs no Matplotlib
+
         if plain:
-            return self._chart.plot(ax)
+            return plot_chart(self._chart, ax)
         notes = [
             *assuming_briefly(describe_study(as_simulated(self._study))),
             *self._notes("Bars"),
             *self._chart.notes(),
         ]
-        return self._chart.plot(ax, self._finding(0), notes)
+        return plot_chart(self._chart, ax, self._finding(0), notes)
 
     def caption(self, *, paired: bool = False, latex: bool = False) -> str:
         """Return the caption of ``plot(plain=True)``.
@@ -285,8 +287,6 @@ class SensitivityResults(Result):
 
     @cached_property
     def _chart(self) -> FactorChart:
-        from analysis.figures.factor_chart import FactorChart  # printing needs no Matplotlib
-
         keys, cases = self._keys[:MOST_PARAMETERS], range(len(self._grid))
         factors = [
             Factor.of_cases("parameter", [*map(setting_label, keys)]),

@@ -29,10 +29,13 @@ FACTORS = {
 }
 GRID = {"parameters": {"reliability": [0.0, 1.0], "arrival_hours": [18, 72]}}
 NUMBER = r"([-+<>]?\d+(?:\.\d+)?)"
-VERB = r"\b(rises|falls|widens|narrows|shifts)\b"
+VERB = r"\b(rises|falls|grows|shrinks)\b"
 INTERVAL = re.compile(rf"Monte Carlo interval\D*?{NUMBER} to {NUMBER}")
+RANGES = re.compile(
+    rf"(?:rises|falls|ranges) from {NUMBER}(?:\N{{EN DASH}}{NUMBER})?%? to {NUMBER}(?:\N{{EN DASH}}{NUMBER})?"
+)
 LEVELS = re.compile(
-    rf"(?:{VERB}|moves)(?: by (\d+)%,)? from {NUMBER}%? to {NUMBER}(?:[^(]*\({NUMBER}[a-z ]*;)?"
+    rf"(?:{VERB}|moves)(?: only| by (\d+)%,)? from {NUMBER}%? to {NUMBER}(?:[^(]*\({NUMBER}(?![a-z ]*average)[a-z ]*;)?"
 )
 
 
@@ -75,6 +78,8 @@ def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
             for _, _, old, new, _ in LEVELS.findall(following):
                 size = round(abs(float(new.strip("<>")) - float(old.strip("<>"))), 6)
                 assert float(sizes[2]) <= size <= float(sizes[3]), following
+        for ends in RANGES.findall(sentence):
+            assert {*ends} - {""} <= cells, sentence
         for verb, percentage, old, new, change in LEVELS.findall(sentence):
             assert {old, new} <= cells, sentence
             old, new = float(old.strip("<>")), float(new.strip("<>"))
@@ -137,6 +142,23 @@ def test_a_sweep_of_one_factor_gives_the_interval_of_its_change():
     [effect] = results.about("survival").main_effects().itertuples()
     ends = map(float, INTERVAL.search(results.answer().sentences[0]).groups())
     assert [*ends] == pytest.approx([100 * effect.low, 100 * effect.high], abs=0.5)
+
+
+def test_settings_count_as_a_sentence_and_a_risk_without_room_goes_to_the_table():
+    about = toy_results(GRID, interacting, runs=80, survival=0.6).about("survival")
+    answer = type(about)(about._experiment._replace(settings="Poland stays out"), "survival").answer()
+    assert len(answer.sentences) <= 3
+    assert "direct war" in " ".join(" ".join([*answer.sentences, *chain(*answer.effects)]).split())
+
+
+def test_a_title_does_not_deny_a_clear_change_within_the_scale():
+    results = toy_results({"parameters": {"reliability": [0, 0.5, 1]}}, lambda x: 20, runs=80)
+    runs = pd.DataFrame(results.runs, copy=True)
+    runs["responder_cost"] = 20.0 + (runs["point"] == 1) * (1 + runs["replication"] % 2)
+    runs["responder_cost"] += (runs["point"] == 2) * (runs["replication"] % 2 * 30 - 14)
+    about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
+    assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
+    assert "rises" in about.finding() and "From 0% to 50%, however" in about.answer().paragraph
 
 
 def test_nearly_equal_values_have_distinct_labels():

@@ -1,0 +1,137 @@
+"""Put a difference from a baseline into sentences, so that a reader need not interpret its sign."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+
+from analysis.answers.effect_numbers import MOST_DIGITS, number_range
+from analysis.answers.effect_words import EffectWords
+from analysis.answers.statements import Statement, sentence
+from analysis.effects.factorial import Effect, Factorial, Place
+from analysis.estimation.estimate_table import CHANGES
+from analysis.estimation.quantities import RELATIVE_QUANTITIES
+from analysis.estimation.reported import Estimate
+from analysis.estimation.vocabulary import Selection
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
+
+
+class GapWords(EffectWords):
+    """The words for a difference from a baseline that has no name of its own, and is often negative."""
+
+    @cached_property
+    def _gaps(self) -> dict[Place, Estimate]:
+        """The known differences. Only those between shares of runs must amount to several runs to be clear."""
+        gaps = {place: self._factorial.estimates[place] for place in self._factorial.known}
+        return gaps if self._measure.quantity.share else {place: x.monte_carlo for place, x in gaps.items()}
+
+    @cached_property
+    def _sign(self) -> int:
+        """The sign that all clear differences share; 0 if there are none, or if they disagree."""
+        return sum({1 if each.value > 0 else -1 for each in self._gaps.values() if each.is_clear})
+
+    @property
+    def short_noun(self) -> str:
+        """What the difference is called once it has been stated."""
+        unsigned = f"the difference from {self._measure.selection.baseline}"
+        return {-1: "the reduction", 1: "the increase"}.get(self._sign, unsigned)
+
+    @property
+    def noun(self) -> str:
+        """The difference as the subject of its `verb`."""
+        if not self._sign:
+            return self._measure.noun
+        return f"{self.short_noun} in {self._level_noun} (compared with {self._measure.selection.baseline})"
+
+    @property
+    def _level_noun(self) -> str:
+        measure = self._measure
+        return replace(measure, selection=Selection(measure.quantity.key, arm=measure.selection.arm)).noun
+
+    def verb(self, effects: Sequence[Effect]) -> str:
+        """Return whether a reduction or an increase grows or shrinks. Any other difference rises or falls."""
+        if not self._sign:
+            return super().verb(effects)
+        return "grows" if effects[0].change.value * self._sign > 0 else "shrinks"
+
+    def _extreme(self, is_highest: bool) -> str:
+        if not self._sign:
+            return super()._extreme(is_highest)
+        return "largest" if is_highest == (self._sign > 0) else "smallest"
+
+    def _has_levels(self, effect: Effect) -> bool:
+        return not self._sign and super()._has_levels(effect)
+
+    def _has_ranges(self, effect: Effect) -> bool:
+        return False
+
+    def _gap(self, gaps: Sequence[Estimate]) -> str:
+        """Return the range of some differences: "22 to 50% lower"."""
+        values, clear = [each.value for each in gaps], [each for each in gaps if each.is_clear]
+        if not clear:
+            return "not clearly different"
+        if min(values) < 0 < max(values):
+            below, above = self.level(-min(values)), self.level(max(values), with_unit=True)
+            return f"between {below} lower and {above} higher"
+        sizes = number_range([self._number(abs(value)) for value in values])
+        return f"{sizes}{self._measure.unit} {'lower' if min(values) < 0 else 'higher'}"
+
+    def _gap_where_clear(self, gaps: Sequence[Estimate]) -> str:
+        """Return the `_gap`, but only for the clear differences if an unclear one has the opposite sign."""
+        clear = [each for each in gaps if each.is_clear]
+        if clear and any(each.value * self._sign < 0 for each in gaps):
+            return f"{self._gap(clear)} in {len(clear)} of {len(gaps)} cases"
+        return self._gap(gaps)
+
+    def finding(self, with_interval: bool = False) -> str:
+        """Return the differences at the two levels of the leading effect or, if that is unclear, over all cases."""
+        effect, baseline = (
+            max(self._factorial.stated[0], key=Effect.strength),
+            self._measure.selection.baseline,
+        )
+        factor, subject, every = (
+            self._factors[effect.factor],
+            self._scoped(self._level_noun),
+            [*self._gaps.values()],
+        )
+        if not (clear := sum(each.is_clear for each in every)):
+            return f"{subject} shows {NO_CLEAR_DIFFERENCE} from {baseline} in any of the {len(every)} cases"
+        first, last = (
+            self._gap_where_clear(
+                [each for place, each in self._gaps.items() if place[effect.factor] == level]
+            )
+            for level in (effect.start, effect.end)
+        )
+        if first == last or not effect.change.is_clear:
+            cases = f", whatever {factor.noun}" if len(self._factors) == 1 else " in every case"
+            if clear < len(every):
+                cases = f", but the difference is clear in only {clear} of {len(every)} cases"
+            return f"{subject} is {self._gap(every)} than with {baseline}{cases}"
+        start, end = self._at(effect.factor, effect.start), self._at(effect.factor, effect.end)
+        if factor.axis:
+            end = f"at {factor.labels[effect.end]}"
+        elif end.startswith(f"if {factor.noun} is "):
+            end = f"if it is {factor.quoted(effect.end)}"
+        return (
+            f"compared with {baseline}, {self._level_noun}{self._scope} is {first} {start}, and {last} {end}"
+        )
+
+    def leading(self, opening: str = "", previous: str = "") -> Statement:
+        """Return the `finding`, and then how the difference changes."""
+        gaps, effects = sentence(opening, self.finding()), self._factorial.stated[0]
+        factor = self._factors[effects[0].factor]
+        is_named = factor.has_reference and factor.phrases[effects[0].end] in gaps
+        if is_named:
+            forms = self.statement(effects, [self.short_noun], course="with this change")
+        else:
+            forms = self.further(effects)
+        return [[gaps, *form] for form in forms]
+
+
+def words_for(factorial: Factorial, scope: str = "", most_digits: int = MOST_DIGITS) -> EffectWords:
+    """Return the words that suit a quantity."""
+    key, baseline, _ = factorial.measure.selection
+    has_name = factorial.measure.is_survival or (key in RELATIVE_QUANTITIES and key not in CHANGES)
+    kind = GapWords if baseline and not has_name and factorial.stated else EffectWords
+    return kind(factorial, scope, most_digits)
