@@ -83,11 +83,6 @@ class EffectNumbers:
             return format_percent(value, self._digits)  # never rounded to certainty
         return self._number(value) + (self._measure.unit if with_unit or self._measure.unit == "%" else "")
 
-    def levels(self, values: Sequence[float], with_unit: bool = False) -> str:
-        """Return the range of some values of the quantity, or one `level` if they all read the same."""
-        low, high = self.level(min(values)), self.level(max(values), with_unit)
-        return high if low == self.level(max(values)) else f"{low.removesuffix('%')}\N{EN DASH}{high}"
-
     def entry(self, level: Estimate, over_sets: bool) -> str:
         """Return a level and its interval for a table, whose heading has the unit."""
         if not level.is_known:

@@ -63,8 +63,8 @@ class GapWords(EffectWords):
     def _has_levels(self, effect: Effect) -> bool:
         return not self._sign and super()._has_levels(effect)
 
-    def _has_ranges(self, effect: Effect) -> bool:
-        return False
+    def _example(self, effect: Effect) -> list[str]:
+        return []  # the `finding` has the levels
 
     def _gap(self, gaps: Sequence[Estimate]) -> str:
         """Return the range of some differences: "22 to 50% lower"."""
@@ -124,6 +124,8 @@ class GapWords(EffectWords):
         is_named = factor.has_reference and factor.phrases[effects[0].end] in gaps
         if is_named:
             forms = self.statement(effects, [self.short_noun], course="with this change")
+        elif len(effects) == 1 and self.rounding_notes(effects):
+            forms = self.statement(effects, [self.short_noun], "before rounding")
         else:
             forms = self.further(effects)
         return [[gaps, *form] for form in forms]

@@ -40,10 +40,10 @@ def chosen_sentences(
                 break  # a statement may refer to the one before it
             taken.append(forms)
             room -= len(forms[0])
-    sentences: list[str] = []
-    for forms in (first, *middle, *last):
-        room += len(forms[0])
-        fullest = max((form for form in forms if len(form) <= room), key=len, default=forms[0])
-        room -= len(fullest)
-        sentences += fullest
-    return sentences
+    included = [first, *middle, *last]
+    chosen = [forms[0] for forms in included]
+    for step in range(1, max(map(len, included))):  # each statement grows once before any grows twice
+        for number, forms in enumerate(included):
+            if step < len(forms) and (added := len(forms[step]) - len(chosen[number])) <= room:
+                chosen[number], room = forms[step], room - added
+    return [text for form in chosen for text in form]

@@ -6,6 +6,7 @@ import math
 import textwrap
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
+from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -15,6 +16,7 @@ from matplotlib.figure import Figure
 from matplotlib.text import Annotation
 from matplotlib.ticker import Formatter, MaxNLocator
 from matplotlib.transforms import Bbox, blended_transform_factory
+from scipy.optimize import isotonic_regression
 
 from analysis.effects.factorial import MOST_CASES, Levels, Place, evenly_chosen
 from analysis.estimation.reported import NOTHING
@@ -37,7 +39,7 @@ COLUMN_WIDTH = 3.4
 CHANGES_WIDTH = 3.0
 """The width in inches of the changes, if they are beside the levels."""
 SERIES_COLOURS = (Colour.PLAN, *SPARE)
-LEAST_SPAN = 0.1
+LEAST_SPAN = 0.3
 """The least length of the axis of levels, as a share of their size, so that a tiny change looks tiny."""
 STEPS = (1, 2, 5, 10)
 LETTERS = 125
@@ -390,7 +392,14 @@ class _Drawing:
                     text = f"{textwrap.fill(capital(label), 20)}: {text}"
                 rows = reversed(text.splitlines())  # labels at one height are stacked upwards
                 labels += [(right, y, row, str(line.get_color())) for row in rows]
-        label_ends(host, labels, gap=0.14 / self.plot_height)
+        labels.sort(key=itemgetter(1))
+        gap = 0.14 / self.plot_height
+        steps = gap * np.ptp(host.get_ylim()) * np.arange(len(labels))
+        # This moves the labels apart as little as possible, both up and down.
+        heights = steps + isotonic_regression(np.array([y for _, y, *_ in labels]) - steps).x
+        label_ends(
+            host, [(x, y, text, ink) for y, (x, _, text, ink) in zip(heights, labels, strict=True)], gap
+        )
         for annotation in host.findobj(Annotation)[-len(labels) :]:
             annotation.set_annotation_clip(True)  # it leaves a user's limits together with its line
 

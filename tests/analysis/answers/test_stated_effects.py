@@ -31,11 +31,9 @@ GRID = {"parameters": {"reliability": [0.0, 1.0], "arrival_hours": [18, 72]}}
 NUMBER = r"([-+<>]?\d+(?:\.\d+)?)"
 VERB = r"\b(rises|falls|grows|shrinks)\b"
 INTERVAL = re.compile(rf"Monte Carlo interval\D*?{NUMBER} to {NUMBER}")
-RANGES = re.compile(
-    rf"(?:rises|falls|ranges) from {NUMBER}(?:\N{{EN DASH}}{NUMBER})?%? to {NUMBER}(?:\N{{EN DASH}}{NUMBER})?"
-)
+RANGES = re.compile(rf"ranges from {NUMBER}%? to {NUMBER}")
 LEVELS = re.compile(
-    rf"(?:{VERB}|moves)(?: only| by (\d+)%,)? from {NUMBER}%? to {NUMBER}(?:[^(]*\({NUMBER}(?![a-z ]*average)[a-z ]*;)?"
+    rf"(?:{VERB}|moves)(?: only| by (\d+)%,)? from {NUMBER}%? to {NUMBER}(?:[^(]*\({NUMBER}[a-z ]*;)?"
 )
 
 
@@ -79,7 +77,7 @@ def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
                 size = round(abs(float(new.strip("<>")) - float(old.strip("<>"))), 6)
                 assert float(sizes[2]) <= size <= float(sizes[3]), following
         for ends in RANGES.findall(sentence):
-            assert {*ends} - {""} <= cells, sentence
+            assert {*ends} <= cells, sentence
         for verb, percentage, old, new, change in LEVELS.findall(sentence):
             assert {old, new} <= cells, sentence
             old, new = float(old.strip("<>")), float(new.strip("<>"))
