@@ -6,16 +6,20 @@ import math
 from collections.abc import Sequence
 from functools import cached_property
 from itertools import chain
+from statistics import fmean
 
 from analysis.effects.factorial import Effect, Factorial, extremes
 from analysis.estimation.quantities import WAR
 from analysis.estimation.reported import Estimate
+from analysis.estimation.vocabulary import POINTS
 from analysis.wording import phrases
-from environment.support.formatting import MISSING, fixed, format_percent
+from environment.support.formatting import MISSING, fixed, format_percent, positional
 
 MOST_DIGITS = 6
 MOST_SIGNIFICANT = 4
 """The significant digits of a level beyond which no decimal is added to tell numbers apart, or to make them agree."""
+ALIKE, MANIFOLD = 1.15, 3
+"""The ratio up to which the sizes of effects are stated as one number, and that from which a rise is a factor."""
 
 
 class EffectNumbers:
@@ -23,6 +27,7 @@ class EffectNumbers:
 
     def __init__(self, factorial: Factorial, most_digits: int = MOST_DIGITS) -> None:
         self._factorial, self._measure, self._most_digits = factorial, factorial.measure, most_digits
+        self._change_unit = POINTS if self._measure.scale > 1 else self._measure.unit
 
     @cached_property
     def _digits(self) -> int:
@@ -121,6 +126,37 @@ class EffectNumbers:
         is_amount = self._measure.kind == "amount" and self._measure.bounds[0] >= 0
         is_telling = is_amount and effect.change.is_clear and start / 100 <= size < 2 * start
         return f"{fixed(100 * size / start, 0)}%" if is_telling and effect.means[effect.end] else ""
+
+    def _sizes(self, effects: Sequence[Effect]) -> tuple[list[float], str]:
+        """Return the sizes of some clear effects, in per cent if all allow it, and their unit."""
+        if all(map(self.percentage, effects)):
+            return [100 * abs(each.change.value) / each.means[each.start] for each in effects], "%"
+        return [self._measure.scale * abs(each.change.value) for each in effects], self._change_unit
+
+    def are_alike(self, effects: Sequence[Effect]) -> bool:
+        """Return whether the range of several clear effects is so narrow that it would be taken for an interval."""
+        sizes, _ = self._sizes(effects)
+        return len(sizes) > 1 and max(sizes) < ALIKE * min(sizes)
+
+    def rough_size(self, effects: Sequence[Effect]) -> str:
+        """Return the size of several clear effects that are alike, or that multiply a level; otherwise nothing."""
+        if self.are_alike(effects):
+            sizes, unit = self._sizes(effects)
+            return f"about {positional(fmean(sizes), 2)}{unit}"
+        if factors := self.multiples(effects):
+            return f"a factor of about {number_range(factors)}"
+        return ""
+
+    def multiples(self, effects: Sequence[Effect]) -> list[str]:
+        """Return the rounded factors by which several effects multiply a level; empty unless all are large."""
+        is_level = not (self._measure.selection.baseline or self._measure.quantity.share)
+        if (
+            len(effects) > 1
+            and is_level
+            and all(0 < MANIFOLD * x.means[x.start] < x.means[x.end] for x in effects)
+        ):
+            return [fixed(x.means[x.end] / x.means[x.start], 0) for x in effects]
+        return []
 
     def _ends(self, effect: Effect, digits: int) -> list[float]:
         return [float(self._measure.number(effect.means[k], digits)) for k in (effect.start, effect.end)]

@@ -134,9 +134,7 @@ class _Drawing:
             self.panel_height = max(row * len(chart.levels), 9 if self.rows == 1 else 4) * self.line
         self.plot_height = self.rows * (self.panel_height + self.title_height) - self.title_height
         has_room = count == 1 and len(self.names) <= len(MARKERS) and not (self.is_narrow or in_grid)
-        converge = chart.is_difference and chart.colour is not None and not chart.changes  # on zero
-        self.has_inner_legend = bool(along.axis) and has_room and converge
-        self.labels_ends = bool(along.axis) and has_room and not converge
+        self.labels_ends = bool(along.axis) and has_room
         self.end_labels = self._end_labels() if self.labels_ends else {}
         self.ends_width = 1.2 if self.end_labels else 0.3 * self.labels_ends
         self.key = "" if chart.colour is None else chart.factors[chart.colour].head
@@ -305,7 +303,14 @@ class _Drawing:
             return
         x = np.array(chart.along.values, float)
         if chart.has_band and not chart.omits_intervals:
-            axes.fill_between(x, low, high, color=colour, alpha=0.15, linewidth=0)
+            axes.fill_between(
+                x,
+                low,
+                high,
+                facecolor=(colour, 0.12),
+                edgecolor=(colour, 0.4),
+                linewidth=0.4 if count > 1 else 0,
+            )
         elif not chart.omits_intervals:
             x += (
                 shift
@@ -367,7 +372,7 @@ class _Drawing:
                 axes.set_xscale("log")
             elif all(np.diff(along.values) >= np.ptp(along.values) / (intervals + 1)):
                 axes.set_xticks(along.values)
-                axes.margins(x=0.05 if self.labels_ends or self.has_inner_legend else 0.15)
+                axes.margins(x=0.05 if self.labels_ends else 0.15)
             axes.xaxis.set_major_formatter(lambda x, _: tick_label(x, along.is_share))
         if chart.unit is not None:
             in_percent(measured, symbol=chart.unit)
@@ -417,17 +422,7 @@ class _Drawing:
         if self.labels_ends:
             self._label_ends(host, lines)
             lines = {name: line for name, line in lines.items() if name not in self.end_labels}
-        if self.has_inner_legend:
-            labels = [self.wrap(name, 0.4 * self.width) for name in lines]
-            host.legend(
-                lines.values(),
-                labels,
-                title=self.key,
-                title_fontsize=self.font,
-                fontsize=self.font,
-                frameon=False,
-            )
-        elif lines.keys() - {chart.name}:
+        if lines.keys() - {chart.name}:
             is_whole = not self.is_beside and math.isclose(
                 self.width, host.figure.bbox.width / host.figure.dpi
             )
