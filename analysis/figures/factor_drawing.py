@@ -39,7 +39,7 @@ COLUMN_WIDTH = 3.4
 CHANGES_WIDTH = 3.0
 """The width in inches of the changes, if they are beside the levels."""
 SERIES_COLOURS = (Colour.PLAN, *SPARE)
-LEAST_SPAN = 0.3
+LEAST_SPAN = 0.5
 """The least length of the axis of levels, as a share of their size, so that a tiny change looks tiny."""
 STEPS = (1, 2, 5, 10)
 LETTERS = 125

@@ -16,8 +16,10 @@ import ceasefire
 from analysis.answers.memo import write_memo
 from analysis.answers.quantity_results import SURVIVORS
 from analysis.answers.reproduction import Reproduction
+from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import vocabulary
 from analysis.estimation.withheld import WHY_WITHHELD
+from analysis.figures.change_rows import ChangeRow, Forest
 from tests.support.toy_designs import toy_results
 
 FACTORS = {
@@ -157,6 +159,13 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
     assert "rises" in about.finding() and "From 0% to 50%, however" in about.answer().paragraph
+
+
+@pytest.mark.parametrize(("runs", "is_drawn"), [(100, False), (10_000, True)])
+def test_a_chart_withholds_an_interval_that_rests_on_very_few_runs(runs, is_drawn):
+    row, axes = ChangeRow("", Estimate(0.01, 0.005, 0.02, runs=runs), "+1", ""), Figure().subplots()
+    Forest({"heading": [row]}, lambda text, _: text, 3).draw(axes, 8, 0, 0)
+    assert (axes.dataLim.xmax == 0.02) == is_drawn
 
 
 def test_nearly_equal_values_have_distinct_labels():
