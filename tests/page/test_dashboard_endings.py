@@ -36,7 +36,10 @@ ENDINGS = [
     ({"abrogation.grievance": 1000, "replication": 1}, "Ukraine renounces.*peace was worth more"),
     ({**TEMPTED, "framework": "none"}, "collapses.*Lyman began on day 77.*120 hours.*asks no partner"),
     ({**TEMPTED, "framework": "article-5"}, "collapses.*At tier 1, 0 of 36 states"),
-    ({**ATTACK, "verification.attack_hours": 500}, "collapses.*24 hours.*not verified"),
+    (
+        {**ATTACK, "verification.attack_evident": 0, "verification.delay_hours": 500},
+        "collapses.*24 hours.*not verified",
+    ),
     ({**TEMPTED, "framework": "collective-defence", "replication": 5}, "direct war.*Pokrovsk.*at tier 2"),
     ({**TEMPTED, "framework": "forward-tripwire", "replication": 5}, "direct war.*stationed on the line"),
     ({"replication": 10}, "collapses.*At tier 2, 24 of 35 states.*54%.*not certain"),
