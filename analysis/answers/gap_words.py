@@ -8,13 +8,14 @@ from functools import cached_property
 
 from analysis.answers.effect_numbers import MOST_DIGITS, number_range
 from analysis.answers.effect_words import EffectWords
-from analysis.answers.statements import Statement, sentence
+from analysis.answers.statements import Statement, is_short, sentence
 from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import CHANGES
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Selection
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
+from environment.support.formatting import listed
 
 
 class GapWords(EffectWords):
@@ -40,9 +41,8 @@ class GapWords(EffectWords):
     @property
     def noun(self) -> str:
         """The difference as the subject of its `verb`."""
-        if not self._sign:
-            return self._measure.noun
-        return f"{self.short_noun} in {self._level_noun} (compared with {self._measure.selection.baseline})"
+        name = self.short_noun if self._sign else "the difference"
+        return f"{name} in {self._level_noun} (compared with {self._measure.selection.baseline})"
 
     @property
     def _level_noun(self) -> str:
@@ -84,6 +84,11 @@ class GapWords(EffectWords):
             return f"{self._gap(clear)} in {len(clear)} of {len(gaps)} cases"
         return self._gap(gaps)
 
+    def _everywhere(self, claim: str) -> str:
+        """Return a claim about all design points, with the names of the factors if there is room."""
+        named = f"{claim}, regardless of {listed([factor.noun for factor in self._factors])}"
+        return named if is_short(named) else f"{claim} in every case"
+
     def finding(self, with_interval: bool = False) -> str:
         """Return the differences at the two levels of the leading effect or, if that is unclear, over all cases."""
         effect, baseline = (
@@ -96,7 +101,9 @@ class GapWords(EffectWords):
             [*self._gaps.values()],
         )
         if not (clear := sum(each.is_clear for each in every)):
-            return f"{subject} shows {NO_CLEAR_DIFFERENCE} from {baseline} in any of the {len(every)} cases"
+            if effect.change.is_clear:
+                return f"{self._scoped(self.noun)} varies with {factor.noun}, but is never clearly above or below zero"
+            return self._everywhere(f"{subject} shows {NO_CLEAR_DIFFERENCE} from {baseline}")
         first, last = (
             self._gap_where_clear(
                 [each for place, each in self._gaps.items() if place[effect.factor] == level]
@@ -104,10 +111,10 @@ class GapWords(EffectWords):
             for level in (effect.start, effect.end)
         )
         if first == last or not effect.change.is_clear:
-            cases = f", whatever {factor.noun}" if len(self._factors) == 1 else " in every case"
+            claim = f"{subject} is {self._gap(every)} than with {baseline}"
             if clear < len(every):
-                cases = f", but the difference is clear in only {clear} of {len(every)} cases"
-            return f"{subject} is {self._gap(every)} than with {baseline}{cases}"
+                return f"{claim}, but the difference is clear in only {clear} of {len(every)} cases"
+            return self._everywhere(claim)
         start, end = self._at(effect.factor, effect.start), self._at(effect.factor, effect.end)
         if factor.axis:
             end = f"at {factor.labels[effect.end]}"
@@ -124,7 +131,7 @@ class GapWords(EffectWords):
         is_named = factor.has_reference and factor.phrases[effects[0].end] in gaps
         if is_named:
             forms = self.statement(effects, [self.short_noun], course="with this change")
-        elif len(effects) == 1 and self.rounding_notes(effects):
+        elif self._sign and len(effects) == 1 and self.rounding_notes(effects):
             forms = self.statement(effects, [self.short_noun], "before rounding")
         else:
             forms = self.further(effects)
