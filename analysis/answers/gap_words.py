@@ -29,14 +29,19 @@ class GapWords(EffectWords):
 
     @cached_property
     def _sign(self) -> int:
-        """The sign that all clear differences share; 0 if there are none, or if they disagree."""
-        return sum({1 if each.value > 0 else -1 for each in self._gaps.values() if each.is_clear})
+        """The sign of the clear differences or, if there are none, of all; 0 if they disagree."""
+        gaps = [each for each in self._gaps.values() if each.is_clear] or self._gaps.values()
+        return sum({1 if each.value > 0 else -1 for each in gaps})
 
     @property
     def short_noun(self) -> str:
         """What the difference is called once it has been stated."""
-        unsigned = f"the difference from {self._measure.selection.baseline}"
-        return {-1: "the reduction", 1: "the increase"}.get(self._sign, unsigned)
+        if not self._sign:
+            return f"the difference from {self._measure.selection.baseline}"
+        name = "reduction" if self._sign < 0 else "increase"
+        return (
+            f"the {name}" if any(each.is_clear for each in self._gaps.values()) else f"the estimated {name}"
+        )
 
     @property
     def noun(self) -> str:
@@ -101,9 +106,10 @@ class GapWords(EffectWords):
             [*self._gaps.values()],
         )
         if not (clear := sum(each.is_clear for each in every)):
+            claim = f"{subject} shows {NO_CLEAR_DIFFERENCE} from {baseline}"
             if effect.change.is_clear:
-                return f"{self._scoped(self.noun)} varies with {factor.noun}, but is never clearly above or below zero"
-            return self._everywhere(f"{subject} shows {NO_CLEAR_DIFFERENCE} from {baseline}")
+                return f"{claim}, although the estimate varies with {factor.noun}"
+            return self._everywhere(claim)
         first, last = (
             self._gap_where_clear(
                 [each for place, each in self._gaps.items() if place[effect.factor] == level]

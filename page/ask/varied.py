@@ -83,7 +83,6 @@ def _listed_values(setting: str, values: Any) -> list[float]:
     are_numbers = isinstance(values, list) and all(type(value) in (int, float) for value in values)
     if not (are_numbers and 2 <= len({*values}) <= MOST_VALUES):
         raise BadInput("values", values, f"from 2 to {MOST_VALUES} different numbers")
-    values_to_try(
-        setting, [min(values), max(values)]
-    )  # refuses the horizon, and settings that are not numbers
+    # This refuses the horizon, and settings that are not numbers.
+    values_to_try(setting, [min(values), max(values)])
     return sorted({*values})
