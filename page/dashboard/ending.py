@@ -150,7 +150,7 @@ def _aftermath(model: CeasefireModel) -> str:
         )
     elif answers:
         sentences.append(
-            "Afterwards, little or no new help arrives for the war; the partners’ choices are below."
+            "Afterwards, too little new help arrives for the war; the partners’ choices are below."
         )
     if model.totals.war_after:
         sentences.append("The fighting then becomes a direct war between Russia and the partners.")

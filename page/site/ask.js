@@ -17,8 +17,10 @@ function caseName(view) {
 export function ask(view, { choose, watch }) {
   const framework = () => CONTROLS.find(({ name }) => name === "response").words[view.response];
   const isMoved = () => CONTROLS.some(({ name }) => name !== "response" && view[name] !== DEFAULTS[name]);
+  const isWholePreset = () => view.q !== "plan" && !differing(view, { ...DEFAULTS, ...PRESETS[view.q].controls }).length;
+  let restartedWith = null; // the preset that has just replaced other choices
   function condition() {
-    if (isSpecial(view)) return ` if ${PRESETS[view.q].words}`;
+    if (isSpecial(view) || isWholePreset()) return ` if ${PRESETS[view.q].words}`;
     return isMoved() ? " in your case" : "";
   }
 
@@ -42,6 +44,7 @@ export function ask(view, { choose, watch }) {
 
   function show() {
     showControls();
+    $("#ask-restarted").hidden = view.q !== restartedWith || Boolean(view.own);
     for (const each of all("[data-stored]")) each.hidden = !isStored(view);
     for (const each of all("[data-simulated]")) each.hidden = isStored(view);
     if (!isStored(view)) {
@@ -79,7 +82,12 @@ export function ask(view, { choose, watch }) {
     };
   }
 
-  const startFrom = (q, quantity) => choose({ ...DEFAULTS, ...PRESETS[q].controls, ...NOTHING_ADDED, q, quantity }, "push");
+  function startFrom(q, quantity) {
+    const dropsControl = differing(view, DEFAULTS).some(({ name }) => !(name in (PRESETS[q].controls ?? {})));
+    const dropsChoices = dropsControl || view.own || view.vary || (isSpecial(view) && view.q !== q);
+    restartedWith = dropsChoices && q !== "plan" ? q : null;
+    choose({ ...DEFAULTS, ...PRESETS[q].controls, ...NOTHING_ADDED, q, quantity }, "push");
+  }
   $("#ask-controls").onchange = ({ target }) => choose(moving(view, target.name, target.value), "replace");
   $("#reset").onclick = () => startFrom("plan", SURVIVAL);
   $("#nearest button").onclick = () => {

@@ -297,6 +297,17 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     assert colleague.inner_text("#more-lead") == lead
 
 
+def test_a_preset_says_when_it_replaces_earlier_choices(more):
+    more.click("#reset")
+    more.click("[data-q=europe]")
+    assert not more.is_visible("#ask-restarted")
+    more.click("[data-q=kept]")
+    assert more.is_visible("#ask-restarted")
+    assert more.inner_text("#ask-finding").endswith("if partners keep their promises")
+    more.check("#ask-controls [name=us][value=without]")
+    assert not more.is_visible("#ask-restarted") and more.inner_text("#ask-finding").endswith("in your case")
+
+
 def test_a_question_that_is_not_yet_simulated_keeps_its_button_in_view(more):
     more.click("#reset")
     more.check("[name=partners][value='0.9']")

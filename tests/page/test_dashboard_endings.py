@@ -28,7 +28,7 @@ ATTACK = {
 }
 TEMPTED = {"violator": "strongly"}
 ENDINGS = [
-    (PICKED, "Russia renounces.*new war .23.7 points. above the peace .20.2.*little or no new help"),
+    (PICKED, "Russia renounces.*new war .23.7 points. above the peace .20.2.*too little new help"),
     ({**TEMPTED, "framework": "ad-hoc"}, "Russia renounces.*peace was worth more.*11%"),
     ({"bad_faith": 1, "replication": 2}, "bad faith.*help arrives for the war at tier 3"),
     ({"bad_faith": 1, "framework": "observe-only"}, "no response from partners"),
