@@ -21,8 +21,9 @@ ESTIMATES = {
     "grid": ("cost", [16.86462, 16.86462, 22.951816, 22.951816]),
     "own-class": ("russia_probes", [6, 12]),
     "copied": ("survival", [0.8975, 0.8930]),
+    "baseline": ("cost", [18.217856, 22.951816]),
 }
-"""What release 0.7.0 answered about its folders."""
+"""What the release that wrote each folder answered about it."""
 
 
 def unpacked(name, into):
