@@ -19,6 +19,7 @@ from publishing.paper.committed_study import CommittedStudy
 from publishing.paper.figures import draw_figures
 from publishing.paper.paper_numbers import POSTERIOR, study_numbers
 from publishing.paper.plan import DRIVERS, PaperResults
+from publishing.paper.questions import answers_csv, answers_file
 from publishing.paper.step_keys import cited_digest
 from publishing.paper.table_numbers import sampled_runs
 from publishing.paper.working_paper import Paper, read_studies, refuse_other_model, theory_beside
@@ -49,6 +50,8 @@ def step_files(results: PaperResults, name: str, key: Mapping[str, Any] | None) 
         refuse_other_model(results, name)
         tables = _copied_tables(results, name)
         description = {"runs_per_point": sampled_runs(results.folder(name))} if name == DRIVERS else {}
+    if results.plan.questions_of(name):
+        tables[answers_file(name)] = answers_csv(results, name)
     provenance = {
         "key": key,
         "cited": cited_digest(results, name),
@@ -72,9 +75,7 @@ def _cited_estimates(results: PaperResults, name: str) -> CommittedStudy:
 def _copied_tables(results: PaperResults, name: str) -> dict[str, bytes]:
     folder = results.folder(name)
     files = {
-        f"{copy}.csv": about["file"]
-        for copy, about in TEXTS["downloads"].items()
-        if about.get("study") == name
+        f"{copy}.csv": about["file"] for copy, about in TEXTS["downloads"].items() if about["study"] == name
     }
     return {copy: (folder / f"{file}.csv").read_bytes() for copy, file in files.items()}
 
@@ -90,35 +91,18 @@ def downloads(paper: Paper, estimates: CommittedEstimates) -> dict[str, bytes]:
     return files | {name: csv_text(table.round(DECIMALS)).encode() for name, table in summaries.items()}
 
 
-def downloads_section(paper: Paper, results: PaperResults, links: Mapping[str, str]) -> str:
-    """Return the Markdown section that describes the CSV files. `links` gives each file's URL, by name."""
-
-    def link(name: str) -> str:
-        return f"[{name}.csv]({links[f'{name}.csv']})"
-
-    studies = (
-        f"- {link(name)}: {stored.study.title} (`{results.plan.studies[name].source}`)"
-        for name, stored in paper.studies.items()
-    )
-
-    def listed(check: str | None) -> str:
-        return "\n".join(
-            f"- {link(name)}: {about['about']}."
-            for name, about in TEXTS["downloads"].items()
-            if f"{name}.csv" in links
-            and check == (about["study"] if about.get("study") in TEXTS["checks"] else None)
-        )
-
-    parts = [
-        "## Tables",
-        TEXTS["studies"],
-        "\n".join(studies),
-        TEXTS["other_tables"],
-        listed(None),
-    ]
-    for name, check in TEXTS["checks"].items():
+def downloads_section(paper: Paper, links: Mapping[str, str]) -> str:
+    """Return the Markdown section that links to the CSV files. `links` gives each file's URL, by name."""
+    tables = {name: f"[{name}]({link})" for name, link in sorted(links.items()) if name.endswith(".csv")}
+    numbers, withdrawn = tables.pop("numbers.csv"), tables.pop("sensitivity.csv", "")
+    parts = ["## Tables", TEXTS["tables"].format(numbers=numbers, others=", ".join(tables.values()))]
+    if withdrawn:
+        parts.append(TEXTS["withdrawn"].format(file=withdrawn))
+    if "response.png" in links:
+        parts.append(TEXTS["map"].format(link=links["response.png"]))
+    for check in TEXTS["checks"].values():
         if summary := paper.text(*check["claims"]):
-            parts += [f"### {check['title']}", f"{summary} See [validation](validation.md).", listed(name)]
+            parts += [f"### {check['title']}", f"{summary} See [validation](validation.md)."]
     return "\n\n".join(parts)
 
 

@@ -22,6 +22,7 @@ ANSWER_WORDS, ANSWER_NUMBERS = ANSWER_FILES = ("answer.md", "answer.csv")
 NAME = re.compile(
     rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE + ANSWER_FILES))}|({'|'.join(TABLES)})\.csv"
     r"|(runs|baselines)/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
+    r"|\w[\w-]*-answers\.csv"  # the working paper's estimates from replays
 )
 """Matches the relative paths that a sweep may record. None of them can point outside the folder."""
 

@@ -9,7 +9,7 @@
   They do little where a government has come to prefer war, as #cite(<werner2005>, form: "prose") argue, unless they change what that war would bring. Studies of duration that pool both endings may therefore average a large effect
   with none. Coding collapses and renunciations as competing risks would test this.
 
-  For those who draft a guarantee, the two parts make different demands. The timely response must come within days, although sanctions and arms can provide part of it. Help in an open war can be slow, but Russia must believe in it. Reports of the plan dwell on
+  For those who draft a guarantee, the two parts make different demands. The timely response must come while Russia still reckons with it, although sanctions and arms can provide part of it. Help in an open war can be slow, but Russia must believe in it. Reports of the plan dwell on
   deadlines, yet in the model speed does not deter a renunciation. A reader who doubts, with #cite(<charap2025>, form: "prose"), that partners would fight should give more weight to the results without help in an open war.
   Those results remove wartime sanctions and arms too, but still assume that partners use force against some breaches. Ukraine's own strength bears on the same decision as the guarantee, and does not depend on a promise.
 
@@ -22,7 +22,7 @@
 = Conclusion
 
 #if supported("argument") [
-  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe, and leaves the total nearly unchanged. The timely response makes offensives rarer, while the decision to return to war responds to something else:
+  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe if Russia expects forces soon, and leaves the total nearly unchanged. #if supported("deterrence-varied") [With all assumptions varied, the partners still raise survival on average, but prevent few attacks.] The decision to return to war responds to something else:
   what Russia expects that war to cost and to achieve. If Russia signs in good faith, each of two premises supports a part of the gain: that partners would act much faster than states have in past crises, and that Russia would expect their help in an open war.
   Neither is established, and acting on either carries a risk of direct war. Evidence on these premises would be worth more than further precision in the simulation.
 ] else [#claim("argument")]
@@ -30,6 +30,6 @@
 #heading(numbering: none)[Data and replication]
 
 Every estimate, table and chart in this paper is computed from stored simulations, and each finding is printed only if a stated condition on the numbers is true. From the replication archive,
-#raw("ceasefire paper") rebuilds the paper byte for byte, and #raw("ceasefire trace NAME") recalculates any number from its runs. The supplement lists all numbers
+#raw("ceasefire paper") rebuilds the paper byte for byte, and #raw("ceasefire trace NAME") recalculates any number from its runs or its stored table. The supplement lists all numbers
 (#raw("numbers.json")) and tables (#raw("tables/")), among them the studies with their seeds and the conditions of all claims. The repository's #raw("docs/findings.md") has code that reproduces each finding,
 and further results on other guarantees, single states, bluffing and negotiations.

@@ -56,7 +56,7 @@ Ukraine to retaliate.
 The evidence says little about Russia's incentive to attack. We scale payoffs so that an hour of major attack gains one unit at a typical opportunity. Its cost is calibrated,
 with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. Attacks can still pay, because some opportunities are much better than the typical one.
 They seldom pay at a cost of #data.violators.hardly (_low incentive_) and often pay at #data.violators.strongly (_high incentive_). The other calibrated
-parameters then keep their values. No finding relies on the low incentive.
+parameters then keep their values. No finding relies on the low incentive. Within a parameter set, the incentive is the same in every cease-fire. A _spread of motives_, which is zero by default, multiplies Russia's gains by a random factor in each.
 
 == Whether to renounce
 
@@ -85,7 +85,10 @@ probability is #ppct("response.fights_usa"), and in the tier that it leads, nobo
 whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, most of which were not. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
+A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: our one precedent, a recent change in NATO's posture, would fit twice that total.
+
 Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of the requested strength arrives within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
+The shorter wait is the time from the third tier's call to a collapse. It also governs the second tier, for which the same reasoning would give twice as long.
 Russia first expects each tier at its deadline and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It updates both beliefs as responses arrive or fail to.
 
 == Outcomes and uncertainty

@@ -2,7 +2,7 @@
 
 = Sensitivity to assumptions <sec-robustness>
 
-Each interval so far holds the assumptions fixed. This section varies the assumptions, and reports the same outcome as the first finding: the partners' contribution to one-year survival.
+@sec-deterred tested the fall in major attacks under other assumptions. This section does the same for the first finding: the partners' contribution to one-year survival.
 
 *One assumption at a time.* @fig-assumptions moves selected assumptions to the ends of their ranges. #claim("assumptions")
 

@@ -40,5 +40,5 @@ these outputs with Gaussian processes, sample the posterior with an ensemble sam
 
 #if there("signs") [*Directional tests.* We changed single settings and compared the direction of each effect with theory, both at fixed parameters and over the calibrated sets. #claim("signs") The repository lists and explains them.]
 
-*A pre-registered prediction.* The repository records how violations should develop within a future cease-fire between Russia and Ukraine (#raw("docs/prediction.md")). The ranges are wide, so one
+*A recorded prediction.* The repository records, without an outside timestamp, how violations should develop within a future cease-fire between Russia and Ukraine (#raw("docs/prediction.md")). The ranges are wide, so one
 cease-fire can count against the model but says little about whether the plan works.

@@ -18,7 +18,7 @@ from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import FAILURES, LEDGER, SHARD_FOLDERS
 from experiments.versioning.identity import describe_model_version
-from publishing.paper.plan import ALL_ASSUMPTIONS, CONTRIBUTION_DRIVERS, DRIVERS, PLAN_FILE, PaperResults
+from publishing.paper.plan import CONTRIBUTION_DRIVERS, DRIVERS, PLAN_FILE, VARIED_ASSUMPTIONS, PaperResults
 
 MANIFEST, MARK = "manifest.json", "ceasefire paper"
 NAME = re.compile(r"(?:\w[\w.-]*/)*\w[\w.-]*")
@@ -115,7 +115,7 @@ def _archived(results: PaperResults) -> Iterator[tuple[str, bytes]]:
         if (folder / LEDGER).is_file():
             runs = (
                 ()
-                if name in (DRIVERS, CONTRIBUTION_DRIVERS, ALL_ASSUMPTIONS)
+                if name in (DRIVERS, CONTRIBUTION_DRIVERS, *VARIED_ASSUMPTIONS)
                 else tuple(f"{each}/" for each in (*SHARD_FOLDERS, FAILURES))
             )
             kept = [LEDGER, *(e for e in sorted(read_ledger(folder)) if "/" not in e or e.startswith(runs))]

@@ -22,7 +22,7 @@ from environment.engine.sources import ROOT
 from environment.support.toml_files import read_toml
 from experiments.versioning.outdated import PROSE
 from publishing.paper.committed_study import CommittedStudy
-from publishing.paper.plan import ALL_ASSUMPTIONS, CONTRIBUTION_DRIVERS, SECOND_TALKS, PaperResults
+from publishing.paper.plan import CONTRIBUTION_DRIVERS, SECOND_TALKS, VARIED_ASSUMPTIONS, PaperResults
 from publishing.paper.step_keys import cited_digest, step_key
 
 FOLDER = ROOT / "docs" / "findings"
@@ -79,7 +79,7 @@ class CommittedEstimates(PaperResults):
     def file(self, name: str) -> Path:
         """Return the path of a step's main table."""
         is_named_after_step = name in self.plan.studies or name in (
-            ALL_ASSUMPTIONS,
+            *VARIED_ASSUMPTIONS,
             CONTRIBUTION_DRIVERS,
             SECOND_TALKS,
         )

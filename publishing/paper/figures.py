@@ -14,7 +14,7 @@ from matplotlib.figure import Figure
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS
-from analysis.figures.colours import BLACK, GREY, PURPLE, Colour
+from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
 from analysis.figures.frame import (
     NOT_A_FORECAST,
     caption_below,
@@ -27,7 +27,8 @@ from analysis.figures.frame import (
 from analysis.formats.table_files import cell
 from analysis.results import Results
 from environment.frameworks.names import PLAN
-from environment.support.formatting import format_points, typeset
+from environment.parameters import defaults
+from environment.support.formatting import format_percent, format_points, typeset
 from experiments.settings.scenario import UKRAINE_ACTS
 from publishing.paper.plan import (
     PaperResults,
@@ -67,6 +68,8 @@ EFFECTS: Mapping[str, str] = {
     "attacks-added": "major attacks",
 }
 """The title of each panel in the figure of that study, by its estimate."""
+MAIN_CASE = {"arrival_hours": 18, "reliability": 0.41}
+"""The design point of the study "deterrence" that has the default settings."""
 
 type Seen = Iterator[str]
 """The phrases that make up a figure's alternative text."""
@@ -76,6 +79,59 @@ def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[
     """Render the paper's figures for the given studies, and return their SVG, PNG and PDF files by name."""
     files = (figure.render(studies[figure.study]) for figure in FIGURES if figure.study in studies)
     return {name: content for each in files for name, content in each.items()}
+
+
+def deterrence_picture(stored: Results) -> bytes:
+    """Return the figure of the fall in major attacks as a PNG, with its finding as the title."""
+    hours = MAIN_CASE["arrival_hours"]
+    fast, slow = (
+        format_percent(-_change_in_attacks(stored, arrival_hours=each).value) for each in (hours, 72)
+    )
+    title = (
+        f"In the model, major attacks fall by {fast} if partners take {hours} hours, "
+        f"and by {slow} if they take three days"
+    )
+    caption = (
+        f"The curves assume that Russia disregards forces that take over {defaults()['beliefs.waits_hours']:g} hours, "
+        "and that its motives do not vary between cease-fires. Attacks are counted per year in force. Bands show "
+        f"only simulation error (95%, {stored.study.runs:,} runs). {NOT_A_FORECAST}"
+    )
+    with house_style():
+        figure = Figure(figsize=(8.0, 4.4), layout="constrained")
+        seen = "; ".join(_deterrence([figure.subplots()], stored))
+        caption_below(figure, caption)
+        return rendered(figure, "deterrence", headline(figure, title), seen, ["png"])["deterrence.png"]
+
+
+def _change_in_attacks(stored: Results, **settings: float) -> Estimate:
+    """Return the relative change in major attacks against Ukraine alone, with some settings of `MAIN_CASE` changed."""
+    return SELECTIONS["attacks-relative"].row(stored.table, point_at(stored, MAIN_CASE | settings, "figure"))
+
+
+def _deterrence(panels: Sequence[Axes], stored: Results) -> Seen:
+    """Plot the fall in major attacks against the partners' arrival time, with a line for each reliability."""
+    (axes,) = panels
+    hours, reliabilities = ([*map(float, stored.study.parameters[key])] for key in MAIN_CASE)
+    for reliability, colour, marker in zip(
+        reliabilities, (PURPLE, Colour.PLAN.value, GREEN), "so^", strict=True
+    ):
+        rows = [_change_in_attacks(stored, arrival_hours=each, reliability=reliability) for each in hours]
+        falls, highs, lows = -np.array([(row.value, row.low, row.high) for row in rows]).T
+        axes.fill_between(hours, lows, highs, color=colour, alpha=0.15, lw=0)
+        axes.plot(hours, falls, color=colour, marker=marker, ms=4, lw=1.5)
+        label = f"partners honour\n{reliability:.0%} of requests"
+        axes.text(hours[0] - 2, falls[0], label, color=colour, ha="right", va="center", size=8)
+        ends = f"{falls[0]:.0%} at {hours[0]:g} hours, {falls[-1]:.0%} at {hours[-1]:g}"
+        yield f"fall against {UKRAINE_ALONE} at {reliability:.0%} reliability: {ends}"
+    main_result = (MAIN_CASE["arrival_hours"], -_change_in_attacks(stored).value)
+    axes.plot(*main_result, "o", color=BLACK, ms=8, mfc="none", mew=0.8)
+    axes.annotate("main result", main_result, (5, 5), textcoords="offset points", size=8)
+    axes.axhline(0, color=GREY, lw=0.8)
+    axes.set_xticks(hours, [f"{each:g} hours" if each % 24 else f"{each / 24:g} days" for each in hours])
+    axes.set_xlim(left=-8)
+    axes.set_xlabel("partners' mean time from decision to arrival")
+    axes.set_ylabel(f"fall in major attacks\nagainst {UKRAINE_ALONE}")
+    in_percent(axes.yaxis)
 
 
 def parts_picture(stored: Results) -> bytes:
@@ -230,6 +286,9 @@ class PaperFigure:
 
 
 FIGURES = (
+    PaperFigure(
+        "deterrence", "deterrence", "The fall in major attacks", _deterrence, 1, 2.5, one_legend=False
+    ),
     PaperFigure(
         "parts",
         "parts",

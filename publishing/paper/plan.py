@@ -31,7 +31,18 @@ VALIDATION, SIGNS, TALKS = "validation", "signs", "commitment"
 DRIVERS, ALL_ASSUMPTIONS, LEARNING = "drivers", "all-assumptions", "learning"
 SECOND_TALKS = "talks-second-seed"
 CONTRIBUTION_DRIVERS = "contribution-drivers"
-OTHERS = (VALIDATION, SIGNS, TALKS, SECOND_TALKS, DRIVERS, CONTRIBUTION_DRIVERS, ALL_ASSUMPTIONS, LEARNING)
+VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-motives")
+"""The studies that vary all assumptions, or all but one or two."""
+OTHERS = (
+    VALIDATION,
+    SIGNS,
+    TALKS,
+    SECOND_TALKS,
+    DRIVERS,
+    CONTRIBUTION_DRIVERS,
+    *VARIED_ASSUMPTIONS,
+    LEARNING,
+)
 """Results that the paper reads from CSV tables instead of estimating them from the runs."""
 UNITED_STATES = "united-states"
 STUDIES = ("frameworks", "reliability", "doubts", UNITED_STATES)
@@ -52,6 +63,33 @@ class Contrast(_Strict):
     violator: Violator | None = None
     after: dict[str, Any]
     before: dict[str, Any]
+
+
+class PaperQuestion(_Strict):
+    """The arguments of `Results.about` for one case of a study, and how to print the estimate.
+
+    Attributes
+    ----------
+    conditions
+        If given, `quantity` is an event, of which only the matching ones are counted.
+    as_share
+        Whether to divide that count by the number of all such events.
+    """
+
+    quantity: str
+    what: str
+    digits: int = 2
+    conditions: dict[str, Any] = {}
+    as_share: bool = False
+    baseline: str = ""
+    by: str = ""
+    same_days: bool = False
+    where: dict[str, Any] | None = None
+
+    @property
+    def arguments(self) -> str:
+        """The fields that decide the estimate, as JSON."""
+        return self.model_dump_json(exclude={"what", "digits"}, exclude_defaults=True)
 
 
 class PaperInput(_Strict):
@@ -128,7 +166,7 @@ class OtherResults(PaperInput):
 
 
 class PaperPlan(_Strict):
-    """The contents of ``paper.toml``: the paper's title, studies and contrasts.
+    """The contents of ``paper.toml``: the paper's title, studies, contrasts and questions.
 
     Attributes
     ----------
@@ -145,6 +183,7 @@ class PaperPlan(_Strict):
     probe_ms: Annotated[float, Field(gt=0)] = 1.0
     studies: Annotated[dict[str, Sweep], Field(min_length=1)]
     contrasts: dict[str, Contrast] = {}
+    questions: dict[str, PaperQuestion] = {}
     other_results: Annotated[dict[str, OtherResults], Field(alias="besides")] = {}
 
     @property
@@ -155,6 +194,10 @@ class PaperPlan(_Strict):
     def contrasts_of(self, study: str) -> dict[str, Contrast]:
         """Return the contrasts between the design points of one study, by name."""
         return {name: each for name, each in self.contrasts.items() if name.startswith(f"{study}.")}
+
+    def questions_of(self, step: str) -> dict[str, PaperQuestion]:
+        """Return the questions about the runs of one step, by name."""
+        return {name: each for name, each in self.questions.items() if name.startswith(f"{step}.")}
 
 
 def read_source[T](file: Path, check: Callable[[dict[str, Any]], T]) -> T:
@@ -176,6 +219,8 @@ def load_plan(sources: Path = SOURCES) -> PaperPlan:
     for name, contrast in plan.contrasts.items():
         look_up("study", name.partition(".")[0], plan.studies, f"{where}: contrasts.{name}")
         look_up("quantity", contrast.quantity, contrasted, f"{where}: contrasts.{name}")
+    for name in plan.questions:
+        look_up("study", name.partition(".")[0], dict.fromkeys(plan.steps), f"{where}: questions.{name}")
     for name in plan.studies:
         for quantity in PaperResults(plan, sources).quantities_of(name):
             look_up("quantity", quantity, dict.fromkeys((*EFFECT_COLUMNS, *SELECTIONS)), f"{where}: {name}")

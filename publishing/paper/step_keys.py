@@ -36,14 +36,15 @@ def step_key(results: PaperResults, name: str, probe: str | None = None) -> Key:
 
 
 def cited_digest(results: PaperResults, name: str) -> str:
-    """Return a digest of the quantities and contrasts that ``paper.toml`` requests from a sweep."""
+    """Return a digest of the quantities, contrasts and questions that ``paper.toml`` requests from a step."""
+    questions = [[key, each.arguments] for key, each in results.plan.questions_of(name).items()]
     if name not in results.plan.studies:
-        return ""
+        return digest_of(questions) if questions else ""
     sweep = results.plan.studies[name]
     quantities = sweep.model_dump(include={"quantities", "by_type", "posterior"})
     quantities |= sweep.model_dump(include={"versus", "reference"}, exclude_defaults=True)
     contrasts = [each.model_dump(exclude={"what"}) for each in results.plan.contrasts_of(name).values()]
-    return digest_of([quantities, contrasts])
+    return digest_of([quantities, contrasts, *questions])
 
 
 def _validation() -> Any:

@@ -56,7 +56,7 @@ def page(*studies: str, **figures: str) -> str:
 
 def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
     head, reading, *_ = page().split("\n## ")
-    order = ("> **In the model, the partners raise", "90% interval", "good faith", "six days", "direct war")
+    order = ("> **In the model, the partners raise", "90% interval", "good faith", "three days", "direct war")
     assert sorted(order, key=head.index) == [*order]
     assert "`ceasefire findings --runs 4 --seed 7` with model version" in reading
     assert "add `runs=4, seed=7` to the code" in reading
@@ -101,7 +101,8 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "**In the model" in text and "every assumption varies" not in text
     assert "every assumption varies" in page()
     quoted = [re.search(r"(?m)^> .*", each)[0] for each in (page(*STUDIES), page())]
-    assert quoted[0] == quoted[1], "the default command prints the whole passage"
+    omitted = made_paper("helps").text("quote-speed", "quote-varied")
+    assert quoted[0] == quoted[1].replace(f"{omitted} ", ""), "the default command lacks only these studies"
     assert "![" not in page() and "](findings/headline.png)" in page(headline="findings/headline.png")
 
 
@@ -131,8 +132,9 @@ def test_the_answer_replaces_the_text_between_the_marks():
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model, the partners raise")
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
-    assert re.search(r"\| The plan +\| 65% \(60 to 70\) +\| 65% \(60 to 70\)", found)
-    assert found.count("\n| ") == 1 + 3
+    assert (
+        re.search(r"direct war .* default assumptions, .* all assumptions varied", found) and "|" not in found
+    )
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
@@ -140,7 +142,9 @@ def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
     old = f"{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nbetween\n{DETAILS_BEGIN}\nold\n{DETAILS_END}\nafter\n"
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     first, second = found.split("\nbetween\n")
-    assert "within about a day" in first and "six days" in first and "|" not in first
+    assert "within about a day" in first and "three days" in first and "|" not in first
+    assert re.search(r"\| The plan +\| 65% \(60 to 70\) +\| 65% \(60 to 70\)", second)
+    assert second.count("\n| ") == 1 + 3
     assert (
         "| The plan" in second
         and "renounces" in second
@@ -340,7 +344,7 @@ def test_the_published_headline_is_what_compare_prints(default_comparison):
     mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))
     for name in ("README.md", "docs/findings.md"):
         text = " ".join((ROOT / name).read_text("utf-8").split())
-        assert f"from {alone} with Ukraine acting alone to {plan} under the plan" in text
+        assert f"from {alone} with Ukraine alone to {plan}:" in text
         assert f"{mean} percentage points (90% interval {low} to {high})" in text
-        rows = results.answer().rows
-        assert all(f"| {cell} |" in text for cell in (*(row[1] for row in rows), rows[-1][-1]))
+    rows = results.answer().rows
+    assert all(f"| {cell} |" in text for cell in (*(row[1] for row in rows), rows[-1][-1]))

@@ -29,6 +29,7 @@ from analysis.storage.results_folder import open_results
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
 from commands import findings, regeneration
+from commands.paper import make_results, unmade
 from environment.errors import BadInput, CeasefireError
 from environment.frameworks import framework as frameworks
 from experiments import sweep
@@ -47,7 +48,8 @@ from publishing.paper.claims import (
     refuse_unsupported,
 )
 from publishing.paper.paper_numbers import likely_numbers, study_numbers
-from publishing.paper.plan import SOURCES, PaperResults, load_plan
+from publishing.paper.plan import SOURCES, VARIED_ASSUMPTIONS, PaperResults, load_plan
+from publishing.paper.questions import answers_file, store_answers
 from publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
 from publishing.paper.table_numbers import main_drivers, other_numbers
 from publishing.paper.working_paper import (
@@ -96,6 +98,7 @@ OTHER_RESULTS["talks-second-seed"] = OTHER_RESULTS["commitment"]
 OTHER_RESULTS["contribution-drivers"] = (SOURCES.parent / "docs/findings/contribution-drivers.csv").read_text(
     "utf-8"
 )
+OTHER_RESULTS |= dict.fromkeys(VARIED_ASSUMPTIONS, OTHER_RESULTS["all-assumptions"])
 OTHER_CEASEFIRES = (
     "name,what,unit,observed_low,observed_high,ours,low,high,verdict\n"
     "one,days until war,d,1043,1043,1450,30,inf,inside\n"
@@ -118,6 +121,7 @@ def simulate_studies(folder, names):
             study = override(load_study(source), "test", arms=arms)
             sweep.run_sweep(study, folder / name, runs=RUNS, progress=False)
             store_file(folder / name, "effect.csv", b"")  # marks the sweep as finished
+            store_answers(PaperResults(plan, folder), name, workers=1)
 
 
 @pytest.fixture(scope="session")
@@ -130,6 +134,8 @@ def home(tmp_path_factory):
     for name, text in OTHER_RESULTS.items():
         (folder / name).mkdir()
         (folder / name / plan.other_results[name].file).write_text(text, encoding="utf-8")
+    for name in VARIED_ASSUMPTIONS:
+        shutil.copy(SOURCES.parent / "docs/findings" / answers_file(name), folder / name)
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
     endings = (
         "ending,difference,low,high,median_day\ncollapse,-0.1,-0.2,0,\nrenounced_by_russia,0.3,0.2,0.4,14\n"
@@ -183,7 +189,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     assert 7 <= len(shown) <= 14, "shorter is better"
     assert len(set(shown)) == len(shown), "no page is empty twice"
     figures = {name for name in built.files if name.startswith("figures/")}
-    assert len(figures) == 3 * 3
+    assert len(figures) == 4 * 3
     assert {name.rpartition(".")[2] for name in figures} == {"svg", "png", "pdf"}
     for table in ("validation", "validation.others", "signs", "commitment", "drivers", "earlier"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 1
@@ -250,7 +256,7 @@ def test_the_first_table_compares_the_plan_with_its_baselines():
     assert text[re.search(r"#tab|table\(", text).start() :].startswith('#tabled("who-earns"')
 
 
-@pytest.mark.parametrize("name", ["parts", "arming", "assumptions"])
+@pytest.mark.parametrize("name", ["deterrence", "parts", "arming", "assumptions"])
 def test_figures_show_ukraine_acting_alone(built, name):
     described = re.search(r"<desc[^>]*>([^<]*)", built.files[f"figures/{name}.svg"].decode())
     assert re.search(r"Ukraine alone[^;]*: [+-]?[\d.]+(%| percentage points)", described[1])
@@ -405,11 +411,12 @@ def test_names_of_earlier_papers_still_give_their_numbers_and_can_be_traced(buil
     assert former["commitment.agreed-with-response.1"] == "commitment.agreed_with_response.1.firm"
     assert (built.numbers["reliability.runs"].value, built.numbers["commitment.runs"].value) == (RUNS, 9)
     assert built.numbers["commitment.agreed-with-response.1"].interval == "[0.50, 0.70]"
-    for name in ("motives", "commitment", "doubts"):
+    for name in ("motives", "commitment", "doubts", "lesser"):
         shutil.copytree(home / name, tmp_path / name)
     write_paper(built.files, tmp_path / "paper")
     for name in (
         "motives.runs",
+        "lesser.level-added.1",
         "motives.holds.marginally.equal",
         "commitment.agreed-with-response.1",
         "likely.added.sharing-0",
@@ -522,9 +529,9 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     shown = re.findall(r"!\[[^]]+\]\(([^)]+)\)", page)
     assert shown == [
         "page/headline.png",
+        "page/deterrence.png",
         "page/parts.png",
         "reliability.png",
-        "page/response.png",
         "page/states.png",
         "page/levers.png",
     ]
@@ -535,7 +542,8 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     assert answer.startswith("> **In the model, ") and answer in page
 
     tables = {Path(name).stem: pd.read_csv(docs / name) for name in re.findall(r"\]\(([^)]+\.csv)\)", page)}
-    assert tables.keys() == {*built.studies, *PAGE["downloads"]}
+    answers = {f"{name.partition('.')[0]}-answers" for name in load_plan().questions}
+    assert tables.keys() == {*built.studies, *PAGE["downloads"], *answers, "numbers", "violence-prevented"}
     name = "frameworks.posterior.holds.multi-tier"
     plan = tables["frameworks"].set_index(["framework", "incentive", "quantity"])["estimate"]
     listed = [
@@ -602,14 +610,15 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
     assert again.exit_code == 0 and "Simulating" not in again.stderr
     page = (tmp_path / "page.md").read_text("utf-8")
     assert re.sub(r"!\[[^\n]*\n\n", "", page).partition("\n## Tables")[0] == again.stdout
-    assert load_study(SOURCES / "united-states.toml").title in page and "Outdated" not in page
+    provenance = (tmp_path / "page/provenance/united-states.json").read_text("utf-8")
+    assert load_study(SOURCES / "united-states.toml").title in provenance and "Outdated" not in provenance
     other_seed = CliRunner().invoke(ceasefire.main, [*words, "--seed", "2"])
     assert other_seed.exit_code == 2 and "seed" in other_seed.output
 
 
 FINDINGS = {finding["name"]: finding for finding in PAGE["findings"]}
-SMALL_STUDIES = {"whole": "all-assumptions", "talks": "commitment", "drivers": "contribution-drivers"}
-"""The findings whose results are invented in `home`, each with the study that a test simulates instead."""
+SMALL_STUDIES = {"whole": VARIED_ASSUMPTIONS, "talks": ["commitment"], "drivers": ["contribution-drivers"]}
+"""The findings whose results are invented in `home`, each with the studies that a test simulates instead."""
 
 
 @pytest.mark.usefixtures("unrendered")
@@ -623,6 +632,7 @@ def test_the_code_of_a_finding_prints_its_numbers(name, built, results, tmp_path
         "threshold": lambda setting, **given: ceasefire.threshold(
             setting, runs=RUNS, out=tmp_path / given["framework"], workers=1, progress=False, **given
         ),
+        "count": ceasefire.count,
         "learn": lambda generations: LearningResult.load(results.folder("learning")),
     }
     assert not_printed(FINDINGS[name], built.numbers, **library) == []
@@ -635,6 +645,12 @@ def test_the_code_for_sampled_studies_and_for_talks_prints_their_numbers(name, s
     monkeypatch.setattr(sweep, "run_rounds", run_here)
     monkeypatch.chdir(SOURCES.parent)
     results = PaperResults(load_plan(), tmp_path)
+    swept = dict(small_sweep(results, step) for step in stored)
+    assert not_printed(FINDINGS[name], registry(other_numbers(results)), sweep=swept.get) == []
+
+
+def small_sweep(results, stored):
+    """Simulate a small form of a sampled study or of talks, and return its source and its results."""
     source = results.command(stored).split()[2]
     study = load_study(source)
     assert study.runs == results.runs_of(stored)
@@ -647,9 +663,33 @@ def test_the_code_for_sampled_studies_and_for_talks_prints_their_numbers(name, s
             "parameters": study.parameters | {"reliability": (0.0, 0.41, 1.0)},
         }
     swept = ceasefire.sweep(
-        study.model_copy(update=smaller), tmp_path / stored, runs=2, workers=1, progress=False
+        study.model_copy(update=smaller),
+        results.folder(stored),
+        runs=2,
+        workers=1,
+        progress=False,
+        resume=True,
     )
-    assert not_printed(FINDINGS[name], registry(other_numbers(results)), sweep={source: swept}.get) == []
+    return source, swept
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("unrendered")
+def test_an_archived_study_without_runs_or_answers_is_completed(tmp_path, monkeypatch):
+    def resume(words, workers):
+        small_sweep(results, step)
+        return 0
+
+    monkeypatch.setattr(sweep, "run_rounds", run_here)
+    monkeypatch.setattr("commands.paper.run_part", resume)
+    results, step = PaperResults(load_plan(), tmp_path), "all-assumptions"
+    small_sweep(results, step)
+    table = results.file(step).read_bytes()
+    for name in ("runs", "baselines"):
+        shutil.rmtree(results.folder(step) / name)
+    assert step in unmade(results)
+    make_results(results, step, workers=1)
+    assert step not in unmade(results) and results.file(step).read_bytes() == table
 
 
 def test_missing_results_are_listed_with_their_commands(tmp_path):

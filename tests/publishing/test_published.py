@@ -21,7 +21,9 @@ from publishing.paper import committed
 from publishing.paper.claims import HOLDS, judge, load_claims
 from publishing.paper.committed import CommittedEstimates
 from publishing.paper.committed_study import NotCommitted
+from publishing.paper.figures import MAIN_CASE
 from publishing.paper.plan import SOURCES, PaperResults, load_plan
+from publishing.paper.step_keys import cited_digest
 from publishing.paper.table_numbers import publishable_talks
 from publishing.paper.working_paper import build_parts
 from tests.project.test_recipes import needs_git, tree
@@ -55,7 +57,7 @@ def test_no_published_result_is_outdated():
 def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper, tmp_path):
     readme = (ROOT / "README.md").read_text("utf-8")
     emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", readme)
-    assert parts == 2
+    assert parts == 1
     command = findings._command(PUBLISHED)
     findings.publish(paper, PUBLISHED, command, tmp_path / "findings.md", (tmp_path / "README.md", emptied))
     assert (tmp_path / "README.md").read_text("utf-8") == readme, STORED
@@ -107,7 +109,7 @@ def test_the_current_release_has_a_record_of_what_it_published():
 
 def test_the_passage_to_quote_and_the_findings_stay_short():
     page = (ROOT / "docs/findings.md").read_text("utf-8")
-    assert len(re.search(r"(?m)^> (.*)", page)[1].split()) <= 110
+    assert len(re.search(r"(?m)^> (.*)", page)[1].split()) <= 120
     assert len(page.split()) <= 4800
 
 
@@ -118,6 +120,14 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("quote-deterred", "frameworks.attacks.marginally.multi-tier", 0.2),
         ("quote-deterred", "frameworks.lesser.marginally.multi-tier", 10),
         ("quote-half", "doubts.posterior.added.war-unanswered", 0.03),
+        ("quote-speed", "deterrence.attacks-relative.72.0.41", -0.05),
+        ("quote-varied", "all-assumptions.same-days", -0.1),
+        ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
+        ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
+        ("deterrence-denial", "mechanisms.attacks-relative.punishment", -0.1),
+        ("deterrence-decided", "fast-partners-same-motives.attacks-change", 0.15),
+        ("violations-lead", "violations.level.1", -20),
+        ("deadlines-lead", "deadlines.on-time-reliable.2", -0.2),
         ("argument", "parts.renounced-added.on-time.almost-none", -0.03),
         ("violations-incursions", "violations.incursions-added.no-attacks", -0.2),
         ("parts-lead", "parts.contribution.on-time.almost-none", 0.03),
@@ -174,6 +184,28 @@ def test_a_new_quantity_outdates_its_study_but_a_reworded_contrast_does_not():
     assert "requests other estimates" in edited.why_outdated("doubts") and not edited.why_outdated(
         "frameworks"
     )
+
+
+@pytest.mark.parametrize(
+    ("change", "is_outdated"), [({"what": "other words"}, False), ({"by": "year"}, True)]
+)
+@pytest.mark.parametrize("step", ["violations", "all-assumptions"])
+def test_a_changed_question_outdates_its_step_but_a_reworded_one_does_not(step, change, is_outdated):
+    plan, name = PUBLISHED.plan, f"{step}.same-days"
+    questions = plan.questions | {name: plan.questions[name].model_copy(update=change)}
+    edited = replace(PUBLISHED, plan=plan.model_copy(update={"questions": questions}))
+    assert (cited_digest(edited, step) != PUBLISHED.provenance(step)["cited"]) == is_outdated
+
+
+@pytest.mark.slow
+def test_the_charts_main_case_and_the_replays_agree_with_the_default_runs(paper):
+    def value(name):
+        return paper.numbers[name].value
+
+    charted = value("deterrence.attacks-relative.{arrival_hours}.{reliability}".format_map(MAIN_CASE))
+    assert charted == value("violations.attacks-relative.defaults")
+    replayed = sum(value(f"violations.level.{level}") for level in (1, 2, 3, 4))
+    assert replayed == pytest.approx(value("violations.lesser.defaults"))
 
 
 @pytest.mark.parametrize(
@@ -263,7 +295,7 @@ def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_t
         [page.extract_text() for page in pypdf.PdfReader(folder / "docs" / "paper.pdf").pages]
         for folder in (clone, ROOT)
     )
-    assert ours == theirs and len(ours) > 6, STORED
+    assert ours == theirs and 6 < len(ours) <= 13, STORED
 
 
 def edit(file: Path, old: str, new: str) -> None:

@@ -16,6 +16,7 @@ KINDS |= {"unknown": (math.nan, 0.05, math.nan)}
 FALLS = (
     "attacks-change",
     "attacks-added",
+    "attacks-relative",
     "fire-rise",
     "strikes-change",
     "incursions-change",
