@@ -89,11 +89,11 @@ def deterrence_picture(stored: Results) -> bytes:
     )
     title = (
         f"In the model, major attacks fall by {fast} if partners take {hours} hours, "
-        f"and by {slow} if they take three days"
+        f"and by {slow} if they take three days, at {MAIN_CASE['reliability']:.0%} reliability"
     )
     caption = (
         f"The curves assume that Russia disregards forces that take over {defaults()['beliefs.waits_hours']:g} hours, "
-        "and that its motives do not vary between cease-fires. Attacks are counted per year in force. Bands show "
+        "and that its incentive to attack varies only as calibrated. Attacks are per year in force. Bands show "
         f"only simulation error (95%, {stored.study.runs:,} runs). {NOT_A_FORECAST}"
     )
     with house_style():
@@ -128,9 +128,9 @@ def _deterrence(panels: Sequence[Axes], stored: Results) -> Seen:
     axes.annotate("main result", main_result, (5, 5), textcoords="offset points", size=8)
     axes.axhline(0, color=GREY, lw=0.8)
     axes.set_xticks(hours, [f"{each:g} hours" if each % 24 else f"{each / 24:g} days" for each in hours])
-    axes.set_xlim(left=-8)
+    axes.set_xlim(left=-11)
     axes.set_xlabel("partners' mean time from decision to arrival")
-    axes.set_ylabel(f"fall in major attacks\nagainst {UKRAINE_ALONE}")
+    axes.set_ylabel(f"fall in major attacks,\ncompared with {UKRAINE_ALONE}")
     in_percent(axes.yaxis)
 
 

@@ -98,8 +98,8 @@ def test_findings_and_figures_without_results_are_left_out():
     text = page("frameworks", "reliability")
     assert "Does better monitoring help" not in text and "red lines" not in text
     assert "\n### How reliable do the partners need to be?\n" in text
-    assert "**In the model" in text and "every assumption varies" not in text
-    assert "every assumption varies" in page()
+    assert "**In the model" in text and "numerical assumptions vary" not in text
+    assert "numerical assumptions vary" in page()
     quoted = [re.search(r"(?m)^> .*", each)[0] for each in (page(*STUDIES), page())]
     omitted = made_paper("helps").text("quote-speed", "quote-varied")
     assert quoted[0] == quoted[1].replace(f"{omitted} ", ""), "the default command lacks only these studies"
