@@ -152,8 +152,10 @@ class _Drawing:
         )
         self.forest = Forest(chart.changes, self.wrap, 1.05 * CHANGES_WIDTH if self.is_beside else width)
         self.changes_height = self.line * self.forest.height
-        below = self.changes_height + 5 * self.line if chart.changes else 0
-        plots = max(self.plot_height, self.changes_height) if self.is_beside else self.plot_height + below
+        self.below = self.changes_height + 6 * self.line if chart.changes else 0
+        plots = (
+            max(self.plot_height, self.changes_height) if self.is_beside else self.plot_height + self.below
+        )
         has_legend = self.names[0] not in self.end_labels
         self.height = self.headroom + plots + (5.5 + 1.2 * legend_rows * has_legend) * self.line
 
@@ -183,7 +185,7 @@ class _Drawing:
             grid = host.figure.add_gridspec(1, 2, width_ratios=widths, wspace=0.08)
             levels, changes = grid[0], grid[1]
         else:  # in a grid of its own, each has its own margins
-            grid = host.figure.add_gridspec(2, height_ratios=(self.plot_height, self.changes_height))
+            grid = host.figure.add_gridspec(2, height_ratios=(self.height - self.below, self.below))
             levels, changes = (grid[row].subgridspec(1, 1)[0] for row in (0, 1))
         host.set_subplotspec(levels)
         axes = host.figure.add_subplot(changes)
@@ -406,6 +408,7 @@ class _Drawing:
             host, [(x, y, text, ink) for y, (x, _, text, ink) in zip(heights, labels, strict=True)], gap
         )
         for annotation in host.findobj(Annotation)[-len(labels) :]:
+            annotation.set_bbox({"color": "white", "pad": 0, "linewidth": 0})  # hides the line at zero
             annotation.set_annotation_clip(True)  # it leaves a user's limits together with its line
 
     def _legend_columns(self, entries: Sequence[str]) -> int:
@@ -413,7 +416,8 @@ class _Drawing:
 
     def _entry(self, name: str) -> str:
         """Return a line's entry in the legend. Below a factor's name, a baseline must not pass for a level."""
-        return f"baseline: {name}" if self.key and name in self.chart.baselines else name
+        is_marked = self.key and name in self.chart.baselines and not self.is_narrow
+        return f"baseline: {name}" if is_marked else name
 
     def name_series(self, host: Axes, grid: Sequence[Axes]) -> None:
         """Label the lines at their ends if there is room, and otherwise in a legend."""
