@@ -5,7 +5,7 @@
 #if supported("argument") [
   == Implications
 
-  The two views of why cease-fires fail (@sec-literature) each describe a part of our results. Provisions for a response matter, as #cite(<fortna2003>, form: "prose") argues, where an opportunistic attack would otherwise run its course.
+  The two views of why cease-fires fail (@sec-literature) are both built into the model, which therefore cannot test them. Provisions for a response matter, as #cite(<fortna2003>, form: "prose") argues, where an opportunistic attack would otherwise run its course.
   They do little where a government has come to prefer war, as #cite(<werner2005>, form: "prose") argue, unless they change what that war would bring. Studies of duration that pool both endings may therefore average a large effect
   with none. Coding collapses and renunciations as competing risks would test this.
 
@@ -22,7 +22,7 @@
 = Conclusion
 
 #if supported("argument") [
-  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe if Russia expects forces soon, and leaves the total nearly unchanged. #if supported("deterrence-varied") [With all assumptions varied, the partners still raise survival on average, but prevent few attacks.] The decision to return to war responds to something else:
+  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe if Russia expects forces soon, and leaves the total nearly unchanged. #if supported("deterrence-varied") [With all assumptions varied, the partners still raise survival on average, but prevent few attacks unless they are fast.] The decision to return to war responds to something else:
   what Russia expects that war to cost and to achieve. If Russia signs in good faith, each of two premises supports a part of the gain: that partners would act much faster than states have in past crises, and that Russia would expect their help in an open war.
   Neither is established, and acting on either carries a risk of direct war. Evidence on these premises would be worth more than further precision in the simulation.
 ] else [#claim("argument")]

@@ -27,7 +27,7 @@ these outputs with Gaussian processes, sample the posterior with an ensemble sam
       )
     },
     kind: table, placement: auto,
-    caption: [Held-out patterns. Parameters that are not calibrated have their default values.
+    caption: [Patterns that were not fitted, but were consulted. The plan is compared with armed peacekeepers, and met that pattern only after the model was revised. Parameters that are not calibrated have their default values.
       #if data.tables.validation.rows.any(row => row.last() == "touched" and row.any(cell => cell.starts-with("held"))) [
         _Touched_ means that the model's interval overlaps the historical range, but its estimate lies outside.]],
   ) <tab-patterns>
