@@ -214,7 +214,6 @@ def report(found: Mapping[str, Any]) -> str:
 def compared(rows: Sequence[Mapping[str, str]]) -> str:
     """Format the comparisons with real truces as Markdown."""
     findings = {row["truce"]: f"{row['finding']}." for row in rows}
-    misses = [[row[column] for column in COLUMNS[:-1]] for row in rows if row["verdict"] == "outside"]
     parts = [
         MADE,
         "Five truces are compared with simulated cease-fires with monitoring only: the two Minsk agreements, and the "
@@ -224,8 +223,8 @@ def compared(rows: Sequence[Mapping[str, str]]) -> str:
         "have small counts and wide ranges, and the model was calibrated to monitors' counts from the same years. "
         "Both Minsk agreements followed major battles, whereas the model's pre-truce period has no open war, so a "
         "larger fall than in the model is to be expected.",
-        f"Of the {len(rows)} [measures](events.md#measures) compared, these lie outside the model's range:",
-        tabulate(misses, COLUMNS[:-1], "github"),
+        "The verdicts are based on the following [measures](events.md#measures).",
+        tabulate([[row[column] for column in COLUMNS] for row in rows], COLUMNS, "github"),
         "Data: Georeferenced Event Dataset, [Uppsala Conflict Data Program](https://ucdp.uu.se), Uppsala University, "
         "CC BY 4.0.",
     ]
