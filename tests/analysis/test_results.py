@@ -112,10 +112,8 @@ def test_results_display_as_text_and_html(results):
     for shown in (repr(results), results._repr_html_()):
         assert "Does it read back?" in shown and "reliability" in shown
     levels, effects, _ = results._repr_html_().split("</table>")
-    assert (levels.count("<tr>"), effects.count("<tr>")) == (
-        1 + 2 + 2,
-        1 + 2,
-    )  # the levels include both baselines
+    assert levels.count("<tr>") == 1 + 2 + 2  # with both baselines
+    assert effects.count("<tr>") == 1 + 2 + 1 and "direct war" in " ".join(effects.split())
 
 
 @pytest.mark.long
