@@ -23,14 +23,13 @@ from environment.events.endings import SURVIVED
 from environment.log import Event, Row
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY, HOUR
-from environment.support.formatting import typeset
+from environment.support.formatting import format_percent, typeset
 from game.news import when
 from page.dashboard.model import fatal_violation, renunciation, rows_since
 from page.dashboard.peace_or_war import (
     Weighing,
     current_weighing,
     reviews_by_built_in_rule,
-    share_words,
     weigh,
 )
 from page.replay.map import at
@@ -167,7 +166,7 @@ def _peace_or_war(model: CeasefireModel) -> str:
         if weighing is None:
             return f"{heading}<p>Russia chose war.</p>{ONLY_BUILT_IN}"
         return f"""{heading}{_bars(names, (weighing.peace, weighing.war), taken=1)}
-            <p>Its chance of renouncing was {share_words(weighing.probability)}.</p>
+            <p>Its chance of renouncing was {format_percent(weighing.probability)}.</p>
             <p><small>Its gain from war is assumed, and grows as its forces recover. The response that it expects
             depends on the partners’ promises, and on what it has seen them do.</small></p>"""
     if weighing is None:

@@ -12,10 +12,10 @@ from environment.log import Event, Row, record
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY, HOUR
 from environment.state import case_slot
-from environment.support.formatting import counted, listed, told_apart, typeset
+from environment.support.formatting import counted, format_percent, listed, told_apart, typeset
 from page.dashboard.decisions import shown_weighing
 from page.dashboard.model import call_in_python, fatal_violation, final_rows, recent_rows, renunciation
-from page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule, share_words
+from page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule
 from page.replay.choices import Call
 from page.replay.map import at
 from page.replay.playback import ENDINGS, LEVELS, Playback
@@ -62,7 +62,7 @@ def _russias_comparison(weighing: Weighing) -> str:
         return f"At a regular review, it valued a new war ({war} points) above the peace ({peace})."
     return (
         f"At a regular review, it chose a new war ({war} points) although the peace was worth more to it ({peace}). "
-        + BY_CHANCE.format(chance=share_words(weighing.probability))
+        + BY_CHANCE.format(chance=format_percent(weighing.probability))
     )
 
 
@@ -91,7 +91,7 @@ def _ukraines_reasons(model: CeasefireModel) -> str:
             "At a regular review, it valued fighting back above the peace, because of Russian violence to which no "
             "partner had responded."
         )
-    chance = share_words(quantal_share(advantage, float(ukraine["resolve"])))
+    chance = format_percent(quantal_share(advantage, float(ukraine["resolve"])))
     return "At a regular review, it chose war although the peace was worth more to it. " + BY_CHANCE.format(
         chance=chance
     )
@@ -102,7 +102,7 @@ def _direct_war(exchange: Row) -> str:
     return (
         f"During {LEVELS[exchange.level]} by Russia {at(tables.sectors()[exchange.sector].name)}, the partners’ "
         f"forces {forces} exchanged fire with Russian forces. Any such exchange may escalate to a war between Russia "
-        f"and the partners. For this one, the chance was {share_words(exchange.y)}."
+        f"and the partners. For this one, the chance was {format_percent(exchange.y)}."
     )
 
 
@@ -132,7 +132,7 @@ def _response_to_attack(model: CeasefireModel, side: int, sector: int) -> str:
     arrived, requested = model.live.state["c_arrived"][slot], model.live.world[0]["k_weight"][side]
     sentences = [
         f"At tier {number}, {len(tier.honoured)} of {counted(len(tier.answers), 'state')} asked agreed to respond, "
-        f"and {share_words(arrived[number - 1] / requested[number - 1])} of the requested strength had arrived."
+        f"and {format_percent(arrived[number - 1] / requested[number - 1])} of the requested strength had arrived."
         for number, tier in case.tiers.items()
         if tier.choices
     ]
@@ -164,5 +164,5 @@ def response_to_war(model: CeasefireModel, answer: Row) -> str:
     if not answer.x:
         return f"{call.summary()} No help arrives in time."
     if not answer.y:
-        return f"{call.summary()} Too little of the requested strength arrives ({share_words(answer.x)})."
-    return f"{call.summary()} Of the requested strength, {share_words(answer.x)} arrives."
+        return f"{call.summary()} Too little of the requested strength arrives ({format_percent(answer.x)})."
+    return f"{call.summary()} Of the requested strength, {format_percent(answer.x)} arrives."

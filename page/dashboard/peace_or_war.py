@@ -74,12 +74,3 @@ def current_weighing(model: CeasefireModel) -> Weighing:
         left=call_in_python(days_left, model.live.world[0], state),
     )
     return weigh(state["leaders"][RUSSIA], np.array([tuple(outlook)], state["outlook"].dtype)[0])
-
-
-def share_words(share: float) -> str:
-    """Format a probability or share, without rounding it to none or all."""
-    if 0.0 < share < 0.01:
-        return "under 1%"
-    if 0.99 < share < 1.0:
-        return "over 99%"
-    return f"{share:.0%}"
