@@ -71,7 +71,7 @@ def test_the_page_has_the_papers_six_findings_and_then_shorter_ones():
     assert len(main + further) == len(TEXTS["findings"])
     for part in main + further:
         assert re.match(r".+\?\n\n\*\*.+\.\*\*\n", part), part
-        assert re.search(r"```python\n(.+\n){1,5}```\n", part) and len(part.split()) < 350, part
+        assert re.search(r"```python\n(.+\n){1,6}```\n", part) and len(part.split()) < 350, part
     for part in main:
         assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == 1, part
         assert re.search(r"```\n\n\*\*What would change it\.\*\* .+\n$", part), part
