@@ -114,10 +114,10 @@ def caption_below(figure: Figure, text: str, letters: int = 0, size: float = 7) 
     figure.supxlabel(lines, fontsize=size, ha="left", x=0.01, color=GREY)
 
 
-def mark_as_model(axes: Axes) -> Axes:
-    """Write `NOT_A_FORECAST` below the x label of a plot that has no notes, and return the axes."""
-    below = ("axes fraction", axes.xaxis.label)
-    axes.annotate(NOT_A_FORECAST, (0, 0), (0, -4), below, "offset points", va="top", fontsize=8, color=GREY)
+def mark_as_model(axes: Axes, warnings: Sequence[str] = ()) -> Axes:
+    """Write `NOT_A_FORECAST` and any warnings below the x label of a plot that has no notes, and return the axes."""
+    text, below = "\n".join([NOT_A_FORECAST, *warnings]), ("axes fraction", axes.xaxis.label)
+    axes.annotate(text, (0, 0), (0, -4), below, "offset points", va="top", fontsize=8, color=GREY)
     return axes
 
 

@@ -18,7 +18,8 @@ from analysis.estimation.quantities import (
 )
 from analysis.estimation.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.estimation.residuals import YEAR_RESIDUAL
-from environment.errors import BadInput, CeasefireError, FolderInUse
+from analysis.wording.limits import failure_notes
+from environment.errors import BadInput, CeasefireError, FolderInUse, notice
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study, stored_study
 from experiments.running.plan import PROVENANCE, STUDY_FILE
@@ -278,6 +279,8 @@ def open_results(
 ) -> ResultsFolder:
     """Verify a results folder and return it as a `ResultsFolder`.
 
+    Any failed runs are counted on standard error, because a data frame or a bare table has no room for a note.
+
     Parameters
     ----------
     partial
@@ -309,6 +312,8 @@ def open_results(
     stored = replace(stored, changed=tuple(fault.file for fault in faults))
     if stored.changed:
         say(f"{folder}: {stored.describe_changed()}")
+    for note in failure_notes(stored.failed):
+        notice(f"{folder}: {note}")
     return stored
 
 

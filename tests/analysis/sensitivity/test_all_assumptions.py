@@ -97,6 +97,13 @@ def test_no_harm_is_reported_where_there_is_none() -> None:
     assert len(found.answer().sentences) == 2
 
 
+@pytest.mark.slow
+def test_the_chart_counts_failed_runs(monkeypatch) -> None:
+    monkeypatch.setattr(Results, "failed", 2)
+    found, _ = synthetic(0.1, 30, 4)
+    assert b"leave out 2 failed runs" in found.figure_files(["svg"]).popitem()[1]
+
+
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("sets", "each"), [(5, 4), (30, 1)])
 def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) -> None:

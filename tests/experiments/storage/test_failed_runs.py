@@ -11,7 +11,8 @@ import ceasefire
 from agents.coalition import State
 from agents.russia import Russia
 from analysis.wording.limits import OWN_PARTNERS
-from environment.errors import BadInput, RunFailed
+from commands.effects import effects_command
+from environment.errors import BadInput, RunFailed, notice
 from experiments.storage.integrity import inspect_folder
 from tests.support.small_sweep import run_here
 from tests.support.stored_sweeps import stored
@@ -62,6 +63,28 @@ def test_every_answer_counts_the_failures_until_resuming_has_repeated_them():
     Path("outage").unlink()
     assert "failed" not in str(sweep()) + Path("out/answer.md").read_text("utf-8")
     assert stored(Path("out")) == stored(sweep("whole").folder) and inspect_folder(Path("out")).complete
+
+
+@pytest.mark.parametrize(
+    "route",
+    [
+        lambda: ceasefire.load("out").tidy(),
+        lambda: ceasefire.Results("out").to_latex(),
+        lambda: effects_command("out", quantity="cost", named=["contrasts"]),
+    ],
+    ids=["tidy", "latex", "command"],
+)
+def test_opening_a_folder_warns_once_while_failed_runs_remain(route, capsys):
+    def warnings():
+        notice.cache_clear()
+        capsys.readouterr()
+        route()
+        return capsys.readouterr().err
+
+    assert warnings().count(NOTE) == 1
+    Path("outage").unlink()
+    sweep()
+    assert not warnings()
 
 
 def test_a_sampled_study_counts_its_failures_and_says_what_russia_knows_of_own_partners():
