@@ -1,0 +1,49 @@
+"""Test the words for the size of an effect on both sides of their thresholds."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.toy_designs import toy_results
+
+pytestmark = pytest.mark.slow
+SCALE = {"reliability": [0.0, 1.0]}
+
+
+def paragraph(parameters, cost):
+    results = toy_results({"parameters": parameters}, cost, runs=200, noise=0.05)
+    return results.about("cost").answer().paragraph
+
+
+@pytest.mark.parametrize(("fall", "is_slight"), [(4.5, True), (5.5, False)])
+def test_a_change_below_a_twentieth_of_the_level_is_called_slight(fall, is_slight):
+    text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
+    assert "falls" in text and ("falls only" in text) == is_slight
+
+
+@pytest.mark.parametrize(("larger", "words"), [(44, "by about 42%"), (48, "by between 40% and 48%")])
+def test_effects_that_are_alike_are_stated_as_one_number(larger, words):
+    falls = {"multi-tier": 40, "snapback": larger}
+    parameters = SCALE | {"framework": [*falls]}
+    assert words in paragraph(parameters, lambda x: 100 - falls[x["framework"]] * x["reliability"])
+
+
+@pytest.mark.parametrize(
+    ("leading", "other", "is_little"), [(40, 2.5, True), (40, 3.5, False), (10, 1.5, True), (10, 2.5, False)]
+)
+def test_little_difference_is_small_beside_both_the_level_and_the_leading_effect(leading, other, is_little):
+    parameters = SCALE | {"bad_faith": [0, 1]}
+    text = paragraph(parameters, lambda x: 100 - leading * x["reliability"] - other * x["bad_faith"])
+    assert ("little difference" in text) == is_little
+
+
+@pytest.mark.parametrize(("early", "levels_off"), [(62, True), (66, False)])
+def test_a_curve_levels_off_once_nine_tenths_of_its_change_are_complete(early, levels_off):
+    costs = {0.0: 100, 0.25: early, 0.5: 61, 0.75: 60.5, 1.0: 60}
+    text = paragraph({"reliability": [*costs]}, lambda point: costs[point["reliability"]])
+    assert ("levels off at about 25%" in text) == levels_off
+
+
+def test_a_curve_that_leaves_its_early_level_again_does_not_level_off_there():
+    costs = {0.0: 100, 0.25: 61, 0.5: 85, 0.75: 75, 1.0: 60}
+    assert "levels off" not in paragraph({"reliability": [*costs]}, lambda point: costs[point["reliability"]])
