@@ -29,7 +29,8 @@ STUDIES = {
 def run(kind, **options):
     if kind == "what-if":
         return ceasefire.compare(changes={"reliability": 0.9}, **SMALL, **options)
-    return ceasefire.sweep(STUDIES[kind], **SMALL, **options)
+    size = SMALL | {"days": None} if kind == "talks" else SMALL  # talks keep their own horizon
+    return ceasefire.sweep(STUDIES[kind], **size, **options)
 
 
 @pytest.mark.slow
