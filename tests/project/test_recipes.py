@@ -95,6 +95,7 @@ def follow(number: int, folder: Path, compiled: bool) -> Iterator[str]:
         "PYTHONPATH": "",
         "PYTEST_ADDOPTS": "-n 0",
     }
+    shutil.rmtree(folder / "results", ignore_errors=True)  # both forms of a recipe use this copy
     for words in commands(recipe(number)):
         start = (
             [sys.executable, "ceasefire.py"] if words[0] == "ceasefire" else [sys.executable, "-m", "pytest"]
