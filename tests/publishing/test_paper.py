@@ -534,6 +534,7 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "reliability.png",
         "page/states.png",
         "page/levers.png",
+        "page/response.png",
     ]
     assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
