@@ -7,8 +7,9 @@ from collections import Counter
 
 import pytest
 
+from agents.doing import Snapshot
 from agents.russia import Russia
-from environment.log import Event, actor_name
+from environment.log import Event, actor_name, record
 from environment.model import CeasefireModel
 from page.dashboard import pictures
 from page.dashboard.decisions import russias_options, shown_weighing
@@ -128,3 +129,27 @@ def test_the_tiles_show_the_choices_about_the_war_and_name_each_only_once():
     for row in choices:
         assert f"{actor_name(row.actor)} {'×SF'[int(row.x)]} {row.y:.0%}" in screen
     assert "open war. It declines" in screen and "declines. It declines" not in screen
+
+
+def test_the_age_of_an_escalated_violation_belongs_to_the_level_at_which_it_began():
+    model = CeasefireModel(**PICKED)
+    model.run_until(24)
+    assert "A local incursion at Pokrovsk; began 20 hours ago." in text_of(pictures.everybody(model))
+    model.run_until(76)
+    screen = text_of(pictures.everybody(model))
+    assert "A major attack at Pokrovsk; began as a local incursion 72 hours ago." in screen
+
+
+def test_the_first_level_of_every_violation_is_the_one_in_the_log():
+    model, seen = CeasefireModel(**PICKED), set()
+    while model.running:
+        model.run_for(12)
+        begun = [record(row) for row in model.log if row.event == Event.VIOLATION_BEGINS]
+        first_levels = {(event["actor"], event["sector"]): event["level"] for event in begun}
+        snapshot = Snapshot(model)
+        for each in (*snapshot.leadership(0), *snapshot.leadership(1)):
+            if each.level:
+                first = first_levels[each.who, each.sector]
+                assert pictures._first_level(model, each) == first
+                seen.add((each.who, first < each.level))
+    assert seen >= {("Russia", True), ("Russia", False), ("Ukraine", False)}

@@ -30,7 +30,7 @@ def smaller(path: Path) -> None:
 def dashboard(browser: Browser, path: Path) -> None:
     """Save a screenshot of the Mesa dashboard when tier 3 is asked to halt the opening run's major attack."""
     with tempfile.TemporaryDirectory() as own, running(Path(own), "--dashboard") as server:
-        page = browser.new_page(viewport={"width": 1280, "height": 880})
+        page = browser.new_page(viewport={"width": 1280, "height": 896})
         page.set_default_timeout(PATIENCE)
         page.goto(server.address)
         latest = page.locator(".latest")
