@@ -86,6 +86,7 @@ def solve(
     """
     # The solver needs Numba, so it is not imported with the other public names.
     from analysis.answers.without_effect import announce_unused_settings
+    from analysis.wording.limits import announce_warnings
     from analysis.wording.setting_words import describe_setup
     from solvers.exact.pipeline import simulated_check, solve_framework, with_game
     from solvers.exact.result import SolveResult
@@ -98,6 +99,7 @@ def solve(
     values = merged_settings(settings, keywords)
     scenarios = _scenarios(framework if isinstance(framework, list | tuple) else [framework], values)
     announce_unused_settings(*(full for full, _ in scenarios))
+    announce_warnings(*(full for full, _ in scenarios))
     if runs:
         warm()
     results = []

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from analysis.wording.limits import announce_warnings
 from environment.data import tables
 from environment.errors import BadInput, ManyFaults
 from environment.frameworks.framework import (
@@ -27,6 +28,7 @@ from experiments.designs.study import name_of
 from experiments.designs.toml_text import toml_value
 from experiments.settings.clauses import announce_adjustments, with_clauses
 from experiments.settings.plain_names import stored_framework
+from experiments.settings.scenario import resolve
 
 
 def _load(name: str, settings: Mapping[str, Any]) -> Framework:
@@ -66,6 +68,7 @@ def check_command(file: str) -> None:
         )
     )
     print(describe(framework))
+    announce_warnings(resolve(framework))
 
 
 def new_command(name: str, source: str) -> None:

@@ -9,9 +9,10 @@ from typing import Any
 from analysis.estimation.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from analysis.one_run.summary import describe_parameters, outcome_lines
 from analysis.wording.labels import describe_value
+from analysis.wording.limits import scenario_caveats, setting_warnings
 from api.single import run
 from commands.options import offered
-from environment.frameworks.framework import caveats, short_title
+from environment.frameworks.framework import short_title
 from environment.log import write
 from environment.narration.sentences import story
 from environment.outcomes import Outcome
@@ -76,14 +77,12 @@ def run_command(
             name: single_run_values(arm, float(resolved.values["scenario.days"]))
             for name, arm in arms.items()
         }
-        print(
-            json.dumps(as_json | {"headline": first, "caveats": caveats([resolved.framework.name])}, indent=2)
-        )
+        print(json.dumps(as_json | {"headline": first, "caveats": scenario_caveats(resolved)}, indent=2))
         return
     heading = (
         f"{short_title(resolved.framework)}, scenario {resolved.name}, seed {seed}, replication {replication}"
     )
-    print(heading, *caveats([resolved.framework.name]), "", sep="\n")
+    print(heading, *scenario_caveats(resolved), "", sep="\n")
     for line in story(rows, everything):
         print(line)
     print("\n" + headline_lines(resolved, arms, chances) + "\n")
@@ -98,7 +97,7 @@ def _explained(wanted: str) -> str:
     from experiments.settings.what_ifs import PATTERNS
 
     meanings = devices_last(meanings_of({**plain_specs(), **schema(), **PATTERNS}) | dict(clauses()))
-    return explain_parameters(wanted, meanings, explain, "ceasefire run --explain")
+    return explain_parameters(wanted, meanings, explain, "ceasefire run --explain", setting_warnings)
 
 
 def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]], chances: str) -> str:

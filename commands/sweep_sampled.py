@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from analysis.answers.caveats import study_caveats
 from analysis.conclusions.sample import Concluded
 from analysis.documents.printed_details import detail_tables, harm_tables
 from analysis.documents.printed_sweep import effect_table
@@ -46,7 +47,7 @@ def sampled_json(concluded: Concluded, folder: Path) -> dict[str, Any]:
         "seed": study.seed,
         "runs": study.runs,
     }
-    head["caveats"] = study.caveats()
+    head["caveats"] = study_caveats(study)
     return head | {"failed": concluded.failed, "told": concluded.lines, "rows": json_rows(concluded.over)}
 
 

@@ -15,6 +15,7 @@ from typing import Any
 from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
 from analysis.one_run.summary import ending_sentence
+from analysis.wording.limits import scenario_caveats
 from analysis.wording.setting_words import describe_settings, describe_setup
 from api.sweeps import comparison
 from environment.data import tables
@@ -228,7 +229,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
         "fitted": request.fitted,
         "parameter_set": scenario.parameter_set,
         "title": short_title(scenario.framework),
-        "caveats": frameworks.caveats([scenario.framework.name]),
+        "caveats": scenario_caveats(scenario),
         "changed": _counterfactual(request),
         "tiers": [
             {

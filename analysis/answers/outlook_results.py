@@ -24,10 +24,9 @@ from analysis.formats.tables import json_rows
 from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.labels import describe_framework
-from analysis.wording.limits import IMPROVED_BY_ATTACK, limit_notes
+from analysis.wording.limits import IMPROVED_BY_ATTACK, limit_notes, scenario_caveats
 from analysis.wording.setting_words import describe_setup
 from environment.errors import CeasefireError
-from environment.frameworks.framework import caveats
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from experiments.uncertainty.parameter_sets import COLUMN
 from experiments.versioning.identity import version_provenance
@@ -213,7 +212,7 @@ class OutlookResults(Result):
             "model_version": version_provenance(self.scenario.model_version)["semantics"],
             "histories": self.histories,
             "matches": self._given.survival.runs,
-            "caveats": caveats([self.scenario.framework.name]),
+            "caveats": scenario_caveats(self.scenario),
             "estimates": json_rows(self.tidy()),
         }
 
@@ -312,7 +311,7 @@ class OutlookResults(Result):
             *scenario_notes(self.scenario),
             *limit_notes(self.settings, [IMPROVED_BY_ATTACK] if self._is_improved_by_attack else []),
             *early_period_notes(self.days, self.scenario.values),
-            *caveats([self.scenario.framework.name]),
+            *scenario_caveats(self.scenario),
         ]
 
 

@@ -41,7 +41,8 @@ class SweepAnswer(StudyAnswer):
         answer = super().answer()
         notes = [note for note in answer.notes if note not in answer.sentences]
         if self.general.factorial.effects and not (self._is_gain or self.table.why_withheld):
-            notes = [f"{notes[0]} {ONLY_ERROR}", *notes[1:]]
+            basis = self.basis_note()
+            notes = [f"{basis} {ONLY_ERROR}" if note == basis else note for note in notes]
         return replace(answer, notes=notes)
 
     @property

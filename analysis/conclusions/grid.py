@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
+from analysis.answers.caveats import study_caveats
 from analysis.answers.range_results import main_ranking, ranges_table
 from analysis.answers.totals import outcome_note
 from analysis.effects.deterrence import effect_file, replications_text
@@ -79,7 +80,7 @@ class Draft:
             f"{replications_text(study, results.primary)} runs per point "
             f"{results.wording.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {study.seed}."
-        ) + "".join(f" {caveat}" for caveat in study.caveats())
+        ) + "".join(f" {caveat}" for caveat in study_caveats(study))
         basis = f"{outcome_note(results.wording, results.primary)} {basis}".lstrip()
         caption = f"{about} Outcome: {study.outcomes[0]}; effect = 1 - framework / monitoring only. {basis}"
         figures = results.main_figure() if results.table.points else {}

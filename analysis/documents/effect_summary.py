@@ -11,6 +11,7 @@ import pandas as pd
 
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Cases
+from analysis.answers.caveats import study_caveats
 from analysis.answers.totals import explain_total, format_rate, yearly_rate
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
@@ -115,7 +116,7 @@ def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: fl
         f"Brackets: {CONFIDENCE:.0%} Monte Carlo intervals from {runs} runs per row {results.wording.basis_words}.",
         *([_precision_note(results, table, outcome, width)] if table["effect"].notna().any() else []),
         " ".join([results.made_by, *cautions]),
-        *results.study.caveats(),
+        *study_caveats(results.study),
     ]
 
 

@@ -11,8 +11,8 @@ from analysis.figures.colours import GREY, Colour
 from analysis.one_run.history import CeasefireHistory
 from analysis.one_run.summary import describe_run
 from analysis.wording.labels import VIOLATION_NAMES
+from analysis.wording.limits import scenario_caveats
 from analysis.wording.phrases import capital
-from environment.frameworks.framework import caveats
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -66,7 +66,7 @@ def plot_violations(
     ax.set(xlim=(0, horizon), ylim=(min(rows) - 0.5, max(rows) + 0.5))
     ax.set_xlabel("Days since the cease-fire took effect")
     ax.spines[["top", "right"]].set_visible(False)
-    notes += [describe_run(ceasefire), *caveats([ceasefire.scenario.framework.name])]
+    notes += [describe_run(ceasefire), *scenario_caveats(ceasefire.scenario)]
     return add_heading(ax, title.removesuffix("."), notes)
 
 

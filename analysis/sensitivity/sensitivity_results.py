@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import pandas as pd
 
 from analysis.answers.answer import Answer
+from analysis.answers.caveats import study_caveats
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.without_effect import as_simulated, study_notes
@@ -330,7 +331,7 @@ class SensitivityResults(Result):
                 "in the other rows a run failed or the quantity is undefined."
             )
         scope += failure_notes(self._stored.failed)
-        return [" ".join(method), basis, " ".join(scope), *study_notes(study), *study.caveats()]
+        return [" ".join(method), basis, " ".join(scope), *study_notes(study), *study_caveats(study)]
 
     def _reproduction(self) -> Reproduction:
         quantity = (

@@ -36,7 +36,6 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
-from analysis.wording.limits import failure_notes
 from analysis.wording.phrases import capital
 from environment.support.formatting import format_percent, format_points, told_apart
 from experiments.uncertainty.parameter_sets import COLUMN
@@ -205,14 +204,14 @@ class Uncertainty(Result):
         size = f"{sets:,} parameter sets, {runs:,} runs per arm, seed {study.seed}"
         if self._draws.empty:
             needed = f"These runs are too few for a spread: it takes {FEWEST_SETS} parameter sets with 2 runs each."
-            notes = [f"{size}.", *failure_notes(self._wording.failed)]
+            notes = [f"{size}.", *self._wording.caveats]
             return Answer(study.question, [needed], heads, rows, notes, self._wording.settings)
         notes = [
             f"{size}. Percentiles are over sets, with noise removed.",
             f"{self._parameters.shape[1]} parameters vary: calibrated ones by the posterior, others evenly over their "
             "assumed ranges.",
             "The framework's clauses and the model's rules do not vary. This is not a forecast.",
-            *failure_notes(self._wording.failed),
+            *self._wording.caveats,
         ]
         sentences = [f"In the model, {self._finding()}.", self._harm_sentence(), self._cause_sentence()]
         return Answer(study.question, [*filter(None, sentences)], heads, rows, notes, self._wording.settings)
@@ -297,7 +296,7 @@ class Uncertainty(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        axes = mark_as_model(axes_or_new(ax, SIZE), failure_notes(self._wording.failed))
+        axes = mark_as_model(axes_or_new(ax, SIZE), self._wording.caveats)
         axes.set(xlabel="Percentile of the parameter sets, Monte Carlo noise removed", xlim=(0, 100))
         axes.set_ylabel(f"{capital(CONTRIBUTION)}, percentage points")
         axes.spines[["top", "right"]].set_visible(False)

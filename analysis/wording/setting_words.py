@@ -300,7 +300,7 @@ def _list_words(key: str, value: object) -> str:
         if isinstance(value, list | tuple)
         else str(value).split({"issues": " ", "options": "|"}.get(kind, ","))
     )
-    names = [name for item in items if (name := str(item).strip())]
+    names = [name for item in items if (name := str(item).strip("[]\"' "))]
     if kind == "options":
         issue = key.removeprefix("table.")
         return listed([part_words("option", f"{issue}.{name}") or name for name in names], "or")
@@ -308,7 +308,9 @@ def _list_words(key: str, value: object) -> str:
         return listed([part_words("issue", name) or name for name in names])
     if kind == "measures":
         return listed([part_words("measure", name) or name for name in names]) or "nothing"
-    return listed([GROUPS.get(name) or part_words("state", name) or name for name in names]) or "nobody"
+    return (
+        listed([GROUPS.get(name.lower()) or part_words("state", name) or name for name in names]) or "nobody"
+    )
 
 
 def _earliest_day(value: object) -> float:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from environment.data import tables
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
 from environment.frameworks.text import describe_key
 from environment.parameters import Spec
+from environment.support.formatting import filled
 
 WIDTH = 44
 PATIENCE = ("patien", "discount", "peace_ends")
@@ -33,7 +34,11 @@ TALKS = "ceasefire talks --explain"
 
 
 def explain_parameters(
-    query: str, meanings: Mapping[str, str], explain: Callable[[str], str], command: str
+    query: str,
+    meanings: Mapping[str, str],
+    explain: Callable[[str], str],
+    command: str,
+    warnings: Callable[[Iterable[str]], list[str]] = lambda keys: [],
 ) -> str:
     """Return the output of ``--explain`` for a key, for search words, or for all keys if the query is empty.
 
@@ -45,6 +50,8 @@ def explain_parameters(
         Function that explains one key or group of keys in full.
     command
         The command that explains a single key, which the last line mentions.
+    warnings
+        Function that returns the warnings about some keys.
 
     Raises
     ------
@@ -54,7 +61,9 @@ def explain_parameters(
     words = query.casefold().replace(",", " ").split()
     if words:
         try:
-            return explain(query.strip())
+            name = query.strip().removeprefix("framework.")
+            keys = [key for key in meanings if f"{key.removeprefix('framework.')}.".startswith(f"{name}.")]
+            return "\n\n".join([explain(query.strip()), *map(filled, warnings(keys))])
         except BadInput as fault:
             matches = {
                 key: text for key, text in meanings.items() if _mentions(f"{key} {text}".casefold(), words)
@@ -73,7 +82,8 @@ def explain_parameters(
         matches = dict(meanings)
     lines = [f"{key:<{WIDTH}} {text}" for key, text in matches.items()]
     count = "1 parameter" if len(matches) == 1 else f"{len(matches)} parameters"
-    return "\n".join([*lines, "", f"{count}; {command} KEY describes one."])
+    notes = map(filled, warnings(matches) if words else [])
+    return "\n\n".join(["\n".join(lines), *notes, f"{count}; {command} KEY describes one."])
 
 
 def meanings_of(specs: Mapping[str, Spec]) -> dict[str, str]:

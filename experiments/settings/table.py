@@ -133,7 +133,10 @@ def setting(name: str) -> Setting | None:
             key, Spec(key, versions[-1], "choice", "stated", "this release", meaning, choices), int
         )
     spec = spec_of(key)
-    return Setting(key, spec, type(spec.value), not what_ifs.is_what_if(key)) if spec else None
+    if spec is None:
+        return None
+    kind = tuple if key == what_ifs.MEMBERS else type(spec.value)
+    return Setting(key, spec, kind, not what_ifs.is_what_if(key))
 
 
 def all_settings() -> list[Setting]:

@@ -27,9 +27,9 @@ from analysis.estimation.quantities import LASTS, YEAR, describe_period
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.storage.atomic_folder import place_whole
-from analysis.wording.limits import limit_notes
+from analysis.wording.limits import limit_notes, scenario_caveats
 from analysis.wording.setting_words import describe_setup
-from environment.frameworks.framework import caveats, load, shipped, short_title
+from environment.frameworks.framework import load, shipped, short_title
 from environment.frameworks.names import PLAN
 from environment.frameworks.text import differences
 from environment.parameters import defaults
@@ -132,7 +132,7 @@ def _quick_answer(request: str, runs: int) -> dict[str, Any]:
         text.append(f"Changed clauses: {' '.join(changed_clauses)}")
     text += scenario_notes(asked.undrawn)
     text += limit_notes(asked_keys(asked.undrawn, CeasefireRequest.parse({}).undrawn))
-    text += caveats([framework.name])
+    text += scenario_caveats(asked.undrawn)
     return {"runs": runs, **own, "usual": before, "text": " ".join(text)}
 
 

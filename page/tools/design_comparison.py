@@ -14,7 +14,7 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.quantities import HOLDS
 from analysis.wording import phrases
-from analysis.wording.limits import limit_notes, survival_interval_notes
+from analysis.wording.limits import limit_notes, scenario_warnings, survival_interval_notes
 from page.article.explainer import SHORT_TITLES, survival_text
 from page.article.texts import paired_change, risk
 from page.estimates import RUNS, arms_of, compared, row_as_json
@@ -52,7 +52,8 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
         f"Your plan changes one-year survival by {paired_change(survival, 1)} and the risk of direct war by "
         f"{paired_change(war, 2)}. Each plan was simulated {runs:,} times on the same random numbers."
     )
-    limits = limit_notes(asked_keys(request.undrawn, replace(request, text="").undrawn))
+    limits = scenario_warnings(request.undrawn)
+    limits += limit_notes(asked_keys(request.undrawn, replace(request, text="").undrawn))
     limits += survival_interval_notes([request.undrawn.values["truce.unmeant"]])
     return {
         "title": verdict(survival, war),

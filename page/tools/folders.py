@@ -7,6 +7,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.caveats import study_caveats
 from analysis.answers.without_effect import as_simulated
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.estimate_table import FIXED
@@ -100,7 +101,7 @@ def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         "title": results.study.title,
         "question": results.study.question,
         "made": str(results.made_by),
-        "caveats": results.study.caveats(),
+        "caveats": study_caveats(results.study),
         "settings": " ".join(assuming(describe_study(as_simulated(results.study)))),
         "what_if": results.what_if_note,
         "path": str(folder.relative_to(Path.cwd()) if folder.is_relative_to(Path.cwd()) else folder),

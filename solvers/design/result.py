@@ -16,11 +16,13 @@ from analysis.estimation.estimates import Estimate
 from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.formats.table_files import with_copies
+from analysis.wording.limits import briefly, scenario_warnings
 from analysis.wording.setting_words import describe_setup
 from environment.frameworks.framework import Framework
-from environment.support.formatting import counted, listed
+from environment.support.formatting import counted, filled, listed
 from environment.support.platforms import shell_join
 from environment.support.user_files import write_files
+from experiments.settings.scenario import resolve
 from solvers.design import files
 from solvers.design.design_text import SHORT, as_text
 from solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
@@ -129,6 +131,7 @@ class DesignResult(Result):
             f"{basis} Seed {search.question.seed}.",
             "Promises are assumed to be equally reliable however harsh they are. This is not military advice.",
         ]
+        notes += self._warnings()
         if search.interrupted:
             notes.append(
                 f"These results are incomplete: the work was interrupted during the {search.interrupted}."
@@ -141,6 +144,15 @@ class DesignResult(Result):
             notes,
             describe_setup(search.question.fixed),
         )
+
+    def _warnings(self) -> list[str]:
+        """Return the warnings about the proposal and about the smallest improvement."""
+        search = self.search
+        scenario = (
+            self.evaluation.scenario if isinstance(self.evaluation, SimulatedEvaluation) else "baseline"
+        )
+        found = [search.proposed, *([search.improvement.entry.framework] if search.improvement else [])]
+        return scenario_warnings(*(resolve(each, scenario, search.question.fixed) for each in found))
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot two objectives of every evaluated framework, marking the plan and the proposal; return the axes.
@@ -179,7 +191,9 @@ class DesignResult(Result):
         axes.margins(0.1)
         axes.set_ylabel(_label(up), fontsize=9)
         legend = "Each dot is a framework; rings mark the Pareto front of all objectives. Fixed parameters."
-        return finish(axes, self._finding(), f"{_label(across)}. {legend}")
+        return finish(
+            axes, self._finding(), " ".join([f"{_label(across)}.", legend, *map(briefly, self._warnings())])
+        )
 
     def details(self) -> str:
         """Return the full report: the front, the built-in frameworks, single changes and the proposal's clauses.
@@ -189,7 +203,7 @@ class DesignResult(Result):
         str
             The report that ``ceasefire design`` prints with ``--all``.
         """
-        return as_text(self.search, self.evaluation.describe())
+        return "\n".join([as_text(self.search, self.evaluation.describe()), *map(filled, self._warnings())])
 
     def as_json(self) -> dict[str, Any]:
         """Return the whole result as plain values.

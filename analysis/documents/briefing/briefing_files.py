@@ -15,6 +15,7 @@ from markupsafe import Markup
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from analysis.answers.caveats import study_caveats
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import TOO_FEW_RUNS, WORDS, Briefing, NumberTable
 from analysis.documents.briefing.assessment_file import Assessment
@@ -165,7 +166,7 @@ def content(
     best = briefing.best_table()
     return {
         "title": short_title(briefing.framework),
-        "summary": " ".join([briefing.framework.summary, *selection.study.caveats()]),
+        "summary": " ".join([briefing.framework.summary, *study_caveats(selection.study)]),
         "precomputed": words["precomputed"].format(**blanks) if selection.precomputed else "",
         "lead": [*briefing.lead, f"{briefing.sure} {briefing.assumptions}"],
         "best": asdict(best) | {"heads": [head.replace("\n", " ") for head in best.heads]},

@@ -10,6 +10,7 @@ from typing import Any
 
 import pandas as pd
 
+from analysis.answers.caveats import study_caveats
 from analysis.closed_forms import ClosedForms, closed_forms
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.report.replay import ReplayCommands, replay_commands
@@ -174,7 +175,7 @@ class ReportContext:
 
     @cached_property
     def _caveats(self) -> list[str]:
-        return self.study.caveats()
+        return study_caveats(self.study)
 
     def baseline(self, point: int) -> int:
         """Return the index of the monitoring-only baseline that a design point is compared with."""

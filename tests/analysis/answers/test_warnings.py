@@ -1,0 +1,166 @@
+"""Every route warns of the scenarios in which the model misleads, and of no others."""
+
+import html
+import json
+from dataclasses import replace
+
+import pytest
+from matplotlib.text import Text
+
+import ceasefire
+from analysis.answers.caveats import study_warnings
+from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, POSTPONED_WAR, briefly, scenario_warnings
+from api.sweeps import comparison
+from environment.frameworks import framework as frameworks
+from environment.parameters import DATA
+from experiments.settings.scenario import resolve, resolve_with_ranges, shipped
+from page.article import answers
+from page.ask import more
+from page.request import CeasefireRequest, playback
+from tests.support.command_line import ceasefire as command
+from tests.support.command_line import printed
+
+CALLED, TERM = "framework.tier_2.called", "entry.term_days"
+SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
+TRAPS = [({CALLED: "EST"}, FEW_STATES), ({TERM: 30}, EARLY_EXPIRY), ({TERM: 730}, POSTPONED_WAR)]
+each_trap = pytest.mark.parametrize(("settings", "warning"), TRAPS, ids=["one state", "30 days", "two years"])
+SMALLEST = "EST,LVA,IRL,LUX,NZL,ALB,SVN,HRV,ISL,MNE,CYP,MLT,DNK,LTU,PRT,BGR,AUT,NOR,SWE"
+PLAN_FILE = (DATA / "frameworks" / "multi-tier.toml").read_text("utf-8").replace('"multi-tier"', '"mine"')
+ESTONIAN_PLAN = PLAN_FILE.replace('called = { value = ["coalition"]', 'called = { value = ["EST"]')
+
+
+def has(warning, text):
+    return "".join(warning.split()) in "".join(html.unescape(str(text)).split())
+
+
+def chart_has(warning, axes):
+    texts = " ".join(each.get_text() for each in axes.figure.findobj(Text))
+    return has(warning, texts) or has(briefly(warning), texts)
+
+
+def test_built_in_frameworks_and_scenarios_have_no_warning():
+    assert scenario_warnings(*map(resolve, frameworks.shipped())) == []
+    assert scenario_warnings(*(resolve(scenario=name) for name in shipped())) == []
+
+
+@pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        ({CALLED: "GBR,FRA,USA"}, [FEW_STATES]),
+        ({"framework.tier_3.called": "usa"}, [FEW_STATES]),
+        ({CALLED: SMALLEST}, [FEW_STATES]),
+        ({CALLED: "europe"}, []),
+        ({"state.DEU.takes_part": 0}, []),
+        ({TERM: 0}, [EARLY_EXPIRY]),
+        ({TERM: 364}, [EARLY_EXPIRY]),
+        ({TERM: 365}, [POSTPONED_WAR]),
+        ({TERM: 1826}, [POSTPONED_WAR]),
+        ({TERM: 5479}, []),
+        ({TERM: 5479, "scenario.days": 5000}, [POSTPONED_WAR]),
+        ({TERM: 730, "scenario.days": 1095}, [EARLY_EXPIRY]),
+        ({TERM: 730, "payoff.peace_ends": 0}, []),
+        ({TERM: "100..900"}, [EARLY_EXPIRY, POSTPONED_WAR]),
+        ({TERM: 300, "framework.entry.condition": "signature", "entry.signature_day": 100}, [POSTPONED_WAR]),
+        ({"scenario.days": 18000}, []),
+    ],
+)
+def test_the_resolved_scenario_decides(settings, expected):
+    assert scenario_warnings(resolve_with_ranges(settings=settings)) == expected
+
+
+def test_a_framework_without_tiers_has_no_term_to_warn_of():
+    assert scenario_warnings(resolve("observe-only", settings={TERM: 30})) == []
+
+
+def test_files_and_large_designs_are_covered(tmp_path):
+    (tmp_path / "mine.toml").write_text(ESTONIAN_PLAN, "utf-8")
+    (tmp_path / "short.toml").write_text(f'[set]\n"{TERM}" = 30\n', "utf-8")
+    study = comparison(("plan", str(tmp_path / "mine.toml")), {}, str(tmp_path / "short.toml"))
+    assert study_warnings(study) == [FEW_STATES, EARLY_EXPIRY]
+    assert has(FEW_STATES, command("frameworks", "check", str(tmp_path / "mine.toml")).output)
+    sampled = ceasefire.Study(sample={"method": "latin-hypercube", "size": 8, "keys": {TERM: [10, 300]}})
+    assert study_warnings(sampled) == [EARLY_EXPIRY]
+
+
+@pytest.mark.parametrize(
+    ("query", "expected"),
+    [
+        (CALLED, [FEW_STATES]),
+        ("called", [FEW_STATES]),
+        (TERM, [EARLY_EXPIRY, POSTPONED_WAR]),
+        ("entry", [EARLY_EXPIRY, POSTPONED_WAR]),
+        ("reliability", []),
+    ],
+)
+def test_explain_prints_the_warnings_of_its_settings(query, expected):
+    text = printed("run", "--explain", query)
+    assert [warning for _, warning in TRAPS if has(warning, text)] == expected
+
+
+@each_trap
+def test_a_single_run_warns(settings, warning):
+    assert has(warning, ceasefire.run(settings=settings, days=40))
+    asked = CeasefireRequest.parse({"settings": settings | {"scenario.days": 40}})
+    assert playback(asked)["caveats"] == [warning]
+
+
+@pytest.mark.slow
+@pytest.mark.slow_cases(2)
+@each_trap
+def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unrendered, monkeypatch):
+    [(key, value)], folder = settings.items(), str(tmp_path / "typed")
+    size = ("--runs", "4", "--days", "40", "--workers", "1")
+    assert has(warning, printed("compare", "--change", f"{key}={value}", *size, "--out", folder))
+    assert has(warning, (tmp_path / "typed" / "answer.md").read_text("utf-8").replace("\\", ""))
+    assert has(warning, printed("effects", folder, "--quantity", "major_attacks"))
+    fresh = ceasefire.compare(changes=settings, out=tmp_path / "called", **SMALL)
+    for result in (fresh, ceasefire.load(folder), fresh.about("cost"), fresh.about(["cost", "survival"])):
+        assert result.answer().notes[0] == warning and result.answer().notes.count(warning) == 1
+        assert chart_has(warning, result.plot())
+    assert not has(warning, fresh.results)
+
+    monkeypatch.setattr(more, "PROVISIONAL_RUNS", 4)
+    monkeypatch.setattr(answers, "QUICK", 4)
+    question = {"settings": settings | {"scenario.days": 40}}
+    while "answer" not in (reply := more.ask(question | {"provisional": True})):
+        pass
+    assert reply["answer"]["notes"][0] == warning
+    assert has(warning, answers.quick_answer(question)["text"])
+
+
+@pytest.mark.slow
+def test_a_sweep_and_everything_read_from_its_folder_warn(tmp_path, unrendered):
+    results = ceasefire.sweep({TERM: [30, 3650]}, settings={CALLED: ["EST"]}, out=tmp_path / "out", **SMALL)
+    folder = str(results.folder)
+    outputs = {
+        "Python": results,
+        "reopened": ceasefire.load(folder),
+        "caption": results.caption(),
+        "effects": printed("effects", folder),
+        "effects as JSON": json.loads(printed("effects", folder, "--format", "json"))["caveats"],
+    }
+    for warning in (FEW_STATES, EARLY_EXPIRY):
+        assert [name for name, text in outputs.items() if not has(warning[:60], text)] == []
+        assert chart_has(warning, results.plot())
+
+
+@pytest.mark.slow
+def test_the_remedy_for_an_early_expiry_leaves_ukraine_acting(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def late_tiers(settings):
+        results = ceasefire.compare(settings=settings, **SMALL | {"days": 120})
+        return len(results.events("tier_opened", baselines=False, workers=1).query("day > 11"))
+
+    assert late_tiers({TERM: 10}) == 0
+    assert late_tiers({"schedule.end.day": 10, "schedule.end.reliability": 0}) > 0
+
+
+@pytest.mark.slow
+def test_a_proposal_of_design_warns(monkeypatch):
+    pytest.importorskip("pymoo")
+    result = ceasefire.design(budget=2, draws=0, simulated=True, runs=2, days=30, workers=1, progress=False)
+    for called, expected in (("coalition", False), ("usa", True)):
+        monkeypatch.setattr(type(result.search), "proposed", resolve(settings={CALLED: called}).framework)
+        found = replace(result, search=replace(result.search, improvement=None))
+        assert has(FEW_STATES, found) == has(FEW_STATES, found.details()) == expected
