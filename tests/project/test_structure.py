@@ -103,7 +103,7 @@ ANALYSIS_ORDER = (
     "estimation", "wording", "closed_forms", "formats", "effects", "survival", "storage", "figures", "answers",
     "one_run", "sensitivity", "talks", "study", "results", "conclusions",
     "answers.changes", "sensitivity.sampled_results",  # they build on `Results`, but their paths are public
-    "opening", "evidence", "documents",
+    "opening", "evidence", "documents", "why",
 )  # fmt: skip
 
 

@@ -14,6 +14,7 @@ from analysis.answers.study_answer import LESSER
 from analysis.answers.sweep_answer import SweepAnswer
 from analysis.answers.threshold_answer import ThresholdAnswer
 from analysis.answers.tidy import MAIN
+from analysis.answers.why_results import WhyResults, label_of_switch
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
@@ -166,3 +167,16 @@ def what_if_rows(what_if: ChangeResults) -> Iterator[Row]:
         for number in what_if._ranked:
             case, move = {"case": what_if._condition(number)}, what_if._moves[number].monte_carlo
             yield Row(case, f"change in {what_if._name}", POINTS, move, BEFORE)
+
+
+def why_rows(result: WhyResults) -> Iterator[Row]:
+    """Yield both levels, their change and the share of the effect that is removed, for each row of an explanation."""
+    measure = result.measure
+    for key, (before, after, effect, share) in result.changes.items():
+        switch = {"mechanisms": label_of_switch(key)}
+        yield Row.level(switch | {"case": "before"}, measure, before)
+        yield Row.level(case := switch | {"case": "after"}, measure, after)
+        change = Row.change(case, measure, effect, "before")
+        yield change._replace(unit=PERCENT) if result.is_relative else change
+        if share.is_known:
+            yield Row(switch, "share of the effect that is removed", PERCENT, share)

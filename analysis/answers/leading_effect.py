@@ -1,0 +1,188 @@
+"""Find the two cases of the effect that an answer leads with, and say what changes between them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import NamedTuple
+
+from analysis.answers.effect_numbers import MANIFOLD
+from analysis.answers.effect_words import SLIGHT, EffectWords
+from analysis.answers.quantity_results import Experiment
+from analysis.answers.statements import is_short, sentence
+from analysis.effects.factorial import Factorial
+from analysis.effects.mechanisms import Change, estimate_effect
+from analysis.estimation.estimate_table import MONITORING_ONLY, SPLIT, UKRAINE_ALONE, EstimateTable
+from analysis.estimation.quantities import Arm
+from analysis.estimation.vocabulary import Measure
+from analysis.wording.phrases import NO_CLEAR_DIFFERENCE, direction
+from environment.errors import BadInput, CeasefireError
+from environment.frameworks.names import UKRAINE_ACTS
+from environment.support.formatting import fixed
+
+OUTCOMES = ("survival", "major_attacks", "incursions", "deep_strikes", "fighting_intensity", "war_risk")
+"""The quantities whose changes are reported beside an effect."""
+
+
+class Side(NamedTuple):
+    """The runs of one arm at one design point."""
+
+    table: EstimateTable
+    point: int
+    arm: str
+
+    def runs(self, measure: Measure) -> Arm:
+        """Return the runs with the columns that a quantity needs."""
+        return self.table.recorded(measure.quantity.key, self.point, "", self.arm)[self.arm]
+
+
+@dataclass(frozen=True)
+class LeadingEffect:
+    """The change in a quantity between two cases.
+
+    Attributes
+    ----------
+    cases
+        Before and after. Each has its own side, and then that of any baseline that the quantity subtracts.
+    scope, course
+        The words that follow the quantity ("under the plan"), and those for what differs between the cases.
+    is_stated
+        Whether the answer calls the change clear, which allows for its other comparisons.
+    """
+
+    factorial: Factorial
+    cases: Sequence[Sequence[Side]]
+    scope: str
+    course: str
+    is_stated: bool = True
+
+    @classmethod
+    def of(cls, experiment: Experiment, quantity: str, baseline: str) -> LeadingEffect:
+        """Return the effect that ``about`` states first, or raise `CeasefireError` if there is none to explain.
+
+        An average over other factors is represented by the case that is nearest to it.
+        """
+        factorial, wording = experiment.factorial(quantity, baseline), experiment.wording
+        key, baseline, arm = factorial.measure.selection
+        if key in SPLIT:
+            raise BadInput(
+                "quantity", quantity, "a whole effect, such as contribution, and not a part of one"
+            )
+        cells, factors = factorial.layout.cells, factorial.layout.factors
+        if not factors:
+            table, point, *_ = cells[()]
+            at = table.points[point]
+            has_partners = UKRAINE_ALONE in at.arms and not arm and at.framework != UKRAINE_ACTS
+            baseline = baseline or (UKRAINE_ALONE if has_partners else MONITORING_ONLY)
+            own = f"with {arm}" if arm else f"under {wording.subject(point)}"
+            course = f"{own} {experiment.scope}".rstrip() + f", compared with {baseline}"
+            cases = [[Side(table, point, baseline)], [Side(table, point, arm)]]
+            return cls(experiment.factorial(factorial.measure.quantity.key), cases, "", course)
+        if not factorial.stated:
+            reasons = " ".join(each.why_unused for each in factors)
+            raise CeasefireError(f"these runs have no effect to explain. {reasons}".strip())
+        words, known = EffectWords(factorial), factorial.known
+        effect = words.leading_effect
+        pairs = zip(effect.points[effect.start], effect.points[effect.end], strict=True)
+        old, new = min(pairs, key=lambda pair: abs(known[pair[1]] - known[pair[0]] - effect.change.value))
+        case = words.case(effect._replace(within={k: x for k, x in enumerate(old) if k != effect.factor}))
+        framework, *others = {*map(wording.subject, wording.table.points)}
+        scope = ["" if others or arm else f"under {framework}", experiment.scope, case]
+        arms = [arm, *filter(None, [baseline])]
+        cases = [[Side(*cells[place][:2], each) for each in arms] for place in (old, new)]
+        return cls(
+            factorial, cases, " ".join(filter(None, scope)), words.course(effect), effect.change.is_clear
+        )
+
+    @property
+    def measure(self) -> Measure:
+        """The quantity."""
+        return self.factorial.measure
+
+    def _estimated(self, is_relative: bool) -> Change:
+        arms = [[side.runs(self.measure) for side in case] for case in self.cases]
+        return estimate_effect(self.measure, arms, is_relative)
+
+    @cached_property
+    def absolute(self) -> Change:
+        """The change in the unit of the quantity."""
+        return self._estimated(is_relative=False)
+
+    @property
+    def is_relative(self) -> bool:
+        """Whether the change is given in per cent of the earlier level, which suits a level that a switch can move."""
+        measure, (before, after, *_) = self.measure, self.absolute
+        is_amount = (measure.is_rate or measure.kind == "amount") and not measure.selection.baseline
+        return is_amount and 0 < after.value < MANIFOLD * before.value
+
+    @cached_property
+    def change(self) -> Change:
+        """The change as it is explained."""
+        return self._estimated(is_relative=True) if self.is_relative else self.absolute
+
+    @property
+    def is_clear(self) -> bool:
+        """Whether there is an effect to explain."""
+        return self.is_stated and self.absolute.effect.is_clear
+
+    def predicate(self, with_levels: bool = True) -> str:
+        """Return what the quantity does: "falls by 42%, from 1.27 to 0.74 a year"."""
+        (before, after, effect, _), words = self.change, EffectWords(self.factorial)
+        levels = f"from {words.level(before.value)} to {words.level(after.value, with_unit=True)}"
+        if not self.is_clear:
+            return f"shows {NO_CLEAR_DIFFERENCE}"
+        if not self.is_relative:
+            return f"{direction(effect)} {levels}"
+        size = f"{direction(effect)} by {fixed(100 * abs(effect.value), int(abs(effect.value) < 0.01))}%"
+        return f"{size}, {levels}," if with_levels else size
+
+    @property
+    def _subject(self) -> str:
+        return f"{self.measure.noun} {self.scope}".rstrip()
+
+    @property
+    def question(self) -> str:
+        """The question that an explanation answers."""
+        verb = "change"
+        if self.is_clear:
+            verb = "rise" if self.change.effect.value > 0 else "fall"
+        return f"Why does {self._subject} {verb} {self.course}?"
+
+    def sentence(self, opening: str) -> str:
+        """Return the sentence on the effect. A long one leaves the condition to the `question`."""
+        claim = f"{self._subject} {self.predicate()}"
+        ending = "" if self.is_clear else "so there is no effect to explain"
+        full, short = (sentence(opening, f"{claim} {x}", ending) for x in (self.course, "with this change"))
+        return full if is_short(full) else short
+
+    def other_changes(self, experiment: Experiment) -> str:
+        """Return a sentence on the two largest clear changes in other outcomes.
+
+        A change for the worse beside a change for the better, or the reverse, takes precedence.
+        """
+        own_sides = [case[:1] for case in self.cases]
+        factorials = (experiment.factorial(name) for name in OUTCOMES)
+        others = [
+            replace(self, factorial=each, cases=own_sides)
+            for each in factorials
+            if each.measure.quantity.key != self.measure.quantity.key
+        ]
+        clear = [x for x in others if x.absolute.effect.corrected(len(others)).is_clear and x._size >= SLIGHT]
+        clear.sort(key=lambda each: each._size, reverse=True)
+        contrary = [each for each in clear if self.measure.better and each._is_better != self._is_better]
+        clauses = [f"{each.measure.noun} {each.predicate(with_levels=False)}" for each in contrary or clear]
+        if not clauses:
+            return "None of the other main outcomes changes clearly and substantially."
+        opening = "in the same comparison, however" if contrary else "in the same comparison"
+        return sentence(opening, ", and ".join(clauses[:2]))
+
+    @property
+    def _size(self) -> float:
+        """The change as a share of the larger level."""
+        before, after, effect, _ = self.absolute
+        return abs(effect.value) / max(before.value, after.value)
+
+    @property
+    def _is_better(self) -> bool:
+        return (self.absolute.effect.value > 0) == (self.measure.better == "higher")
