@@ -150,11 +150,12 @@ class LeadingEffect:
         return f"Why does {self._subject} {verb} {self.course}?"
 
     def sentence(self, opening: str) -> str:
-        """Return the sentence on the effect. A long one leaves the condition to the `question`."""
-        claim = f"{self._subject} {self.predicate()}"
+        """Return the sentence on the effect. A long one leaves the scope and the condition to the `question`."""
         ending = "" if self.is_clear else "so there is no effect to explain"
-        full, short = (sentence(opening, f"{claim} {x}", ending) for x in (self.course, "with this change"))
-        return full if is_short(full) else short
+        full = sentence(opening, f"{self._subject} {self.predicate()} {self.course}", ending)
+        if is_short(full):
+            return full
+        return sentence(opening, f"{self.measure.noun} {self.predicate()} with this change", ending)
 
     def other_changes(self, experiment: Experiment) -> str:
         """Return a sentence on the two largest clear changes in other outcomes.

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 import click
 
 import ceasefire
+from analysis.effects.mechanisms import mechanisms
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.estimation.event_kinds import EVENTS, LABELS
 from analysis.estimation.quantities import KEYS_BY_TOPIC, QUANTITIES, RELATIVE_QUANTITIES
@@ -138,6 +139,15 @@ def studies() -> Iterator[str]:
     yield table(["Name", "Title", "Description"], rows)
 
 
+def switches() -> Iterator[str]:
+    """Yield a table of the mechanisms that ``why`` switches off."""
+    rows = (
+        (f"`{key}`", each.phrase, each.removes, ticked(f"{name}={x:.7g}" for name, x in each.off.items()))
+        for key, each in mechanisms().items()
+    )
+    yield table(["Key", "Assumption", "What its switch removes", "Settings"], rows)
+
+
 def quantities() -> Iterator[str]:
     """Yield a table of the quantities of each topic."""
     yield "Where a quantity has two names, both work. `Results.estimates` and reports use the second."
@@ -186,6 +196,7 @@ LISTINGS: dict[str, Callable[[], Iterable[str]]] = {
     "studies": studies,
     "quantities": quantities,
     "events": events,
+    "mechanisms": switches,
 }
 """The listing that follows each ``<!-- generated: NAME -->`` comment."""
 SUBPAGES = {"commands": command_pages, "parameters": parameter_pages, "frameworks": framework_pages}

@@ -101,6 +101,14 @@ def test_replay(capsys):
 
 
 @pytest.mark.long
+def test_why(capsys):
+    from benchmarks import why
+
+    why.benchmark(runs=8, rounds=1)
+    assert_positive(last_line(capsys.readouterr().out), {"ratio_cpu"})
+
+
+@pytest.mark.long
 def test_store(capsys):
     from benchmarks import store
 
