@@ -12,7 +12,7 @@ import mesa
 
 from environment.engine.agenda import Agenda, Entry
 from environment.log import Event, Row
-from environment.mesa_support.versions import cancel_default_steps
+from environment.mesa_support.clock import cancel_default_steps
 from environment.rules.draws import DAY, HOUR, uniforms
 from environment.support.plain_values import whole_number
 

@@ -21,6 +21,7 @@ from environment.engine.sources import ROOT
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform == "win32", reason="needs a POSIX shell")]
 
 UV = '#!/bin/sh\nprintf "%s\\n" "$(pwd)" "$@"\nexit 7\n'
+OLD_UV = 'case "$*" in *--exclude-newer-package*) exit 2 ;; esac\necho "too old"'
 PYTHON = f'exec {shlex.quote(sys.executable)} -S "$@"'
 """Python without its installed packages, which may include pip or uv."""
 WITHOUT_VENV = f'[ "$2" != venv ] || exit 1\n{PYTHON}'
@@ -80,8 +81,10 @@ def test_a_half_made_environment_is_marked_for_uv_to_rebuild(machine):
     assert (machine.clone / ".venv" / "pyvenv.cfg").is_file() and not list(machine.clone.glob(".venv/bin/*"))
 
 
-@pytest.mark.parametrize("has_venv", [True, False])
-def test_uv_is_installed_once_in_place_of_a_broken_one(machine, has_venv):
+@pytest.mark.parametrize(
+    ("has_venv", "unusable"), [(True, OLD_UV), (False, "exit 2")], ids=["too old", "broken, without venv"]
+)
+def test_uv_is_installed_once_in_place_of_an_unusable_one(machine, has_venv, unusable):
     bundled = find_spec("ensurepip")
     pip = bundled and next(Path(bundled.origin).parent.glob("_bundled/pip-*.whl"), None)
     if not pip:
@@ -89,9 +92,9 @@ def test_uv_is_installed_once_in_place_of_a_broken_one(machine, has_venv):
     machine.add(
         "python3", PYTHON if has_venv else f"export PYTHONPATH={shlex.quote(str(pip))}\n{WITHOUT_VENV}"
     )
-    machine.add("uv", "exit 2")
+    machine.add("uv", unusable)
     (machine.clone / ".uv").mkdir()
-    (machine.clone / ".uv" / "uv").touch(0o755)
+    shutil.copy(machine.programs / "uv", machine.clone / ".uv")
     machine.publish_uv()
     machine.assert_runs()
     (machine.programs / "python3").unlink()
