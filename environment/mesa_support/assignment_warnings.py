@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import copy
+import inspect
 import sys
 import warnings
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from pathlib import Path
 from types import FrameType
@@ -67,9 +69,9 @@ ALL_REMOVED = (
 
 
 def warn(message: str) -> None:
-    """Issue a warning that points to the user's code, past the frames of Mesa and of the model."""
+    """Issue a warning that points to the user's code, past the frames of Mesa, of the model and of copying."""
     frame = sys._getframe(1)
-    while frame.f_back and _is_built_in(frame.f_code.co_filename):
+    while frame.f_back and (_is_built_in(frame.f_code.co_filename) or frame.f_globals is vars(copy)):
         frame = frame.f_back
     file, module = frame.f_code.co_filename, frame.f_globals.get("__name__", "")
     warnings.warn_explicit(message, UserWarning, file, frame.f_lineno, module, _warnings_shown(file))
@@ -184,6 +186,18 @@ def warn_of_assignment(name: str, route: str, is_stored: bool) -> None:
         warn(f"Assigning to {name!r} does not change the simulation's own value. {route} {OTHER_NAME}")
     else:
         warn(f"Assigning to {name!r} does not change the simulation. {route}")
+
+
+def warn_of_shared_callbacks(callbacks: Iterable[Callable[..., Any]]) -> None:
+    """Warn of each callback that a copy of a model shares with its original: Python copies no functions or classes."""
+    for callback in callbacks:
+        owner = callback.__self__ if inspect.ismethod(callback) else callback
+        if inspect.isroutine(owner) or inspect.isclass(owner):
+            warn(
+                f"The function {callback.__name__!r} is not copied with the model. If it uses the original model, "
+                "running the copy will change or read the original. Use a method of the model, of an agent or of "
+                "another object instead."
+            )
 
 
 def removal_advice(party: object) -> str:
