@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pickle
+import runpy
 import tarfile
 from functools import partial
 from pathlib import Path
@@ -260,9 +261,13 @@ def test_a_replay_never_runs_a_file_that_the_folder_names(small, tmp_path):
     file.write_text(code, encoding="utf-8")
     ceasefire.compare(russia=f"{file}:Mine", **small | {"runs": 2, "days": 10})
     trace.unlink()
-    with pytest.raises(CeasefireError, match=r"the class Mine.*still work"):
+    with pytest.raises(
+        CeasefireError, match=r"the class Mine.*still work.*in Python and pass each class itself"
+    ):
         Results(small["out"]).events("ending")
     assert not trace.exists()
+    itself = runpy.run_path(str(file))["Mine"]
+    assert len(ceasefire.compare(russia=itself, runs=2, days=10, **QUIET).events("ending"))
 
 
 @pytest.mark.parametrize("version", [8, 9, pytest.param(10, marks=pytest.mark.long)])
