@@ -5,13 +5,18 @@ from __future__ import annotations
 import inspect
 import math
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
-from environment.errors import BadInput
+from environment.errors import BadInput, nearest
 from environment.support.spellings import OWN_KEY
 
 RANGE = re.compile(r"[-+\s\d.eE]*\d\s*\.\.\s*[-+.]*\d[-+\s\d.eE]*")
+NEW_PARTY = "To add a new kind of party, let your own agent create it in __init__, as in Mediator(self.model)"
+NO_CLASS = (
+    "a built-in value. Your own classes are supported only as russia, ukraine, coalition or usa in run, compare, "
+    f"sweep, threshold and CeasefireModel. {NEW_PARTY}"
+)
 
 
 def own_values(changes: Mapping[str, Any], where: str | None) -> dict[str, Any]:
@@ -32,12 +37,8 @@ def refuse_own_range(key: str, where: str | None) -> None:
         raise BadInput(key, "a range", allowed, where=where)
 
 
-def refuse_classes(settings: Mapping[str, Any]) -> None:
-    """Raise `BadInput` if a setting is a class. The functions that support classes have taken them out by now."""
+def refuse_classes(settings: Mapping[str, Any], roles: Iterable[str] = ()) -> None:
+    """Raise `BadInput` if a setting is a class. A caller that supports classes has taken out those for its `roles`."""
     for key, value in settings.items():
         if inspect.isclass(value):
-            allowed = (
-                "a built-in value. Your own classes are supported only as russia, ukraine, coalition or usa in run, "
-                "compare, sweep, threshold and CeasefireModel"
-            )
-            raise BadInput(key, value.__name__, allowed)
+            raise BadInput(key, value.__name__, NO_CLASS, nearest=nearest(key, roles))
