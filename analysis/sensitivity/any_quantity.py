@@ -22,8 +22,6 @@ from analysis.storage.results_folder import ResultsFolder, run_columns, tiers_of
 from environment.errors import BadInput
 from experiments.designs.design import has_ukraine_alone
 from experiments.designs.sampling import Sample
-from experiments.storage.points import read_points
-from experiments.storage.store import load
 
 type Status = Literal["clear", "tied", "too few runs", "constant", "undefined"]
 
@@ -79,7 +77,7 @@ def stored_rankings(
         arms = measure.arms(table, point)
         if measure.selection.applies(table, point) and {*map(len, arms)} == {study.runs}:
             values[point] = replicates(measure, arms)
-    moved = pd.DataFrame(read_points(stored.folder))["moved"].tolist()
+    moved = stored.points()["moved"].tolist()
     return measure, [rank_parameters(values[case::cases], study.sample, moved) for case in range(cases)]
 
 
@@ -100,7 +98,7 @@ def _read(stored: ResultsFolder, name: str, baseline: str) -> EstimateTable:
     tiers_at = cache(lambda point: tiers_of_partners(study, stored.provenance, point))
     cycle = study.size() if any(key.endswith(".called") for key in varied) else len(study.grid())
     return EstimateTable(
-        load(stored.folder, read, categories=True),
+        stored.load(read, categories=True),
         horizons,
         stored.without_partners(*columns) if measure.needs_ukraine_alone else None,
         study.days or stored.provenance["first_scenario"].get("parameters", {}).get("scenario.days"),

@@ -294,9 +294,12 @@ def _text(values: object) -> str:
 
 def stored_gains(folder: Path) -> dict[int, Gain]:
     """Read likely.json from a verified results folder, by design point; empty if the file is missing."""
-    if not (folder / LIKELY).is_file():
-        return {}
-    data = json.loads((folder / LIKELY).read_text("utf-8"))
+    return gains_in((folder / LIKELY).read_bytes()) if (folder / LIKELY).is_file() else {}
+
+
+def gains_in(content: bytes) -> dict[int, Gain]:
+    """Parse the content of likely.json, by design point."""
+    data = json.loads(content)
     arms = [*map(ArmDraws.read, data["arms"])]
     return {int(point): Gain(*(arms[k] for k in own)) for point, own in data["points"].items()}
 

@@ -8,7 +8,6 @@ from analysis.estimation.quantities import BLOCK_COLUMN
 from analysis.storage.results_folder import ResultsFolder, run_columns
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study
-from experiments.storage.store import load
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 
@@ -18,7 +17,7 @@ def pool_sample(stored: ResultsFolder, *more: str) -> tuple[Study, pd.DataFrame,
     The runs have the columns of `run_columns` and `more`.
     """
     grid = stored.study.model_copy(update={"sample": None, "violators": ()})
-    size, runs = len(grid.grid()), load(stored.folder, run_columns(grid, *more))
+    size, runs = len(grid.grid()), stored.load(run_columns(grid, *more))
     own = runs[runs["arm"] != OBSERVE_ONLY].assign(point=lambda rows: rows["point"] % size)
     used = {point: tuple(sorted({*rows})) for point, rows in own.groupby("point")["baseline"]}
     numbers = {baselines: number for number, baselines in enumerate(dict.fromkeys(used.values()))}

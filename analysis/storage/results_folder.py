@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cached_property
+from io import BytesIO
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -20,12 +21,13 @@ from analysis.estimation.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.estimation.residuals import YEAR_RESIDUAL
 from analysis.wording.limits import failure_notes
 from environment.errors import BadInput, CeasefireError, FolderInUse, notice
-from experiments.designs.design import OBSERVE_ONLY
+from experiments.designs.design import OBSERVE_ONLY, Design, build_design
 from experiments.designs.study import Study, stored_study
-from experiments.running.plan import PROVENANCE, STUDY_FILE
+from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE, group_columns
 from experiments.running.progress import say
-from experiments.running.shards import read_shard
-from experiments.storage.checksums import LedgerEntry, describe_damage, scan_ledger
+from experiments.running.shards import Fixed, read_shard
+from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger, scan_ledger
+from experiments.storage.extended import find_runs, relabelled, replications_of
 from experiments.storage.folder import read_provenance
 from experiments.storage.integrity import (
     MOVE,
@@ -43,11 +45,13 @@ from experiments.storage.layout import (
     RUNS,
     UKRAINE_ACTS_RUNS,
     is_derived,
+    is_shard,
     run_file,
 )
 from experiments.storage.lock import describe_holder
 from experiments.storage.manifest import REPORT
-from experiments.storage.store import load
+from experiments.storage.points import drawn_again
+from experiments.storage.store import OpenedFiles
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.versioning.identity import is_reproducible
 
@@ -60,9 +64,8 @@ CALLED = re.compile(r"tier_(\d+)\.called")
 """The key of the clause that lists the states that a tier asks."""
 
 
-@dataclass(frozen=True)
-class ResultsFolder:
-    """An open results folder, with its study, provenance and checksums.
+class ResultsFolder(OpenedFiles):
+    """An open results folder, with its study, provenance and checksums. Results read it only through `read`.
 
     Parameters
     ----------
@@ -78,12 +81,35 @@ class ResultsFolder:
         Derived files, such as tables, that have changed or are missing and are therefore not used.
     """
 
-    folder: Path
-    study: Study
-    provenance: Mapping[str, Any]
-    entries: Mapping[str, LedgerEntry]
-    missing: str = ""
-    changed: tuple[str, ...] = ()
+    def __init__(
+        self,
+        folder: Path,
+        study: Study,
+        provenance: Mapping[str, Any],
+        entries: Mapping[str, LedgerEntry],
+        missing: str = "",
+        changed: tuple[str, ...] = (),
+    ) -> None:
+        super().__init__(folder, entries)
+        self.study, self.provenance, self.missing, self.changed = study, provenance, missing, changed
+
+    def _candidates(self, name: str) -> Iterator[bytes]:
+        """Yield the stored file, and then its reconstruction: points are drawn again, and shards are cut to size."""
+        import pyarrow as pa
+
+        yield from super()._candidates(name)
+        if name == POINTS_FILE:
+            yield drawn_again(self.folder, self.study).encode()
+        elif is_shard(name):
+            with suppress(OSError, LookupError, ValueError, pa.ArrowException):  # the folder lacks these runs
+                group, wanted = self.groups[group_of(name)], replications_of(name, self.entries[name]["rows"])
+                if runs := find_runs(self.folder, group, wanted, self.provenance.get("own_outcomes", ())):
+                    yield relabelled(runs, self._places[group["group"]])
+
+    @cached_property
+    def _places(self) -> list[Fixed]:
+        design = same_design(self)
+        return [group_columns(self.study, group, group.scenario) for group in design.groups] if design else []
 
     @property
     def seed(self) -> int:
@@ -104,6 +130,16 @@ class ResultsFolder:
         """Return whether the folder has a file as the sweep wrote it. Check this before reading a derived file."""
         return name in self.entries and describe_damage(self.folder, self.entries[name]) is None
 
+    def had_intact(self, name: str) -> bool:
+        """Return whether the folder had a file when it was opened, and no change to it was noted."""
+        return name in self.entries and name not in self.changed
+
+    def points(self) -> pd.DataFrame:
+        """Return the table of points.csv, with one row per sampled point."""
+        import pandas as pd
+
+        return pd.read_csv(BytesIO(self.read(POINTS_FILE)), converters={"moved": str})
+
     def describe_changed(self) -> str:
         """Return a note on the derived files that are not used; empty if there are none."""
         if not self.changed:
@@ -115,7 +151,7 @@ class ResultsFolder:
         """Return the number of the monitoring-only scenario that a design point is compared with."""
         group = next(group["group"] for group in self.groups if group["point"] == point)
         shard = next(name for name in self.shards_of(None) if group_of(name) == group)
-        return int(load(self.folder, ("baseline",), {Path(shard).stem})["baseline"].iloc[0])
+        return int(self.load(("baseline",), {Path(shard).stem})["baseline"].iloc[0])
 
     def shards_of(self, point: int | None) -> list[str]:
         """Return the files with the runs of a design point and its baseline; all run files if `point` is None."""
@@ -143,7 +179,7 @@ class ResultsFolder:
             None if self.study.kind == "talks" else run_columns(self.study, "scenario", "error", "command")
         )
         shards = {Path(name).stem for name in self.shards_of(point)}
-        return load(self.folder, columns, shards, categories=True)
+        return self.load(columns, shards, categories=True)
 
     def without_partners(self, *more: str) -> pd.DataFrame | None:
         """Return the completed runs of Ukraine alone; None if the folder has none.
@@ -152,9 +188,9 @@ class ResultsFolder:
         is paired with.
         """
         if self._baselines is None:  # model version 7 stored them in one file only
-            if not self.has_intact(UKRAINE_ACTS_RUNS):
+            if not self.had_intact(UKRAINE_ACTS_RUNS):
                 return None
-            earlier: pd.DataFrame = read_shard(self.folder / UKRAINE_ACTS_RUNS).to_pandas(use_threads=False)
+            earlier: pd.DataFrame = read_shard(self.read(UKRAINE_ACTS_RUNS)).to_pandas(use_threads=False)
             return earlier
         return ukraine_alone_frame(
             self._read_baselines(*more) if more else self._baselines, self.study, self.groups
@@ -169,7 +205,7 @@ class ResultsFolder:
         """Count the failed runs in a subfolder. Only the shards that have a failure log are read."""
         shards = (run_file(Path(name).stem) for name in self.entries if name.startswith(f"{FAILURES}/"))
         own = (name for name in shards if name in self.entries and name.startswith(f"{subfolder}/"))
-        tables = (read_shard(self.folder / name, ["status"]) for name in own)
+        tables = (read_shard(self.read(name), ["status"]) for name in own)
         return sum(table["status"].to_pylist().count("failed") for table in tables)
 
     @cached_property
@@ -185,11 +221,23 @@ class ResultsFolder:
 
     def _read_baselines(self, *more: str) -> pd.DataFrame:
         varied = {*self.study.varied()}  # hundreds in a sampled study, and not needed here
-        return load(
-            self.folder,
-            [name for name in run_columns(self.study, *more) if name not in varied],
-            within=BASELINES,
+        return self.load(
+            [name for name in run_columns(self.study, *more) if name not in varied], within=BASELINES
         )
+
+
+def same_design(stored: ResultsFolder) -> Design | None:
+    """Rebuild a stored study's design, and return it only if its scenarios match the stored ones."""
+    from experiments.sweep import design_of
+    from experiments.talks.setting import resolve_talks
+
+    study = stored.study
+    try:
+        design = build_design(study, resolve_talks) if study.kind == "talks" else design_of(study)  # type: ignore[arg-type]
+        digests = [group.recipe.digest for group in design.groups]
+    except (CeasefireError, OSError):  # a file of a framework may be gone, a key may have been renamed
+        return None
+    return design if digests == [group["digest"] for group in stored.groups] else None
 
 
 def ukraine_alone_frame(
@@ -309,7 +357,7 @@ def open_results(
     needed = [fault for fault in faults if not is_derived(fault.file) and fault.file not in copies]
     _refuse_damage(folder, faults if strict else needed)
     stored = open_unchecked(folder, _describe_missing(folder, report, partial, runs_alone))
-    stored = replace(stored, changed=tuple(fault.file for fault in faults))
+    stored.changed = tuple(fault.file for fault in faults)
     if stored.changed:
         say(f"{folder}: {stored.describe_changed()}")
     for note in failure_notes(stored.failed):
@@ -338,7 +386,7 @@ def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
     provenance = read_provenance(folder)
     if provenance is None:
         raise CeasefireError(f"{folder / PROVENANCE} does not identify the sweep that wrote this folder")
-    return ResultsFolder(folder, stored_study(folder), provenance, entries, missing)
+    return ResultsFolder(folder, stored_study(folder), provenance, read_ledger(folder), missing)
 
 
 def _refuse_damage(folder: Path, faults: list[Fault]) -> None:

@@ -14,9 +14,10 @@ from environment.errors import RunFailed
 from environment.support.spellings import CLASS_REFERENCE
 from experiments.designs.design import replay, replay_in_python
 from experiments.designs.study import Study, stored_study
+from experiments.storage.checksums import read_ledger
 from experiments.storage.folder import store_file
 from experiments.storage.layout import BASELINES
-from experiments.storage.store import load
+from experiments.storage.store import OpenedFiles, load
 from experiments.sweep import design_of
 
 
@@ -28,11 +29,14 @@ def store_table(
     store_file(folder, name, csv_text(table if more is None else append_columns(table, more)).encode())
 
 
-def stored_runs(folder: Path, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
+def stored_runs(folder: Path | OpenedFiles, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
     """Return the runs of a results folder and the number that failed. Raise `RunFailed` if all did."""
-    runs = load(folder, None if columns is None else tuple(dict.fromkeys(columns)), categories=True)
+    files = (
+        folder if isinstance(folder, OpenedFiles) else OpenedFiles(Path(folder), read_ledger(Path(folder)))
+    )
+    runs = files.load(None if columns is None else tuple(dict.fromkeys(columns)), categories=True)
     failed = int((runs["status"] == "failed").sum())
-    refuse_all_failed(folder, failed, len(runs))
+    refuse_all_failed(files.folder, failed, len(runs))
     return runs, failed
 
 

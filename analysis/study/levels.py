@@ -16,7 +16,7 @@ from analysis.effects.study_tables import (
 )
 from analysis.estimation.estimate_table import CALIBRATED
 from analysis.formats.point_columns import with_parameters
-from analysis.storage.likely import Gain, gains_view, posterior_table, stored_difference, stored_gains
+from analysis.storage.likely import Gain, gains_in, gains_view, posterior_table, stored_difference
 from analysis.study.runs import StudyRuns
 from experiments.storage.layout import LIKELY
 
@@ -32,7 +32,7 @@ class LevelTables(StudyRuns):
         """The means of each calibrated parameter set, by design point, as ``likely.json`` stores them."""
         if self.basis == CALIBRATED:
             return gains_view(self.table)
-        return stored_gains(self.folder) if self._stored and self._stored.has_intact(LIKELY) else {}
+        return gains_in(self._stored.read(LIKELY)) if self._stored and self._stored.had_intact(LIKELY) else {}
 
     @cached_property
     def levels(self) -> pd.DataFrame:

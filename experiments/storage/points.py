@@ -13,9 +13,7 @@ from typing import Any
 
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.sampling import check_digest, draw
-from experiments.designs.study import Study, stored_study
-from experiments.storage.checksums import describe_damage, scan_ledger
-from experiments.storage.layout import LEDGER
+from experiments.designs.study import Study
 
 HEAD = ("point", "row", "moved")
 
@@ -43,23 +41,19 @@ def points_csv(study: Study) -> str:
     return sink.getvalue()
 
 
-def stored_points_csv(folder: Path) -> str:
-    """Return a folder's points.csv as it was written, even if it has since been removed or sorted in a spreadsheet.
+def drawn_again(folder: Path, study: Study) -> str:
+    """Return the text of a stored study's points.csv, for a folder in which it was removed or edited.
 
     Raises
     ------
     CeasefireError
-        If the file has changed, and the same points cannot be drawn again.
+        If the same points cannot be drawn again.
     """
-    file = folder / "points.csv"
-    entry = scan_ledger(folder).entries.get(file.name) if (folder / LEDGER).is_file() else None
-    if entry is None or describe_damage(folder, entry) is None:
-        return file.read_text("utf-8")
-    study = stored_study(folder)
     assert study.sample is not None
     try:
         check_digest(study.sample, study.model_version())
     except BadInput:
+        file = folder / "points.csv"
         raise CeasefireError(
             f"{file} has changed or is missing, and its points cannot be drawn again; restore it from a copy"
         ) from None
@@ -75,7 +69,7 @@ def read_points(folder: Path) -> list[StoredPoint]:
         If points.csv is missing or malformed.
     """
     try:
-        lines = list(csv.reader(stored_points_csv(folder).splitlines()))
+        lines = list(csv.reader((folder / "points.csv").read_text("utf-8").splitlines()))
         if tuple(lines[0][: len(HEAD)]) != HEAD:
             raise ValueError
         return [StoredPoint(int(line[1]), line[2]) for line in lines[1:]]

@@ -19,8 +19,9 @@ damage (see `experiments.storage.copied_files`).
 
 from __future__ import annotations
 
-import hashlib
-from collections.abc import Collection, Iterator, Sequence
+import os
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import batched
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -29,10 +30,8 @@ from environment.errors import BadInput, CeasefireError
 from environment.support.user_files import user_path
 from experiments.running.progress import if_long
 from experiments.running.shards import Receipt, read_shard
-from experiments.storage.checksums import (
-    append_entry,
-    read_ledger,
-)
+from experiments.storage.checksums import LedgerEntry, append_entry, read_ledger
+from experiments.storage.copied_files import original_bytes
 from experiments.storage.folder import write_atomically
 from experiments.storage.layout import (
     FAILURES,
@@ -89,38 +88,73 @@ def load(
     CeasefireError
         If a recorded shard is missing or does not match its checksum.
     """
-    import pyarrow as pa
-
-    tables = [  # a small shard by itself takes many times the memory of its rows
-        pa.concat_tables(some, promote_options="permissive").combine_chunks()
-        for some in batched(_tables(user_path(folder, "folder"), columns, shards, within), SHARDS_AT_ONCE)
-    ]
-    if not tables:
-        raise BadInput("folder", str(folder), "a results folder with at least one complete file of runs")
-    table = pa.concat_tables(tables, promote_options="permissive")
-    if "seed" in table.column_names:  # one type for every seed and shard format
-        table = table.set_column(table.column_names.index("seed"), "seed", table["seed"].cast(pa.uint64()))
-    del tables  # lets Arrow free each column as it is converted
-    frame: pd.DataFrame = table.to_pandas(
-        split_blocks=True, self_destruct=True, strings_to_categorical=categories
-    )
-    return frame
+    place = user_path(folder, "folder")
+    return OpenedFiles(place, read_ledger(place)).load(columns, shards, categories, within)
 
 
-def _tables(
-    folder: Path, columns: Sequence[str] | None, shards: Collection[str] | None, within: str
-) -> Iterator[pa.Table]:
-    names = None if shards is None else {run_file(shard) for shard in shards}
-    entries = read_ledger(folder)
-    for name in if_long(sorted(entries), "reading runs", "file"):
-        if not name.startswith(within + "/") or (names is not None and name not in names):
-            continue
-        try:
-            data = (folder / name).read_bytes()
-        except OSError as error:
-            raise CeasefireError(
-                f"{folder / name}: this file of runs cannot be read ({error.strerror})"
-            ) from None
-        if hashlib.sha256(data).hexdigest() != entries[name]["sha256"]:
-            raise CeasefireError(f"{folder / name}: its bytes do not match the recorded checksum")
-        yield read_shard(data, columns, drop_unused=True).replace_schema_metadata(None)
+class OpenedFiles:
+    """The files that a results folder had when it was opened, given their checksum `entries` by name."""
+
+    def __init__(self, folder: Path, entries: Mapping[str, LedgerEntry]) -> None:
+        self._typed, self._location, self.entries = folder, Path(os.path.realpath(folder)), entries
+
+    @property
+    def folder(self) -> Path:
+        """The path as it was typed or, if that now leads elsewhere, the absolute path of the opened folder."""
+        with suppress(OSError):  # the working directory may have been removed
+            if Path(os.path.realpath(self._typed)) == self._location:
+                return self._typed
+        return self._location
+
+    def read(self, name: str) -> bytes:
+        """Return a file as it was when the folder was opened, or raise `CeasefireError`."""
+        for data in self._candidates(name):
+            if (original := original_bytes(name, data, self.entries[name]["sha256"])) is not None:
+                return original
+        raise CeasefireError(
+            f"the results in {self.folder} have changed: {name} is missing, unreadable or no longer matches its "
+            "checksum. If the folder was moved or run again, open it again with ceasefire.load"
+        )
+
+    def _candidates(self, name: str) -> Iterator[bytes]:
+        """Yield what may be a file's content. The typed path finds a folder that moved with the working directory."""
+        for folder in (self._location, self._typed):
+            with suppress(OSError):
+                yield (folder / name).read_bytes()
+
+    def load(
+        self,
+        columns: Sequence[str] | None = None,
+        shards: Collection[str] | None = None,
+        categories: bool = False,
+        within: str = RUNS,
+    ) -> pd.DataFrame:
+        """Return the opened runs, with the arguments and errors of `experiments.storage.store.load`."""
+        import pyarrow as pa
+
+        tables = [  # a small shard by itself takes many times the memory of its rows
+            pa.concat_tables(some, promote_options="permissive").combine_chunks()
+            for some in batched(self._tables(columns, shards, within), SHARDS_AT_ONCE)
+        ]
+        if not tables:
+            raise BadInput(
+                "folder", str(self.folder), "a results folder with at least one complete file of runs"
+            )
+        table = pa.concat_tables(tables, promote_options="permissive")
+        if "seed" in table.column_names:  # one type for every seed and shard format
+            table = table.set_column(
+                table.column_names.index("seed"), "seed", table["seed"].cast(pa.uint64())
+            )
+        del tables  # lets Arrow free each column as it is converted
+        frame: pd.DataFrame = table.to_pandas(
+            split_blocks=True, self_destruct=True, strings_to_categorical=categories
+        )
+        return frame
+
+    def _tables(
+        self, columns: Sequence[str] | None, shards: Collection[str] | None, within: str
+    ) -> Iterator[pa.Table]:
+        names = None if shards is None else {run_file(shard) for shard in shards}
+        for name in if_long(sorted(self.entries), "reading runs", "file"):
+            if name.startswith(within + "/") and (names is None or name in names):
+                yield read_shard(self.read(name), columns, drop_unused=True).replace_schema_metadata(None)

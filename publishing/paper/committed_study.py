@@ -96,7 +96,7 @@ class CommittedTable(EstimateTable):
         source: EstimateTable | None = None,
     ) -> None:
         self.parameters, self.basis, self.points = study.varied(), CALIBRATED, points
-        self.own_outcomes = ()
+        self.own_outcomes, self._reread = (), None
         self.known, self._source, self._study = known, source, study.name
 
     def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:

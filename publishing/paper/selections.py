@@ -34,7 +34,6 @@ from analysis.storage.results_folder import open_results, run_columns
 from analysis.wording.labels import describe_incentive
 from environment.errors import BadInput, nearest
 from environment.parameters import VIOLATORS
-from experiments.storage.store import load
 
 
 class Selection(NamedTuple):
@@ -137,4 +136,4 @@ def open_study(folder: Path, quantities: Sequence[str]) -> Results:
         if each not in EFFECT_COLUMNS
     ]
     columns = run_columns(stored.study, *(column for row in rows for column in row.quantity.columns))
-    return Results.from_runs(stored.study, load(folder, columns), stored.without_partners(), stored)
+    return Results.from_runs(stored.study, stored.load(columns), stored.without_partners(), stored)

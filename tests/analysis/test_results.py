@@ -24,7 +24,7 @@ from experiments.compiled import simulate_many
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve, without_response
 from experiments.storage.folder import store_file
-from experiments.storage.store import load
+from experiments.storage.store import OpenedFiles
 from experiments.sweep import run_sweep
 from tests.support.command_line import ceasefire
 from tests.support.stored_sweeps import GRID, digests
@@ -223,11 +223,11 @@ def test_the_command_gives_json(folder, results):
 def test_failed_runs_are_reported_and_too_many_give_one_error(folder, monkeypatch):
     def failing(least: int) -> None:
         def read(*words: Any, **more: Any) -> pd.DataFrame:
-            runs = load(*words, **more)
+            runs = OpenedFiles.load(*words, **more)
             lost = (runs["arm"] == "full") & (runs["point"] == 1) & (runs["replication"] >= least)
             return runs.assign(status=np.where(lost, "failed", runs["status"].astype(str)))
 
-        monkeypatch.setattr("analysis.study.runs.load", read)
+        monkeypatch.setattr("analysis.storage.results_folder.ResultsFolder.load", read)
 
     failing(38)
     assert "2 runs failed" in invoke(str(folder)).output

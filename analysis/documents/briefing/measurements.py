@@ -59,7 +59,6 @@ from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.settings.combining import merged
 from experiments.settings.scenario import UKRAINE_ACTS, Scenario, partner_tiers, resolve
 from experiments.settings.violators import LOSS
-from experiments.storage.store import load
 from experiments.uncertainty.parameter_sets import fixed_keys
 
 if TYPE_CHECKING:
@@ -342,7 +341,7 @@ def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
 def stored_results(stored: ResultsFolder, point: int | None = None) -> Results:
     """Return the results of a briefing's folder, or of one design point, with the columns that a briefing needs."""
     names = {Path(name).stem for name in stored.shards_of(point)}
-    runs = load(stored.folder, (*QUANTITY_COLUMNS, CASE), names, categories=True)
+    runs = stored.load((*QUANTITY_COLUMNS, CASE), names, categories=True)
     return Results.from_runs(stored.study, runs, stored.without_partners(), stored)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 import pandas as pd
 
@@ -22,7 +23,6 @@ from analysis.figures.sweep import draw_study, marks_of
 from analysis.survival.curves import ending_curves
 from analysis.talks.charts import draw_talks
 from analysis.wording.labels import outcome_name, total_warning
-from experiments.storage.copied_files import original_bytes
 
 
 def drawings(data: ReportContext) -> list[Drawing]:
@@ -39,11 +39,9 @@ def drawings(data: ReportContext) -> list[Drawing]:
 def _stored(data: ReportContext) -> Iterator[Drawing]:
     """Yield the figures stored in a sampled study's results folder, skipping any that fail their checksum."""
     figures: dict[str, dict[str, bytes]] = {}
-    for name, entry in sorted(data.stored.entries.items()):
-        path = data.stored.folder / name
+    for name in sorted(data.stored.entries):
         if name.startswith("figures/") and data.stored.has_intact(name):
-            drawn = original_bytes(name, path.read_bytes(), entry["sha256"])
-            figures.setdefault(path.stem, {})[path.name] = drawn or b""
+            figures.setdefault(Path(name).stem, {})[Path(name).name] = data.stored.read(name)
     for stem, files in figures.items():
         if f"{stem}.svg" in files:
             yield Drawing(stem, data.caption(), files)

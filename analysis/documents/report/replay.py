@@ -5,14 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from analysis.storage.results_folder import ResultsFolder
-from environment.errors import CeasefireError
+from analysis.storage.results_folder import ResultsFolder, same_design
 from environment.frameworks.names import UKRAINE_ACTS
 from environment.support.platforms import shell_join
-from experiments.designs.design import OBSERVE_ONLY, Design, build_design, replay, run_again
+from experiments.designs.design import OBSERVE_ONLY, Design, replay, run_again
 from experiments.designs.study_commands import FROM_FILE, sweep_again, without_folders
-from experiments.sweep import design_of
-from experiments.talks.setting import resolve_talks
 from experiments.versioning.identity import is_reproducible
 
 MOST_RESOLVED = 1000
@@ -56,7 +53,7 @@ def replay_commands(stored: ResultsFolder) -> ReplayCommands:
     if not is_reproducible(stored.provenance):
         return ReplayCommands("", shell_join(["ceasefire", "report", "DIR"]), {}, None)
     few = len(stored.groups) <= MOST_RESOLVED and not stored.sampled
-    design = _same_design(stored) if few else None
+    design = same_design(stored) if few else None
     if design is not None:
         runs = {group.index: replay(stored.study, group, stored.seed) for group in design.groups}
     else:
@@ -66,17 +63,6 @@ def replay_commands(stored: ResultsFolder) -> ReplayCommands:
     folder = "DIR" if sweep == FROM_FILE else f"results/{stored.study.name}-seed{stored.seed}"
     report = shell_join(["ceasefire", "report", folder])
     return ReplayCommands(sweep, report, runs, design, few and design is None, folder)
-
-
-def _same_design(stored: ResultsFolder) -> Design | None:
-    """Rebuild a stored study's design, and return it only if its scenarios match the stored ones."""
-    study = stored.study
-    try:
-        design = build_design(study, resolve_talks) if study.kind == "talks" else design_of(study)  # type: ignore[arg-type]
-        digests = [group.recipe.digest for group in design.groups]
-    except (CeasefireError, OSError):  # a file of a framework may be gone, a key may have been renamed
-        return None
-    return design if digests == [group["digest"] for group in stored.groups] else None
 
 
 def _from_study(stored: ResultsFolder) -> Iterator[tuple[int, str]]:

@@ -25,7 +25,6 @@ from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
 from experiments.designs.design import OBSERVE_ONLY, typed_arm
 from experiments.storage.layout import BASELINES
-from experiments.storage.store import load
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 
@@ -74,7 +73,7 @@ class ReportContext:
         if not self.baseline_shards:
             return None
         shards = {Path(name).stem for name in self.baseline_shards}
-        return load(self.stored.folder, run_columns(self.study, "error", "command"), shards, within=BASELINES)
+        return self.stored.load(run_columns(self.study, "error", "command"), shards, within=BASELINES)
 
     @property
     def calibrated(self) -> bool:

@@ -527,7 +527,7 @@ def csv_tables(data: ReportContext) -> list[Table]:
         elsewhere = name in OTHER_TABLES and not (name == "effect.csv" and data.stored.sampled)
         if "/" in name or not name.endswith(".csv") or elsewhere or not data.stored.has_intact(name):
             continue
-        tables.append(csv_table(data, name, (data.stored.folder / name).read_text("utf-8")))
+        tables.append(csv_table(data, name, data.stored.read(name).decode()))
     return tables
 
 

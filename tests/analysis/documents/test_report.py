@@ -597,7 +597,8 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeyp
 def test_each_design_point_has_its_own_horizon(folder):
     data = report_context(open_unchecked(folder))
     varied = {"days": None, "parameters": {"scenario.days": (30.0, 90.0)}}
-    other = replace(data.stored, study=data.stored.study.model_copy(update=varied))
+    other = open_unchecked(folder)
+    other.study = other.study.model_copy(update=varied)
     assert data.horizons == [60.0] * 3
     assert ReportContext(other, data.runs, data.commands).horizons == [30.0, 90.0]
 
@@ -618,7 +619,9 @@ def test_values_that_differ_only_in_punctuation_get_distinct_names(folder):
     names = ("< 24 h", "> 24 h", "later")
     study = data.stored.study.model_copy(update={"parameters": {"delay": names}})
     rows = joined(data.results.primary).assign(parameter="delay", value=names)
-    other = ReportContext(replace(data.stored, study=study), data.runs, data.commands)
+    stored = open_unchecked(data.stored.folder)
+    stored.study = study
+    other = ReportContext(stored, data.runs, data.commands)
     table = effect_table(other, rows)
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
 

@@ -15,7 +15,7 @@ from analysis.results import Results
 from analysis.storage.results_folder import tiers_of_partners
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.study import parse_study
-from experiments.storage.store import load
+from experiments.storage.store import OpenedFiles, load
 from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import ROOT
 
@@ -130,11 +130,11 @@ def test_the_answer_reads_no_further_columns_and_a_complete_table_needs_no_folde
 ):
     results, read = Results(shutil.copytree(folders[9], tmp_path / "copy")), set()
 
-    def recording(folder, columns, *more, **options):
+    def recording(files, columns, *more, **options):
         read.update(columns)
-        return load(folder, columns, *more, **options)
+        return OpenedFiles.load(files, columns, *more, **options)
 
-    monkeypatch.setattr("analysis.study.runs.load", recording)
+    monkeypatch.setattr("analysis.storage.results_folder.ResultsFolder.load", recording)
     repr(results)
     assert "war_risk" in read and read.isdisjoint(columns_needed(["missed", "comes"]))
     results.table.read_all_columns()
@@ -151,7 +151,7 @@ def test_further_columns_come_from_the_same_runs_wherever_the_program_has_moved(
     monkeypatch.chdir(tmp_path / "copy")
     assert first.row("missed", 0).is_known
     shutil.copytree(folders[8], tmp_path / "copy", dirs_exist_ok=True)
-    with pytest.raises(CeasefireError, match="now holds other runs"):
+    with pytest.raises(CeasefireError, match=r"results in .*copy have changed"):
         second.row("missed", 0)
 
 
@@ -162,7 +162,7 @@ def test_results_in_memory_keep_their_main_estimates_when_the_folder_is_removed(
     assert {"holds", "attacks", "war", "violence"} <= {*results.estimates["quantity"]}
     assert results.estimate("attacks").value == whole.estimate("attacks").value
     assert capsys.readouterr().err.count("some quantities are left out") == 1
-    with pytest.raises(BadInput, match="the runs cannot be read again"):
+    with pytest.raises(CeasefireError, match=r"results in .*copy have changed"):
         results.estimate("missed")
 
 
