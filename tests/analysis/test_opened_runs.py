@@ -166,6 +166,7 @@ def test_a_result_ignores_values_that_resuming_puts_before_its_own():
     assert read("sweep", first) == read("sweep", pickle.loads(loaded)) == right
 
 
+@pytest.mark.long
 def test_a_result_ignores_the_outcomes_of_a_class_that_resuming_adds():
     class Counting(ceasefire.Russia):
         reported_outcomes = ("probes",)
@@ -207,6 +208,7 @@ def test_a_comparison_does_not_extend_a_smaller_one_that_has_taken_its_folder():
     assert first.runs["replication"].max() == 7 and (folder / "ledger").read_bytes() == before
 
 
+@pytest.mark.long
 def test_a_comparison_refuses_to_replace_its_runs_with_different_ones():
     Path("mine.py").write_text(OWN_CLASS.format("0"), "utf-8")
     first = ceasefire.compare(russia="mine.py:Mine", runs=8, **SMALL)
