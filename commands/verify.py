@@ -38,6 +38,9 @@ def verify_command(folder: str, form: str = "text") -> None:
                 f"{report.files} files match their checksums, with {report.rows} runs in {report.shards} shards."
             )
         )
+        if report.unchecked:
+            names = (name if name.isprintable() else ascii(name) for name in report.unchecked)
+            print(for_terminal(f"Further files, which were not checked: {', '.join(names)}."))
         if not report.finished and (report.expected is not None or not report.faults):
             print(for_terminal(_shortfall(report, folder_advice(Path(folder)).finish())))
         if origin:

@@ -348,7 +348,7 @@ def open_results(
     CeasefireError
         If a required file is damaged, or the sweep is unfinished.
     """
-    report = inspect_folder(folder)
+    report = inspect_folder(folder, further=False)
     if report.being_written:
         raise FolderInUse(describe_holder(folder))
     faults = [fault for fault in report.faults if _matters(fault)]

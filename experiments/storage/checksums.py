@@ -26,17 +26,20 @@ type LedgerEntry = dict[str, Any]
 
 @dataclass
 class Scan:
-    """A parsed checksum file: the latest entry per file, damaged line numbers, and whether the end is truncated."""
+    """A parsed checksum file: the latest entry per file, damaged line numbers, and whether the end is truncated.
+
+    The entries of files that this release does not write are kept apart in `further`. Their names may be unsafe.
+    """
 
     entries: dict[str, LedgerEntry] = field(default_factory=dict)
     damaged: list[int] = field(default_factory=list)
     torn: bool = False
+    further: dict[str, LedgerEntry] = field(default_factory=dict)
 
 
 def ledger_line(name: str, rows: int, sha256: str) -> bytes:
     """Encode one line of the checksum file, including a checksum of the line itself."""
-    entry: LedgerEntry = {"name": name, "rows": rows, "sha256": sha256}
-    return (json.dumps({**entry, "check": _check(entry)}) + "\n").encode()
+    return ledger_text([{"name": name, "rows": rows, "sha256": sha256}])
 
 
 def append_entry(folder: Path, name: str, rows: int, sha256: str) -> None:
@@ -49,13 +52,12 @@ def append_entry(folder: Path, name: str, rows: int, sha256: str) -> None:
 
 def ledger_text(entries: Iterable[LedgerEntry]) -> bytes:
     """Encode entries as the content of a checksum file."""
-    return b"".join(ledger_line(entry["name"], entry["rows"], entry["sha256"]) for entry in entries)
+    return "".join(json.dumps({**entry, "check": _check(entry)}) + "\n" for entry in entries).encode()
 
 
 def scan_ledger(folder: Path) -> Scan:
     """Parse a folder's checksum file, and return its valid entries and damaged lines.
 
-    A line is also damaged if it names a file that no sweep writes, even with a valid checksum.
     A last line without a newline comes from an interrupted write. It is reported as truncated, not as damaged.
 
     Raises
@@ -74,7 +76,8 @@ def scan_ledger(folder: Path) -> Scan:
             check = entry.pop("check")
             if check != _check(entry) or not _is_entry(entry):
                 raise ValueError
-            scan.entries[entry["name"]] = entry
+            entries = scan.entries if NAME.fullmatch(entry["name"]) else scan.further
+            entries[entry["name"]] = entry
         except (ValueError, KeyError, AttributeError, TypeError, RecursionError):
             scan.damaged.append(number)
     return scan
@@ -112,10 +115,10 @@ def describe_damage(folder: Path, entry: Mapping[str, Any]) -> str | None:
 
 
 def _is_entry(entry: LedgerEntry) -> bool:
-    """Return whether a parsed line has a valid file name, row count and SHA-256 digest."""
+    """Return whether a parsed line has a file name, a row count and a SHA-256 digest."""
     name, rows, digest = entry["name"], entry["rows"], entry["sha256"]
     return (
-        (isinstance(name, str) and NAME.fullmatch(name) is not None)
+        isinstance(name, str)
         and (isinstance(rows, int) and not isinstance(rows, bool) and rows >= 0)
         and (isinstance(digest, str) and DIGEST.fullmatch(digest) is not None)
     )

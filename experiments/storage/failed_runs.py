@@ -14,9 +14,9 @@ from experiments.designs.design import Shard
 from experiments.running.plan import SweepPlan
 from experiments.running.progress import say
 from experiments.running.shards import successful_runs
-from experiments.storage.checksums import ledger_text, read_ledger
-from experiments.storage.folder import write_atomically
-from experiments.storage.layout import FAILURES, LEDGER, TEMPORARY, run_file
+from experiments.storage.checksums import read_ledger
+from experiments.storage.folder import rewrite_ledger, write_atomically
+from experiments.storage.layout import FAILURES, TEMPORARY, run_file
 from experiments.storage.resume import has_failed_runs, set_aside
 from experiments.storage.store import failure_file
 
@@ -48,6 +48,6 @@ def _remove_outdated_logs(folder: Path, shards: list[Shard]) -> None:
         failure_file(shard.name) for shard in shards if not has_failed_runs(folder / run_file(shard.name))
     }
     kept = [entry for name, entry in read_ledger(folder).items() if name not in logs]
-    write_atomically(folder, LEDGER, ledger_text(kept))
+    rewrite_ledger(folder, kept)
     for name in logs:
         (folder / name).unlink()

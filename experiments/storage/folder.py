@@ -8,7 +8,7 @@ import os
 import re
 import shutil
 import uuid
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
@@ -18,7 +18,9 @@ from environment.support.platforms import flush_folder, move
 from environment.support.user_files import numbered, output_folder
 from experiments.designs.study import Study
 from experiments.storage.checksums import (
+    LedgerEntry,
     append_entry,
+    ledger_text,
     scan_ledger,
 )
 from experiments.storage.copied_files import contents, is_system_file
@@ -222,6 +224,11 @@ def write_atomically(folder: Path, name: str, data: bytes) -> str:
         raise
     flush_folder(target.parent)
     return hashlib.sha256(data).hexdigest()
+
+
+def rewrite_ledger(folder: Path, entries: Iterable[LedgerEntry]) -> None:
+    """Replace the entries of a folder's checksum file, but keep those of further files."""
+    write_atomically(folder, LEDGER, ledger_text([*entries, *scan_ledger(folder).further.values()]))
 
 
 def store_file(folder: Path, name: str, data: bytes) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Any
 
 from environment.errors import BadInput, CeasefireError
@@ -14,7 +14,7 @@ from experiments.designs.study import Study, stored_study
 from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
-from experiments.storage.advice import Advice, advice_for
+from experiments.storage.advice import RESTORE, Advice, advice_for
 from experiments.storage.checksums import LedgerEntry, Scan, describe_damage, scan_ledger
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import is_ours, read_provenance
@@ -24,14 +24,16 @@ from experiments.storage.layout import (
     CHANGED,
     FAILURES,
     LEDGER,
+    NAME,
     SHARD_FOLDERS,
     SUBFOLDERS,
     TABLES,
+    is_safe,
     is_shard,
     run_file,
 )
 from experiments.storage.lock import LEASE, is_locked
-from experiments.storage.manifest import REPORT, manifest_flaws, results_digest
+from experiments.storage.manifest import REPORT, UNLISTED, manifest_flaws, results_digest
 from experiments.storage.store import failure_file
 
 EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
@@ -55,6 +57,7 @@ class Report:
     """The result of checking a folder: counts of intact files, rows and shards, and the problems found.
 
     A folder is `finished` if its sweep has written every file, and `complete` if the required ones are also intact.
+    `unchecked` names the further files that have no checksum or an unsafe name. They are not faults.
     """
 
     files: int = 0
@@ -65,6 +68,7 @@ class Report:
     complete: bool = False
     being_written: bool = False
     finished: bool = False
+    unchecked: list[str] = field(default_factory=list)
 
 
 def folder_advice(folder: Path) -> Advice:
@@ -88,8 +92,8 @@ def folder_error(folder: Path, allowed: str) -> BadInput:
     return error
 
 
-def inspect_folder(folder: Path) -> Report:
-    """Check every file of a results folder and return a `Report`.
+def inspect_folder(folder: Path, *, further: bool = True) -> Report:
+    """Check the files of a results folder, including any `further` ones unless that is false, and return a `Report`.
 
     Raises
     ------
@@ -110,7 +114,23 @@ def inspect_folder(folder: Path) -> Report:
     intact = {name for name in names if _check_file(folder, scan.entries[name], report, advice)}
     _check_design(folder, scan.entries, intact, report, advice)
     _check_report(folder, scan.entries, report, advice)
+    if further:
+        _check_further(folder, scan.further, report)
     return report
+
+
+def _check_further(folder: Path, entries: Mapping[str, LedgerEntry], report: Report) -> None:
+    """Check the listed files that this release does not write. A file with an unsafe name is never opened."""
+    listed = {*entries, *(str(parent) for name in entries for parent in PurePosixPath(name).parents)}
+    report.unchecked = [name for name in report.unchecked if name not in listed]
+    for name, entry in entries.items():
+        if not is_safe(folder, name):
+            report.unchecked.append(name)
+        elif fault := describe_damage(folder, entry):
+            do = f"{RESTORE.format(name)} if you need it; this release does not use it"
+            report.faults.append(Fault(name, fault, do))
+        else:
+            report.files += 1
 
 
 def has_changes(folder: Path) -> bool:
@@ -130,6 +150,7 @@ def inspect_with_changes(folder: Path) -> Report:
         report.expected = report.expected and report.expected + (inner.expected or inner.shards)
         report.complete &= inner.complete
         report.faults += [replace(fault, file=f"{CHANGED}/{fault.file}") for fault in inner.faults]
+        report.unchecked += [f"{CHANGED}/{name}" for name in inner.unchecked]
         if not inner.finished:
             report.faults.append(Fault(CHANGED, "is incomplete", folder_advice(folder / CHANGED).finish()))
     return report
@@ -148,9 +169,11 @@ def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Repo
     place = folder / REPORT
     if place.is_symlink() or place.is_file() or contents(place):
         again = f"move {place} elsewhere, then {advice.report(partial=not report.finished)}"
-        report.faults += [
-            Fault(name, what, again) for name, what in manifest_flaws(place, reported_digest(folder, entries))
-        ]
+        for name, what in manifest_flaws(place, reported_digest(folder, entries)):
+            if what == UNLISTED:
+                report.unchecked.append(name)
+            else:
+                report.faults.append(Fault(name, what, again))
 
 
 def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice) -> bool:
@@ -201,38 +224,40 @@ def _check_design(
             for name in sorted(entries)
             if (is_shard(name) or name.startswith(FAILURES + "/")) and name not in designed
         ]
-    report.faults += _unknown(folder, entries, designed, report.being_written, advice)
+    _check_unlisted(folder, entries, designed, report, advice)
     report.shards = sum(is_shard(name) and (not origin or name in shards) for name in intact)
     if origin:
         _check_complete(set(entries), intact, origin[0], expected, report)
 
 
-def _unknown(
-    folder: Path, entries: Mapping[str, LedgerEntry], designed: set[str], being_written: bool, advice: Advice
-) -> Iterator[Fault]:
-    """Yield a problem for each file without a recorded checksum, except those that a running sweep is writing."""
+def _check_unlisted(
+    folder: Path, entries: Mapping[str, LedgerEntry], designed: set[str], report: Report, advice: Advice
+) -> None:
+    """Report each file without a recorded checksum, except those that a running sweep is writing."""
     for path in contents(folder):
         name = path.name
         if name in SUBFOLDERS and (path.is_symlink() or not path.is_dir()):
-            yield Fault(name, "is not a folder", MOVE)
-        elif name in FILES and name not in entries and not being_written:
-            yield Fault(name, "has no recorded checksum", advice.repair(LEDGER))
-        elif name not in FILES and name not in OWN_ENTRIES and not (name == CHANGED and has_changes(folder)):
-            yield Fault(name, "was not written by a sweep", MOVE)
+            report.faults.append(Fault(name, "is not a folder", MOVE))
+        elif name in FILES and name not in entries and not report.being_written:
+            report.faults.append(Fault(name, "has no recorded checksum", advice.repair(LEDGER)))
+        elif (
+            name not in {*FILES, *OWN_ENTRIES}
+            and name not in entries
+            and not (name == CHANGED and has_changes(folder))
+        ):
+            report.unchecked.append(name)
     unknown_design = not designed  # then any shard may be the sweep's own
     for subfolder in (*SHARD_FOLDERS, FAILURES, FIGURES):
         place = folder / subfolder
         for path in () if place.is_symlink() else contents(place):
             name = f"{subfolder}/{path.name}"
-            if name in entries or (being_written and (name in designed or subfolder == FIGURES)):
+            if name in entries or (report.being_written and (name in designed or subfolder == FIGURES)):
                 continue
-            yield Fault(
-                name,
-                "has no recorded checksum",
-                advice.repair(LEDGER)
-                if name in designed or (unknown_design and subfolder != FIGURES)
-                else MOVE,
-            )
+            if subfolder == FIGURES or not NAME.fullmatch(name):
+                report.unchecked.append(name)
+            else:
+                do = advice.repair(LEDGER) if name in designed or unknown_design else MOVE
+                report.faults.append(Fault(name, "has no recorded checksum", do))
 
 
 def _check_complete(

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import os
 import re
+from pathlib import Path
 
 from environment.frameworks.names import UKRAINE_ACTS
 
@@ -19,12 +21,17 @@ LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
 BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
 ANSWER_WORDS, ANSWER_NUMBERS = ANSWER_FILES = ("answer.md", "answer.csv")
 """Files with the printed answer."""
+SHARD = r"\d+-[\w.-]+-\d+"
 NAME = re.compile(
     rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE + ANSWER_FILES))}|({'|'.join(TABLES)})\.csv"
-    r"|(runs|baselines)/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
+    rf"|(runs|baselines)/{SHARD}\.parquet|failures/{SHARD}\.txt|figures/\w[\w.-]*"
     r"|\w[\w-]*-answers\.csv"  # the working paper's estimates from replays
 )
-"""Matches the relative paths that a sweep may record. None of them can point outside the folder."""
+"""Matches the relative paths that a sweep may record. None of them can point outside the folder.
+
+Any other path is that of a *further file*, which a user or a later release has added.
+"""
+SAFE_PART = re.compile(r"\.?\w[\w .+=-]*")
 
 
 TEMPORARY, RUNS, FAILURES, QUARANTINE = ".tmp", "runs", "failures", "quarantine"
@@ -46,6 +53,13 @@ SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "
 def run_file(shard: str) -> str:
     """Return the path of a shard's file within a results folder."""
     return f"{BASELINES if f'-{UKRAINE_ACTS}-' in shard else RUNS}/{shard}.parquet"
+
+
+def is_safe(folder: Path, name: str) -> bool:
+    """Return whether a listed name is a plain relative path that stays inside its folder, even through links."""
+    if not all(map(SAFE_PART.fullmatch, name.split("/"))):
+        return False
+    return Path(os.path.realpath(folder / name)).is_relative_to(os.path.realpath(folder))
 
 
 def is_shard(name: str) -> bool:

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import hashlib
 import json
-import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path, PurePosixPath
 from typing import Any
 
 from experiments.storage.checksums import DIGEST, LedgerEntry
 from experiments.storage.copied_files import is_ignored, original_bytes
-from experiments.storage.layout import is_shard
+from experiments.storage.layout import is_safe, is_shard
 
 REPORT, MANIFEST = "report", "manifest.json"
 MARK = "ceasefire report"
-NAME = re.compile(r"(?:(?:figures|tables)/)?\w[\w.-]*")
-"""Matches the relative paths of a report's files. None of them can point outside the report."""
+UNLISTED = "is not in the report's manifest"
 
 
 def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
@@ -45,12 +43,12 @@ def manifest_text(files: Mapping[str, bytes], results: str) -> bytes:
 
 
 def read_manifest(folder: Path) -> dict[str, Any] | None:
-    """Return the manifest in a report's folder, or None if it is missing or invalid."""
+    """Return the manifest in a report's folder, or None if it is missing or invalid. Its names may be unsafe."""
     try:
         content = json.loads((folder / MANIFEST).read_bytes())
         files = content["files"]
         sound = content["what"] == MARK and isinstance(content["results"], str)
-        sound = sound and all(NAME.fullmatch(name) and DIGEST.fullmatch(files[name]) for name in files)
+        sound = sound and all(map(DIGEST.fullmatch, files.values()))
     except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
         return None
     return dict(content) if sound else None
@@ -76,15 +74,14 @@ def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
     if manifest["results"] != results:
         yield f"{REPORT}/{MANIFEST}", "describes different runs from those now stored"
     for name, digest in manifest["files"].items():
-        flaw = _flaw(folder / name, digest)
-        if flaw:
+        if is_safe(folder, name) and (flaw := _flaw(folder / name, digest)):
             yield f"{REPORT}/{name}", flaw
     for path in sorted(folder.rglob("*")):
         name = PurePosixPath(path.relative_to(folder)).as_posix()
         if any(map(is_ignored, (path, *map(folder.joinpath, PurePosixPath(name).parents[:-1])))):
             continue
         if (path.is_symlink() or not path.is_dir()) and name != MANIFEST and name not in manifest["files"]:
-            yield f"{REPORT}/{name}", "is not in the report's manifest"
+            yield f"{REPORT}/{name}", UNLISTED
 
 
 def _flaw(path: Path, digest: str) -> str | None:

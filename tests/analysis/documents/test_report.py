@@ -455,7 +455,7 @@ def test_verify_accepts_a_report_and_detects_changes_to_it(copy):
     done = ceasefire("verify", str(copy))
     assert done.exit_code == 1 and "ceasefire report" in done.output
     assert "report/report.html: differs from the report's manifest" in done.output
-    assert "report/notes.txt: is not in the report's manifest" in done.output
+    assert "not checked: report/notes.txt" in done.output
     assert "report/numbers.tex: is missing" in done.output
 
 

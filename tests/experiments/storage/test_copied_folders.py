@@ -253,7 +253,7 @@ def test_a_stray_file_among_the_runs_is_reported_but_not_read(tmp_path):
     folder = released(OLD, tmp_path)
     shutil.copy(last_shard(folder), folder / "runs" / "conflicted copy.parquet")
     assert len(Results(folder).runs) == 200
-    assert [fault.do for fault in inspect_folder(folder).faults] == ["move it elsewhere"]
+    assert inspect_folder(folder).unchecked == ["runs/conflicted copy.parquet"]
 
 
 @pytest.mark.parametrize("name", ["runs/000003-full-00000000.parquet", "ukraine-acts.parquet"])
