@@ -7,14 +7,13 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
-from analysis.answers.effect_numbers import MANIFOLD
 from analysis.answers.effect_words import SLIGHT, EffectWords
 from analysis.answers.quantity_results import Experiment
 from analysis.answers.statements import is_short, sentence
 from analysis.effects.factorial import Factorial
 from analysis.effects.mechanisms import Change, estimate_effect
 from analysis.estimation.estimate_table import MONITORING_ONLY, SPLIT, UKRAINE_ALONE, EstimateTable
-from analysis.estimation.quantities import Arm
+from analysis.estimation.quantities import WAR, Arm
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE, direction
 from environment.errors import BadInput, CeasefireError
@@ -111,10 +110,12 @@ class LeadingEffect:
 
     @property
     def is_relative(self) -> bool:
-        """Whether the change is given in per cent of the earlier level, which suits a level that a switch can move."""
-        measure, (before, after, *_) = self.measure, self.absolute
-        is_amount = (measure.is_rate or measure.kind == "amount") and not measure.selection.baseline
-        return is_amount and 0 < after.value < MANIFOLD * before.value
+        """Whether the change is given in per cent of the earlier level.
+
+        A switch that merely halves both levels then does not seem to remove half of the effect. Survival has points.
+        """
+        measure = self.measure
+        return not (measure.is_survival or measure.bounds[0] < 0) and self.absolute.before.low > 0
 
     @cached_property
     def change(self) -> Change:
@@ -132,7 +133,7 @@ class LeadingEffect:
         levels = f"from {words.level(before.value)} to {words.level(after.value, with_unit=True)}"
         if not self.is_clear:
             return f"shows {NO_CLEAR_DIFFERENCE}"
-        if not self.is_relative:
+        if not self.is_relative or (self.measure.quantity.key == WAR and not with_levels):
             return f"{direction(effect)} {levels}"
         size = f"{direction(effect)} by {fixed(100 * abs(effect.value), int(abs(effect.value) < 0.01))}%"
         return f"{size}, {levels}," if with_levels else size
@@ -150,12 +151,15 @@ class LeadingEffect:
         return f"Why does {self._subject} {verb} {self.course}?"
 
     def sentence(self, opening: str) -> str:
-        """Return the sentence on the effect. A long one leaves the scope and the condition to the `question`."""
+        """Return the sentence on the effect. A long one leaves out the levels, or else what the `question` says."""
         ending = "" if self.is_clear else "so there is no effect to explain"
-        full = sentence(opening, f"{self._subject} {self.predicate()} {self.course}", ending)
-        if is_short(full):
-            return full
-        return sentence(opening, f"{self.measure.noun} {self.predicate()} with this change", ending)
+        claims = [
+            f"{self._subject} {self.predicate()} {self.course}",
+            f"{self._subject} {self.predicate(with_levels=False)} {self.course}",
+            f"{self.measure.noun} {self.predicate()} with this change",
+        ]
+        sentences = [sentence(opening, claim, ending) for claim in claims]
+        return next(filter(is_short, sentences), sentences[-1])
 
     def other_changes(self, experiment: Experiment) -> str:
         """Return a sentence on the two largest clear changes in other outcomes.
