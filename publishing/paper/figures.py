@@ -119,7 +119,7 @@ def _deterrence(panels: Sequence[Axes], stored: Results) -> Seen:
         falls, highs, lows = -np.array([(row.value, row.low, row.high) for row in rows]).T
         axes.fill_between(hours, lows, highs, color=colour, alpha=0.15, lw=0)
         axes.plot(hours, falls, color=colour, marker=marker, ms=4, lw=1.5)
-        label = f"partners honour\n{reliability:.0%} of requests"
+        label = f"{reliability:.0%} reliability"
         axes.text(hours[0] - 2, falls[0], label, color=colour, ha="right", va="center", size=8)
         ends = f"{falls[0]:.0%} at {hours[0]:g} hours, {falls[-1]:.0%} at {hours[-1]:g}"
         yield f"fall against {UKRAINE_ALONE} at {reliability:.0%} reliability: {ends}"

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+from matplotlib.figure import Figure
 
 from api.sweeps import sweep
 from commands import findings, regeneration
@@ -21,7 +22,7 @@ from publishing.paper import committed
 from publishing.paper.claims import HOLDS, judge, load_claims
 from publishing.paper.committed import CommittedEstimates
 from publishing.paper.committed_study import NotCommitted
-from publishing.paper.figures import MAIN_CASE
+from publishing.paper.figures import FIGURES, MAIN_CASE
 from publishing.paper.plan import SOURCES, PaperResults, load_plan
 from publishing.paper.step_keys import cited_digest
 from publishing.paper.table_numbers import publishable_talks
@@ -355,3 +356,17 @@ def test_an_agreement_rate_is_published_only_if_two_seeds_give_it_within_five_po
     is_confirmed = (first - second).abs() < 0.051
     assert is_confirmed.any() and not is_confirmed.all()
     assert publishable_talks(PUBLISHED)["agreed"].equals(first.where(is_confirmed))
+
+
+@pytest.mark.slow
+def test_the_chart_of_deterrence_labels_its_lines_with_the_setting():
+    (chart,) = (each for each in FIGURES if each.name == "deterrence")
+    axes = Figure().subplots()
+    list(chart.draw([axes], PUBLISHED.open("deterrence")))
+    labels = [text.get_text() for text in axes.texts]
+    assert labels == ["22% reliability", "41% reliability", "75% reliability", "main result"]
+
+
+@pytest.mark.parametrize("name", ["README.md", "docs/findings.md", "page/templates/index.html.j2"])
+def test_no_reliability_is_quoted_as_the_share_of_requests_honoured(name):
+    assert not re.search(r"honour[^%\n]{0,50}% of (\w+ )?requests", (ROOT / name).read_text("utf-8"))
