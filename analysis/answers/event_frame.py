@@ -48,7 +48,9 @@ def event_frame(
         parts.append(factors.join(fields))
     frame = pd.concat(parts, ignore_index=True)
     for name in frame.select_dtypes("category"):
-        frame[name] = frame[name].cat.set_categories(events.values(str(name).removesuffix("_of_event")))
+        field = str(name).removesuffix("_of_event")
+        listed = dict(events.conditions).get(field) or events.kind.values(field)
+        frame[name] = frame[name].cat.set_categories(listed)
     return frame
 
 

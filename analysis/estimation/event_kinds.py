@@ -49,6 +49,9 @@ class EventKind:
         What a user must know to count it.
     link
         The word that joins the actor to the noun.
+    on_request
+        Pairs of a field and a value. The log has such rows, but the noun does not describe them, so they count only
+        if a condition names them.
     """
 
     logged: Event
@@ -57,6 +60,7 @@ class EventKind:
     context: Sequence[str] = ()
     remark: str = ""
     link: str = "by"
+    on_request: Sequence[tuple[str, str]] = ()
 
     @property
     def title(self) -> str:
@@ -153,7 +157,8 @@ EVENTS = {
         EventKind(Event.RECOMMITMENT, "renewals of the truce"),
         EventKind(Event.RELAPSE, "relapses into the earlier level of fire"),
         EventKind(Event.STRATEGIC_REVIEW, "strategic reviews", SIDES),
-        EventKind(Event.ENDING, "endings", remark="Every run has one, also if it lasts to the horizon."),
+        EventKind(Event.ENDING, "endings", on_request=[("ending", "survived")],
+                  remark="A cease-fire that lasts to the horizon counts only if you ask for “survived”."),
         EventKind(Event.WAR_ANSWERED, "calls of {tier} in a renewed war", SIDES, ("tier",), link="against"),
     ),
     "violation_halted": EventKind(Event.HALTED, "halted violations", SIDES, INCIDENT, "The log calls this “halted”."),

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -45,16 +46,18 @@ def tally(counts: Mapping[str, Count], by: str, log: pd.DataFrame) -> pd.DataFra
             rows["code"] = (rows["time"] - 1).clip(lower=0) // (PERIODS[by] * HOUR_MS)
         else:
             rows["code"] = rows[by].astype(int) if by else 0
-        matches = {name: _matches(each, rows) for name, each in counts.items() if each.event == event}
+        matches = {
+            name: _matches(each.selection, rows) for name, each in counts.items() if each.event == event
+        }
         parts.append(pd.DataFrame(matches).groupby([rows["replication"], rows["code"]]).sum())
     totals = pd.concat(parts, axis=1).fillna(0)
     return totals[totals.any(axis=1)]
 
 
 def labelled(events: Count, log: pd.DataFrame) -> pd.DataFrame:
-    """Return the matching events with labels in place of codes."""
+    """Return the matching events with labels in place of codes, including those that count only on request."""
     rows = _rows(events.event, log)
-    rows = rows[_matches(events, rows)]
+    rows = rows[_matches(dict(events.conditions), rows)]
     frame = rows[["replication"]].assign(day=rows["time"] / (24 * HOUR_MS))
     for name in events.kind.fields:
         labels = pd.Categorical.from_codes(rows[name].astype(int), pd.Index(LABELS[name]))
@@ -72,9 +75,9 @@ def _reasons(flags: float) -> str:
     return ", ".join(str(reason.name).lower() for reason in Reason(int(flags))) or "none"
 
 
-def _matches(events: Count, rows: pd.DataFrame) -> pd.Series[bool]:
+def _matches(selection: Mapping[str, Sequence[Any]], rows: pd.DataFrame) -> pd.Series[bool]:
     matches = pd.Series(True, rows.index)
-    for name, values in events.conditions:
+    for name, values in selection.items():
         matches &= rows[name].isin([LABELS[name].index(value) for value in values])
     return matches
 

@@ -126,3 +126,11 @@ def test_the_list_names_every_event_with_its_fields():
     text = " ".join(printed("list", "events").split())
     assert all(f"{name} {kind.title}" in text for name, kind in EVENTS.items())
     assert "option (decline/support/force)" in text
+
+
+def test_survivors_are_no_share_of_the_endings():
+    endings = count("ending")
+    assert str(count("ending", ending="collapse") / endings) == "the share of endings by collapse"
+    assert (
+        str(count("ending", ending="survived") / endings) == "the ratio of endings at the horizon to endings"
+    )
