@@ -97,8 +97,8 @@ def test_a_quantity_that_an_older_folder_lacks_names_the_column_and_the_model_ve
         (("strike",), "did you mean 'deep_strikes'"),
         ((["holds"],), "quantity: got"),
         (("holds", 99), "point: got 99"),
-        (("holds", 0, "ukraine alone"), "did you mean 'Ukraine alone'"),
-        (("prevented", 0, "nobody"), "baseline: got 'nobody'.*for prevented"),
+        (("holds", 0, "ukraine alon"), "did you mean 'Ukraine alone'"),
+        (("prevented", 0, "nobody"), "baseline: got 'nobody'.*monitoring only"),
         (("kept", 0, MONITORING_ONLY), "denominator of 0 in every run with monitoring only"),
     ],
 )
