@@ -26,6 +26,7 @@ QUESTIONS = {
     "actor": ceasefire.count("option_chosen", option="force"),
 }
 """The count that is broken down by each field. Neither is stored, so every run is replayed."""
+CASES = {"reliability": [0.2, 0.4, 0.6, 0.8]}
 
 
 def simulate(runs: int, days: float) -> None:
@@ -49,6 +50,17 @@ def peak_megabytes(folder: Path, runs: int) -> float:
     return peak / 1e6
 
 
+def growth_with_weeks(place: Path, runs: int, days: float, rounds: int) -> float:
+    """Return how many times as long a breakdown by week takes over a period that is ten times as long."""
+    answers = []
+    for times in (1, 10):
+        folder = place / f"times-{times}"
+        ceasefire.sweep(CASES, runs=runs, days=times * days, out=folder, workers=1, figures=False)
+        answers.append(partial(answer, folder, QUESTIONS["month"], "week"))
+    short, long = alternate(answers, rounds)
+    return ratio(long, short, "cpu")
+
+
 def benchmark(runs: int = 1000, rounds: int = 3, days: float = 365.0) -> Figures:
     """Print the figures, and return those of the last line."""
     say_machine()
@@ -64,6 +76,7 @@ def benchmark(runs: int = 1000, rounds: int = 3, days: float = 365.0) -> Figures
         }
         figures["peak_mb_quarter_of_runs"] = peak_megabytes(folder, runs // 4)
         figures["peak_mb"] = peak_megabytes(folder, runs)
+        figures["ratio_tenfold_weeks_cpu"] = growth_with_weeks(Path(place), max(runs // 30, 4), days, rounds)
     return finish(figures)
 
 

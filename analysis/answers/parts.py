@@ -62,14 +62,17 @@ def with_parts(
     layout = experiment.layout
     is_swept = any(by in cell.columns for cell in layout.cells.values())
     column = f"{by}_of_event" if is_swept else by
+    parts = {
+        (table, case): _parts(arm, tallies[table][case], by, spans, undivided)
+        for table, cases in arms.items()
+        for case, arm in cases.items()
+    }
     cells: dict[Place, Cell] = {}
-    for level, span in enumerate(spans):
-        tables = {}
-        for table, cases in arms.items():
-            parts = {
-                case: _part(arm, tallies[table][case], by, span, undivided) for case, arm in cases.items()
-            }
-            tables[table] = table.with_arms(parts, defined)
+    for level in factor.levels:
+        tables = {
+            table: table.with_arms({case: parts[table, case][level] for case in cases}, defined)
+            for table, cases in arms.items()
+        }
         for place, (table, point, columns, labels) in layout.cells.items():
             columns = {**columns, column: factor.values[level]}
             cells[*place, level] = Cell(tables[table], point, columns, [*labels, factor.labels[level]])
@@ -136,13 +139,22 @@ def _label(by: str, value: Any) -> str:
     return f"{name}: {value}" if value in OUTCOMES else str(value).replace("_", " ")
 
 
-def _part(arm: Arm, tally: pd.DataFrame, by: str, span: Span, undivided: Collection[str]) -> Arm:
-    """Return an arm with the events, and for a period the time, of one part. `undivided` columns stay whole."""
-    runs = {**without_outcomes(arm).runs, **{column: arm.runs[column] for column in undivided}}
-    if by in PERIODS:
-        start, stop = (code * PERIODS[by] / 24 for code in span)
-        runs["days_survived"] = np.clip(runs["days_survived"], start, stop) - start
-    codes = tally.index.get_level_values("code")
-    # A parameter set has too few of a part's events for an interval over sets.
-    part = replace(arm, runs=runs, set_intervals=False)
-    return with_counts(part, tally[(codes >= span.first) & (codes < span.end)])
+def _parts(
+    arm: Arm, tally: pd.DataFrame, by: str, spans: Sequence[Span], undivided: Collection[str]
+) -> list[Arm]:
+    """Return an arm for each part, with only its events and, for a period, its time. `undivided` columns stay whole."""
+    shared = {**without_outcomes(arm).runs, **{column: arm.runs[column] for column in undivided}}
+    tally = tally[tally.index.isin(shared["replication"], "replication")].fillna(0).sort_index(level="code")
+    codes, counts = tally.index.get_level_values("code").to_numpy(float), tally.to_numpy(float)
+    places = pd.Index(shared["replication"]).get_indexer(tally.index.get_level_values("replication"))
+    parts = []
+    for span in spans:
+        own, totals = slice(*codes.searchsorted(span)), np.zeros((len(arm), tally.shape[1]))
+        np.add.at(totals, places[own], counts[own])
+        runs = shared | dict(zip(tally.columns, totals.T, strict=True))
+        if by in PERIODS:
+            start, stop = (code * PERIODS[by] / 24 for code in span)
+            runs["days_survived"] = np.clip(runs["days_survived"], start, stop) - start
+        # A parameter set has too few of a part's events for an interval over sets.
+        parts.append(replace(arm, runs=runs, set_intervals=False))
+    return parts

@@ -97,7 +97,10 @@ def test_replay(capsys):
     from benchmarks import replay
 
     replay.benchmark(runs=4, rounds=1, days=DAYS)
-    assert_positive(last_line(capsys.readouterr().out), {"ratio_month_cpu", "ratio_actor_cpu", "peak_mb"})
+    assert_positive(
+        last_line(capsys.readouterr().out),
+        {"ratio_month_cpu", "ratio_actor_cpu", "ratio_tenfold_weeks_cpu", "peak_mb"},
+    )
 
 
 @pytest.mark.long

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import cProfile
 import pickle
 import runpy
 import tarfile
@@ -341,3 +342,38 @@ def test_the_command_gives_the_answer_of_python(swept):
     options = "--quantity tier_opened --by tier --same-days --where reliability=0.8 --runs 8"
     answer = swept.about("tier_opened", by="tier", same_days=True, where={"reliability": 0.8}, runs=8)
     assert printed("effects", str(swept.folder), *options.split()).strip() == repr(answer)
+
+
+def test_survivors_count_as_endings_only_on_request_but_keep_their_rows(swept):
+    runs = swept.runs.query("framework == 'multi-tier'")
+    ended = runs["ending"].ne("survived").groupby(runs["reliability"]).mean().to_numpy()
+    assert 0 < ended.sum() < 2
+    for events, expected in ((count("ending"), ended), (count("ending", ending="survived"), 1 - ended)):
+        own = quantity("the number", events, per="run")
+        assert values(swept.about(own)) == pytest.approx(expected)
+        assert values(swept.about(own, by="quarter")).reshape(2, 4).sum(axis=1) == pytest.approx(expected)
+    assert "survived" not in {*swept.about("ending", by="ending").tidy()["ending"]}
+    listed = swept.events("ending", baselines=False)["ending"]
+    assert sorted(listed) == sorted(runs["ending"])
+
+
+@pytest.mark.parametrize(
+    ("typed", "name"),
+    [("ukraine-alone", "Ukraine alone"), ("monitoring_only", "monitoring only"), ("none", "")],
+)
+def test_python_takes_the_commands_names_of_baselines(swept, typed, name):
+    assert repr(swept.about("strikes", typed)) == repr(swept.about("strikes", name))
+    assert swept.estimate("strikes", baseline=typed).value == swept.estimate("strikes", baseline=name).value
+
+
+def test_the_calls_of_a_breakdown_grow_only_with_its_cells(tmp_path):
+    """A scan of all weeks for each cell would make four times as many weeks take over five times as many calls."""
+    calls = []
+    for weeks in (30, 120):
+        results = ceasefire.compare(runs=4, days=7 * weeks, out=tmp_path / str(weeks), **QUIET)
+        with cProfile.Profile() as profile:
+            answer = results.about("violations", by="week", workers=1)
+            assert repr(answer) and len(answer.tidy()) == weeks
+        own = (each for each in profile.getstats() if "analysis" in getattr(each.code, "co_filename", ""))
+        calls.append(sum(each.callcount for each in own))
+    assert calls[1] < 4.2 * calls[0]
