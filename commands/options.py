@@ -225,7 +225,8 @@ SWEEP = (
     ),
     option(
         "--resume",
-        help="Resume an interrupted sweep, or add runs or design points to a finished one.",
+        help="Resume an interrupted sweep, or add runs or design points to a finished one. "
+        "Without --out, it finds the sweep's default folder.",
         is_flag=True,
     ),
     option(

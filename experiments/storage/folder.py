@@ -8,8 +8,9 @@ import os
 import re
 import shutil
 import uuid
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -42,6 +43,8 @@ from experiments.versioning.identity import is_reproducible
 
 RESULTS = Path("results")
 """The folder that contains the default results folders."""
+MOST_DELETED = 100
+"""The number of default folders that may have been deleted without hiding the later ones."""
 BEGINNING = {LEASE, LEDGER, TEMPORARY, *SHARD_FOLDERS, "study.toml", "provenance.json", "points.csv"}
 
 
@@ -70,14 +73,12 @@ def new_folder(study: Study, seed: int, root: Path = RESULTS) -> Iterator[Path]:
                 root.rmdir()
 
 
-def last_folder(study: Study, seed: int, root: Path = RESULTS) -> Path:
-    """Return the latest existing default folder for a study and seed, or the first name if none exists."""
-    last = None
-    for path in _names(study, seed, root):
-        if not os.path.lexists(path):
-            return last or path
-        last = path
-    raise AssertionError("no folder name is left")
+def last_folder(
+    study: Study, seed: int, root: Path = RESULTS, distance: Callable[[Path], Any] = lambda folder: 0
+) -> Path:
+    """Return the latest of the default folders with the least `distance`, or the first name if none exists."""
+    names = [*islice(_names(study, seed, root), len([*root.glob("*")]) + MOST_DELETED)]
+    return min(filter(os.path.lexists, reversed(names)), key=distance, default=names[0])
 
 
 def _names(study: Study, seed: int, root: Path) -> Iterator[Path]:
