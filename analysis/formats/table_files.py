@@ -36,6 +36,12 @@ def csv_text(frame: pd.DataFrame) -> str:
     return "\n".join(lines) + "\n"
 
 
+def signed_csv(frame: pd.DataFrame) -> bytes:
+    """Return a CSV file that, unless it is all ASCII, begins with the signature by which Excel recognises UTF-8."""
+    text = csv_text(frame)
+    return text.encode("ascii" if text.isascii() else "utf-8-sig")
+
+
 def _csv_cell(value: object) -> str:
     text = cell(spreadsheet_text(value))
     return _quoted(text) if "," in text and not text.startswith('"') else text

@@ -1,5 +1,7 @@
 """A default name never replaces a file or shares a folder, and a file has the format that its suffix says."""
 
+import re
+from codecs import BOM_UTF8
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from zipfile import ZipFile
@@ -15,8 +17,9 @@ from commands.talks import run_talks
 from environment.errors import BadInput
 from environment.support import user_files
 from environment.support.user_files import write_new_file
+from experiments.designs.toml_text import study_toml
 from experiments.storage.folder import new_folder
-from experiments.sweep import compare_study, run_sweep
+from experiments.sweep import compare_study, default_folder, run_sweep
 from tests.support.command_line import ceasefire, printed
 
 SMALL = {"runs": 4, "days": 2, "workers": 1, "progress": False}
@@ -123,3 +126,89 @@ def test_a_default_folder_is_claimed_before_it_is_locked_and_goes_if_it_stays_em
     with pytest.raises(BadInput, match="claimed: got True"):
         ROUTES[route]()
     assert not list(Path().iterdir())
+
+
+def default_folder_of(study):
+    """Create a default folder with only the file of a study."""
+    folder = default_folder(study)
+    folder.mkdir(parents=True)
+    (folder / "study.toml").write_text(study_toml(study), "utf-8")
+    return folder
+
+
+GRID = {"parameters": {"reliability": [0.2, 0.8]}}
+LONGER = {"parameters": {"reliability": [0.2, 0.5, 0.8]}}
+FEW, MANY = {"few": {"reliability": 0.2}}, {"many": {"reliability": 0.8}}
+
+
+@pytest.mark.parametrize(
+    ("own", "later", "requested"),
+    [
+        (GRID, {"parameters": {"bad_faith": [0, 0.3]}}, LONGER),
+        (GRID, {"parameters": {"reliability": [0.2, 0.9]}}, LONGER),
+        (GRID, LONGER | {"days": 30}, LONGER),
+        (GRID, LONGER | {"framework": "snapback"}, LONGER),
+        (GRID, LONGER | {"runs": 1000}, LONGER),
+        (GRID, {"sample": {"method": "assumptions", "size": 2}}, LONGER),
+        (LONGER, GRID, LONGER),
+        ({"frameworks": ["plan"]}, {"frameworks": ["snapback"]}, {"frameworks": ["plan", "ad-hoc"]}),
+        (
+            {"named": {"x": FEW}},
+            {"named": {"x": {"few": {"reliability": 0.1}}}},
+            {"named": {"x": FEW | MANY}},
+        ),
+    ],
+)
+def test_resuming_finds_its_own_folder_after_another_sweep(own, later, requested):
+    folder, _ = (default_folder_of(Study(**fields)) for fields in (own, later))
+    assert default_folder(Study(**requested), resume=True) == folder
+
+
+def test_resuming_finds_the_latest_of_equal_folders_after_an_earlier_one_was_deleted():
+    first, _, last = (default_folder_of(Study(**GRID)) for _ in range(3))
+    first.rename("elsewhere")
+    assert default_folder(Study(**GRID), resume=True) == last
+
+
+def test_resuming_prefers_a_folder_that_was_just_begun_to_that_of_another_sweep():
+    begun = default_folder(Study(**GRID))
+    begun.mkdir(parents=True)
+    default_folder_of(Study(parameters={"bad_faith": [0, 0.3]}))
+    assert default_folder(Study(**GRID), resume=True) == begun
+
+
+@pytest.mark.slow
+def test_a_longer_list_is_added_to_its_own_folder_after_another_grid():
+    first = sweep({"reliability": [0.2, 0.8]}, figures=False, **SMALL)
+    sweep({"bad_faith": [0, 0.3]}, figures=False, **SMALL)
+    printed(
+        *[
+            "sweep",
+            "--vary",
+            "reliability=0.2,0.5,0.8",
+            "--runs",
+            "4",
+            "--days",
+            "2",
+            "--workers",
+            "1",
+            "--resume",
+        ]
+    )
+    assert Results(first.folder).study.size() == 3
+
+
+@pytest.mark.slow
+def test_ukrainian_labels_reach_excel_and_the_released_table_keeps_its_bytes():
+    folder = sweep({"named": {"forces": {"мало": {"reliability": 0.2}}}}, figures=False, **SMALL).folder
+    for name in ("tidy.csv", "tidy.xlsx"):
+        printed("report", str(folder), "--tidy", name)
+    assert (folder / "answer.csv").read_bytes().startswith(BOM_UTF8)
+    assert not Path("tidy.csv").read_bytes().startswith(BOM_UTF8)
+    with ZipFile("tidy.xlsx") as book:
+        assert "мало" in book.read("xl/sharedStrings.xml").decode()
+
+
+@pytest.mark.parametrize("command", ["report", "effects"])
+def test_the_help_sends_users_of_excel_to_its_own_format(command):
+    assert re.search(r"Excel, \w+ (the )?\.xlsx", " ".join(printed(command, "--help").split()))
