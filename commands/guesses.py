@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from decimal import Decimal
 from itertools import pairwise, takewhile
 
 import click
@@ -19,8 +20,12 @@ from experiments.settings.table import setting
 
 SEPARATORS = re.compile(r"[\s,;=\[\]]+")
 ASSIGNMENTS = ("--set", "--change", VARY)
-SPAN = re.compile(r"(?:--(?:from|min|start) )?(\d*\.?\d+)(?:[:-]| --(?:to|max|stop) | to )(\d*\.?\d+)\b.*")
-"""Matches two ends in place of a list of values, as in "0:1:0.1" and "--from 0 --to 1"."""
+SPAN = re.compile(
+    r"(?:--(?:from|min|start) )?(\d*\.?\d+)(?:[:-]|\.\.| --(?:to|max|stop) | to )(\d*\.?\d+)"
+    r"(?:(?::|\.\.| (?:--)?(?:step|by) )(\d*\.?\d+))?\b.*"
+)
+"""Matches two ends and any step in place of a list of values, as in "0:1:0.1" and "--from 0 --to 1"."""
+MOST_STEPS = 100
 NUMBER = re.compile(r"\[?\.?\d")
 
 
@@ -109,8 +114,10 @@ def _lists_values(flag: str, text: str, numbers_follow: bool) -> bool:
     key, _, value = text.partition("=")
     if not (row := setting(key)) or row.kind is tuple:
         return False
-    if numbers_follow or SPAN.fullmatch(value):
+    if numbers_follow:
         return True
+    if SPAN.fullmatch(value):  # a range with dots is a valid value of a setting, or in a list
+        return ".." not in value or (flag == VARY and "," not in value)
     if flag == VARY:
         return not value or any(mark.strip() != "," for mark in SEPARATORS.findall(value))
     return bool(SEPARATORS.search(value))
@@ -123,7 +130,9 @@ def _is_study(name: str) -> bool:
 def _values(key: str, texts: Sequence[str]) -> list[str]:
     """Return the values that some words list or span, or else the usual values of a setting."""
     if span := SPAN.fullmatch(" ".join(texts)):
-        return [f"{value:g}" for value in values_to_try(key, [*map(float, span.groups())])]
+        if span[3]:
+            return _steps(*map(Decimal, span.groups()))
+        return [f"{value:g}" for value in values_to_try(key, [float(span[1]), float(span[2])])]
     if listed := [text for text in texts if not text.startswith("--")]:
         return listed
     if key == INCENTIVE:
@@ -131,6 +140,15 @@ def _values(key: str, texts: Sequence[str]) -> list[str]:
     if (row := setting(key)) and row.choices:
         return [str(choice).lower() for choice in row.choices]
     return [f"{value:g}" for value in values_to_try(key)]
+
+
+def _steps(start: Decimal, stop: Decimal, step: Decimal) -> list[str]:
+    """Return evenly spaced values up to and including `stop`; empty if there would be too many."""
+    if step > stop:  # MATLAB and Julia put the step in the middle
+        stop, step = step, stop
+    if abs(stop - start) >= MOST_STEPS * step:
+        return []
+    return [f"{(start + number * step).normalize():f}" for number in range(int((stop - start) / step) + 1)]
 
 
 def _check(source: str | None, varied: Sequence[str]) -> None:

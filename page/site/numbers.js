@@ -4,6 +4,7 @@ const NUMBER = /^[+-]?(\d+[.,]?\d*|[.,]\d+)(e[+-]?\d+)?$/i;
 const RANGE = /\d\s*(\.\.+|[-–—…:]|to)\s*-?[.,]?\d/;
 const ENDS = /^(.*?[^\se.])\s*(?:\.\.+|[-–—…]|to)\s*(-?[.,]?\d.*)$/;
 const THOUSANDS = /^[+-]?[1-9]\d{0,2},\d{3}$/;
+const THOUSANDS_IN_LIST = /(?:^|,)([1-9]\d{0,2},0\d\d)(?!\d)|\d{3},([1-9],\d{3})(?!\d)/; // "1,000" or "730,1,825"
 
 /** Remove the rounding error of a change of units. */
 const tidy = (number, digits = 12) => Number(number.toPrecision(digits));
@@ -40,6 +41,8 @@ export const typedText = (value, scale = 1, digits = 12) => (value == null ? ""
 function endsOrList(text, allowed) {
   const ends = !/[,;]\s*-/.test(text) && ENDS.exec(text); // after a comma, a dash is a minus sign
   const separator = /[;\s]/.test(text) ? /\s*;\s*|\s*,\s+|\s+/ : ",";
+  const joined = !ends && separator === "," && !/^0\d/.test(text) && THOUSANDS_IN_LIST.exec(text)?.slice(1).join("");
+  if (joined) throw new Error(`“${joined}” is ambiguous. Type ${joined.replace(",", "")}, or put spaces between the values.`);
   const items = ends ? null : text.split(separator).filter(Boolean);
   const values = [...new Set((items ?? ends.slice(1)).map((item) => parsed(item, allowed)))].sort((a, b) => a - b);
   if (values.length < 2 || values.length > allowed.most) throw new Error(`Type two ends, or a list of 2 to ${allowed.most} different numbers.`);

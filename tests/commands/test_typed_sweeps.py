@@ -6,7 +6,7 @@ import pytest
 
 from api.running import configured
 from api.studies import Study, as_study
-from commands.typed_study import typed_study
+from commands.typed_study import possible_slips, typed_study
 from environment.errors import BadInput
 from experiments.designs.study import load_study
 from experiments.designs.toml_text import study_toml
@@ -20,6 +20,8 @@ ON_LINE = "framework.deployment.on_line"
     ("typed", "grid"),
     [
         (["reliability=0.2,1", "arrival_hours=18, 72"], {"reliability": [0.2, 1], "arrival_hours": [18, 72]}),
+        (["arrival_hours=06,12,24", "days=030,090"], {"arrival_hours": [6, 12, 24], "days": [30, 90]}),
+        (["arrival_hours=6,120", "days=090,120,060"], {"arrival_hours": [6, 120], "days": [90, 120, 60]}),
         (["reliability=0.2", "reliability=.5"], {"reliability": [0.2, 0.5]}),
         (["framework=plan,ad-hoc", "days=30,60"], {"framework": ["plan", "ad-hoc"], "days": [30, 60]}),
         (
@@ -49,6 +51,9 @@ def test_a_named_study_gets_other_values_or_a_further_factor():
         ("reliability=0,2;0,5", "with a point", "0.2,0.5"),
         ("reliability=20,50,80", "at most 1", "0.2,0.5,0.8"),
         ("arrival_hours=18,5,36,5", "with a point", "18.5,36.5"),
+        ("arrival_hours=500,1,000", "thousands", "500,1000"),
+        ("arrival_hours=1,000", "thousands", "1000"),
+        ("days=365,1,095,1,825", "thousands", "365,1095,1825"),
         ("reliability=0.2,0.20", "each value once", None),
         ("framework.tier_2.called=GBR,FRA", "study file", None),
         ("scenario=baseline,minsk", "--scenario", None),
@@ -71,6 +76,12 @@ def test_unusable_values_get_advice(typed, advice, meant):
         ("sweep arrival_hours --values 18,72", "--vary arrival_hours=18,72"),
         ("sweep --arrival-hours=18,72", "--vary arrival_hours=18,72"),
         ("sweep bad_faith --from 0 --to 0.6", "--vary bad_faith=0,0.1,0.2,0.3,0.4,0.5,0.6"),
+        ("sweep bad_faith --from 0 --to 0.6 --step 0.3", "--vary bad_faith=0,0.3,0.6"),
+        ("sweep --vary reliability=0.2:0.8:0.2", "--vary reliability=0.2,0.4,0.6,0.8"),
+        ("sweep --vary reliability=0.2..0.9..0.3", "--vary reliability=0.2,0.5,0.8"),
+        ("sweep --vary reliability=0:0.25:1", "--vary reliability=0,0.25,0.5,0.75,1"),
+        ("sweep --vary days=100:300:100", "--vary days=100,200,300"),
+        ("sweep --vary bad_faith=0..0.6", "--vary bad_faith=0,0.1,0.2,0.3,0.4,0.5,0.6"),
         ("sweep --vary reliability=0.2, 0.5", "--vary reliability=0.2,0.5"),
         (
             "sweep --set reliability=0.2,0.5 --set bad_faith=0.3",
@@ -100,11 +111,38 @@ def test_a_refused_guess_gets_the_line_that_works(guess, works, tmp_path):
         "sweep --vary framework=plan,ad-hoc --framework plan",
         "compare plan --set reliability=0,5",
         "run --set reliability",
+        "compare plan --days 1,095",
+        "compare plan --set reliability=0.2..0.8 --runs 1",
+        "sweep --vary reliability=0.1..0.3,0.5..0.7 --runs 1",
+        "sweep --vary reliability=0:1:0",
+        "sweep --vary reliability=0:1:0.000001",
     ],
 )
 def test_another_mistake_gets_no_such_line(words, tmp_path):
     done = ceasefire(*words.split(), cwd=tmp_path)
     assert done.exit_code == 2 and "several values" not in done.stderr
+
+
+@pytest.mark.parametrize(
+    ("typed", "advised"),
+    [
+        ("reliability=0.2..0.8", ["reliability=0.2,0.3,0.4,0.5,0.6,0.7,0.8"]),
+        ("days=365,730,1,825", ["days=365,730,1825"]),
+        ("reliability=0.1..0.3,0.5..0.7", []),
+        ("arrival_hours=1,120,240", []),
+        ("framework=../own.toml", []),
+    ],
+)
+def test_a_valid_list_that_looks_like_a_slip_gets_a_warning(typed, advised):
+    assert [warning.split()[-1] for warning in possible_slips([typed])] == advised
+
+
+@pytest.mark.slow
+def test_a_single_range_runs_as_one_uncertain_value_and_says_so(tmp_path):
+    words = "sweep --vary reliability=0.2..0.8 --runs 4 --days 5 --workers 1"
+    done = ceasefire(*words.split(), cwd=tmp_path)
+    assert done.exit_code == 0 and "between 20% and 80%" in done.stdout
+    assert "one uncertain value" in done.stderr and "--vary reliability=0.2,0.3," in done.stderr
 
 
 def test_the_help_begins_with_the_everyday_options():

@@ -202,12 +202,19 @@ def test_the_values_to_vary_are_two_ends_or_a_list(more):
         "0 to 100": {"within": "0..1"},
         "20–70 %": {"within": "0.2..0.7"},
         "90,20,50": {"values": [0.2, 0.5, 0.9]},
+        "030,090": {"values": [0.3, 0.9]},
         "0,5; 10": {"values": [0.005, 0.1]},
     }.items():
         field.fill(text)
         field.blur()
         assert in_address(more.url, "vary") == {"setting": "reliability", **expected}
-    for text, reason in {"50": "two ends", "1 2 3 4 5 6 7 8": "2 to 7", "5, 120": "maximum of 100"}.items():
+    for text, reason in {
+        "50": "two ends",
+        "1 2 3 4 5 6 7 8": "2 to 7",
+        "5, 120": "maximum of 100",
+        "50,1,000": "Type 1000,",
+        "100,1,825": "Type 1825,",
+    }.items():
         field.fill(text)
         field.press("Enter")
         assert reason in more.inner_text("#more-status")
