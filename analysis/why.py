@@ -24,7 +24,7 @@ from analysis.storage.stored_tables import first_failure
 from environment.errors import CeasefireError, RunFailed
 from environment.support.plain_values import plain, whole_number
 from experiments.designs.design import FRAMEWORK, OBSERVE_ONLY, Group
-from experiments.designs.study import Study, parse_study
+from experiments.designs.study import Study, baseline_named, parse_study
 from experiments.designs.study_model import DEFAULT_RUNS, HEADLINE_RUNS
 from experiments.running.progress import say, showing_progress
 from experiments.running.warmup import warm
@@ -58,8 +58,9 @@ def explain(
     if quantity is None:
         quantity = chosen_quantity(study) or (study.target.measured if study.target else "survival")
         baseline = study.baseline if baseline is None else baseline
-    warnings = QuantityResults(experiment, quantity, baseline or "").warnings()
-    effect = LeadingEffect.of(experiment, quantity, baseline or "")
+    baseline = baseline_named(baseline or "")
+    warnings = QuantityResults(experiment, quantity, baseline).warnings()
+    effect = LeadingEffect.of(experiment, quantity, baseline)
     groups = _groups(results, effect)
     arguments = {"quantity": quantity, "baseline": baseline, "where": where, "runs": runs}
     unexplained = WhyResults(
