@@ -11,7 +11,15 @@ from analysis.answers.answer import Answer
 from analysis.answers.effect_words import MONTE_CARLO
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.effects.mechanisms import DETERRENCE, MORE_RUNS, NONE, Attribution, Change, mechanisms
+from analysis.effects.mechanisms import (
+    DETERRENCE,
+    MORE_RUNS,
+    NONE,
+    SUBSTANTIAL,
+    Attribution,
+    Change,
+    mechanisms,
+)
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import POINTS, Measure
 from analysis.figures.case_rows import Case
@@ -155,6 +163,9 @@ class WhyResults(Result):
             return f"{effect} rests {extent} on the assumption that {mechanisms()[self.mechanism].phrase}"
         if needed == 1:
             return f"apart from deterrence, none of the tested mechanisms accounts for a third of {effect}"
+        shares = [x.share for key, x in self.attribution.changes.items() if key not in (NONE, DETERRENCE)]
+        if sum(x.value >= SUBSTANTIAL and x.corrected(len(shares)).is_clear for x in shares) > 1:
+            return f"several mechanisms each account for much of {effect}, and none clearly leads"
         return f"these runs are too few to single out a mechanism behind {effect}"
 
     def _mechanism_sentence(self) -> str:
