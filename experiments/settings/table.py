@@ -149,7 +149,7 @@ def all_settings() -> list[Setting]:
     )
     clauses = (CLAUSE + key for key in frameworks.schema())
     keys = (*SETS, *devices_last(schema()), *optional, *clauses, earlier_versions.KEY)
-    return [row for row in map(setting, keys) if row]
+    return [row for row in map(setting, dict.fromkeys(keys)) if row]
 
 
 def spec_of(key: str) -> Spec | None:

@@ -99,7 +99,7 @@ def test_the_reference_matches_the_frameworks_parameters_and_study_keys() -> Non
     assert listed("frameworks", "Frameworks") == set(frameworks.shipped())
     assert (
         len(listed("parameters", "The main parameters") & {*schema(), *COMBINED, *UNDERLYING, "incentive"})
-        == 12
+        == 13
     )
     assert listed("files", "Study files") == {*ceasefire.Study.model_fields, "frameworks"}
 

@@ -1,6 +1,7 @@
 """Every kind of name, and every pair of overlapping names, gives the same scenario on every route."""
 
 import json
+import re
 import tarfile
 from itertools import product
 from pathlib import Path
@@ -15,6 +16,7 @@ from api.running import Sweep
 from api.sweeps import comparison
 from commands.options import parse_settings
 from commands.sweep import compare_command, sweep_command
+from environment.data import tables
 from environment.errors import BadInput
 from experiments.compose import setup
 from experiments.settings.combining import changes_between, merged
@@ -42,6 +44,8 @@ VALUES = {
     **dict.fromkeys(("days", "scenario.days"), (30.0, 60.0)),
     **dict.fromkeys(("russia", "rules.russia"), ("prospect", "cautious")),
     **dict.fromkeys(("state.UK.strength", "state.GBR.strength"), (7, 9)),
+    "coalition_members": ("UK,France", "UK"),
+    "state.DEU.takes_part": (0, 1),
     "schedule.vote.day": (5, 9),
     "verification.success": (0.3, 0.4),
     "framework.tier_3.deadline_hours": (72.0, 80.0),
@@ -66,6 +70,10 @@ def meaning(name, value):
         return {LOSS: LOSSES[value], GAIN: 1.0}
     if name == "arrival_hours":
         return {MINIMUM: min(value, 6.0), EXTRA: max(value - 6.0, 0.0)}
+    if name == "coalition_members":
+        members = map(tables.state_code, value.split(","))
+        absent = {state.iso3 for state in tables.states() if state.group == "coalition"}.difference(members)
+        return {f"state.{code}.takes_part": 0 for code in absent}
     return {ALIASES.get(name, name): value}
 
 
@@ -172,7 +180,10 @@ def assert_all_give(routes, parameters, *sources):
 
 
 def test_the_cases_cover_every_shorthand_and_all_that_it_sets():
-    assert {*SETS}.union(*map(parameters_of, SETS)) <= VALUES.keys()
+    keys = {*SETS}.union(*map(parameters_of, SETS))
+    assert {
+        re.sub(r"^state\.\w+", "state.DEU", key) for key in keys
+    } <= VALUES.keys()  # one state stands for all
 
 
 def test_the_table_leads_every_name_to_one_row():
@@ -209,7 +220,7 @@ def test_within_a_source_the_narrower_name_wins_or_the_conflict_is_refused(first
     routes = ONE_SOURCE | {
         "beside a sweep": lambda own: planned(ceasefire.sweep, {first: [own[first]]}, **{second: own[second]})
     }
-    if len(narrow) < len(broad) and "arrival_hours" not in both:
+    if len(narrow) < len(broad) and both.keys().isdisjoint({"arrival_hours", "coalition_members"}):
         assert_all_give(routes, broad | narrow, both)
         return
     for route in routes.values():
