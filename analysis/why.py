@@ -87,6 +87,8 @@ def explain(
         for key, obstacle in obstacles.items()
         if key not in tested
     ]
+    untestable = [each.phrase for each in mechanisms().values() if each.defeated_by(values)]
+    unexplained = replace(unexplained, untestable=untestable)
     further = _study(results, effect, groups, tested, runs or _enough_runs(effect))
     distinct = [*dict.fromkeys(group.recipe.digest for group in groups.values())]
 
@@ -133,7 +135,7 @@ def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[Sid
 def _values(group: Group) -> dict[str, Any]:
     """Return the parameters and the clauses with which a group was run."""
     form = group.scenario.canonical()
-    return form["parameters"] | {FRAMEWORK + key: value for key, value in form["framework"].items()}
+    return {**form["parameters"], **{FRAMEWORK + key: value for key, value in form["framework"].items()}}
 
 
 def _enough_runs(effect: LeadingEffect) -> int:
@@ -156,7 +158,7 @@ def _study(
         for side in case:
             name = f"{stage}, {side.arm}" if side.arm else stage
             sides.setdefault(groups[side].recipe.digest, (name, groups[side]))
-    switches = {NONE: {}} | {key: mechanisms()[key].off for key in tested}
+    switches: dict[str, Mapping[str, float]] = {NONE: {}, **{key: mechanisms()[key].off for key in tested}}
     cases = {
         f"{name}: {label_of_switch(key)}": merged(group.settings, {DAYS: group.scenario.values[DAYS], **off})
         | {"framework": group.framework}

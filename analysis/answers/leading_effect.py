@@ -19,6 +19,7 @@ from analysis.wording.phrases import NO_CLEAR_DIFFERENCE, direction
 from environment.errors import BadInput, CeasefireError
 from environment.frameworks.names import UKRAINE_ACTS
 from environment.support.formatting import fixed
+from experiments.settings.labels import spelled_out
 
 OUTCOMES = ("survival", "major_attacks", "incursions", "deep_strikes", "fighting_intensity", "war_risk")
 """The quantities whose changes are reported beside an effect."""
@@ -75,7 +76,8 @@ class LeadingEffect:
             has_partners = UKRAINE_ALONE in at.arms and not arm and at.framework != UKRAINE_ACTS
             baseline = baseline or (UKRAINE_ALONE if has_partners else MONITORING_ONLY)
             own = f"with {arm}" if arm else f"under {wording.subject(point)}"
-            course = f"{own} {experiment.scope}".rstrip() + f", compared with {baseline}"
+            scope = experiment.scope if own in experiment.scope else f"{own} {experiment.scope}".rstrip()
+            course = f"{scope}, compared with {baseline}"
             cases = [[Side(table, point, baseline)], [Side(table, point, arm)]]
             return cls(experiment.factorial(factorial.measure.quantity.key), cases, "", course)
         if not factorial.stated:
@@ -87,12 +89,11 @@ class LeadingEffect:
         old, new = min(pairs, key=lambda pair: abs(known[pair[1]] - known[pair[0]] - effect.change.value))
         case = words.case(effect._replace(within={k: x for k, x in enumerate(old) if k != effect.factor}))
         framework, *others = {*map(wording.subject, wording.table.points)}
-        scope = ["" if others or arm else f"under {framework}", experiment.scope, case]
+        scope = f"{'' if others or arm else f'under {framework}'} {experiment.scope}".strip()
+        course = f"{words.course(effect)} ({case})" if case else words.course(effect)
         arms = [arm, *filter(None, [baseline])]
         cases = [[Side(*cells[place][:2], each) for each in arms] for place in (old, new)]
-        return cls(
-            factorial, cases, " ".join(filter(None, scope)), words.course(effect), effect.change.is_clear
-        )
+        return cls(factorial, cases, scope, course, effect.change.is_clear)
 
     @property
     def measure(self) -> Measure:
@@ -132,9 +133,12 @@ class LeadingEffect:
         (before, after, effect, _), words = self.change, EffectWords(self.factorial)
         levels = f"from {words.level(before.value)} to {words.level(after.value, with_unit=True)}"
         if not self.is_clear:
-            return f"shows {NO_CLEAR_DIFFERENCE}"
+            return f"shows {NO_CLEAR_DIFFERENCE} in these runs"
         if not self.is_relative or (self.measure.quantity.key == WAR and not with_levels):
             return f"{direction(effect)} {levels}"
+        digits = self.measure.digits([before.value, after.value])  # enough to retrace the percentage
+        old, new = (self.measure.number(each.value, digits) for each in (before, after))
+        levels = f"from {old}{'%' if self.measure.unit == '%' else ''} to {new}{self.measure.unit}"
         size = f"{direction(effect)} by {fixed(100 * abs(effect.value), int(abs(effect.value) < 0.01))}%"
         return f"{size}, {levels}," if with_levels else size
 
@@ -148,7 +152,7 @@ class LeadingEffect:
         verb = "change"
         if self.is_clear:
             verb = "rise" if self.change.effect.value > 0 else "fall"
-        return f"Why does {self._subject} {verb} {self.course}?"
+        return spelled_out(f"Why does {self._subject} {verb} {self.course}?")
 
     def sentence(self, opening: str) -> str:
         """Return the sentence on the effect. A long one leaves out the levels, or else what the `question` says."""

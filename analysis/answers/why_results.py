@@ -27,7 +27,7 @@ from analysis.figures.colours import GREY, Colour
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.limits import WARNINGS, briefly
 from analysis.wording.phrases import capital
-from environment.support.formatting import MISSING, fixed
+from environment.support.formatting import MISSING, counted, fixed
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -40,6 +40,11 @@ ORIGINAL = "original"
 """The key of the effect in the runs that are explained."""
 LABELS = {ORIGINAL: "original runs", NONE: "all mechanisms on"}
 NEARLY_ALL = 0.9
+DETERRED = "comes from a change in deterrence"
+UNEXPECTED = "if neither side expects a response to violations"
+CHART_KEY = (
+    "Rows switch off one mechanism each; the answer cites the blue ones. The dashed line is the whole effect."
+)
 OF_THE_MODEL = (
     "This explains the model, not the world, and tests only the listed mechanisms. They overlap, so their shares do "
     "not add up."
@@ -88,6 +93,7 @@ class WhyResults(Result):
     attribution: Attribution = Attribution({})  # noqa: RUF009 - it is frozen
     runs: int = 0
     folder: Path | None = None
+    untestable: Sequence[str] = ()  # the assumptions whose switches do not work with these settings
 
     @property
     def mechanism(self) -> str:
@@ -131,52 +137,60 @@ class WhyResults(Result):
         amount = f"{size}{self._unit} ({MONTE_CARLO} {low} to {high})"
         if share.value > 1:
             return f"it turns into a {_noun(effect)} of {amount}"
+        if not share.is_clear:
+            return f"the {self._noun} is still {amount}"
         return f"the {self._noun} {'is only' if share.value > 0 else 'grows to'} {amount}"
 
     def _deterrence_sentence(self) -> str:
         share, effect = self.deterrence, f"this {self._noun}"
         if not share.is_known:
-            return f"These runs cannot tell how much of {effect} is due to deterrence."
+            return f"These runs cannot tell how much of {effect} {DETERRED}."
         value, low, high = _percentages(share)
-        interval = f" ({MONTE_CARLO} {low} to {high}%)" if share.low < share.high else ""
-        if not share.is_clear:
-            return (
-                f"No clear part of {effect} is due to deterrence: the share that disappears if nobody expects a "
-                f"response is {value}%{interval}."
-            )
-        if 0 < share.value < NEARLY_ALL:
-            return (
-                f"About {value}% of {effect}{interval} is due to deterrence, since that part disappears if nobody "
-                "expects a response."
-            )
-        extent = "None" if share.value < 0 else "All" if share.value >= 1 else "Nearly all"
-        remainder = self._remainder(DETERRENCE)
-        return f"{extent} of {effect} is due to deterrence: if nobody expects a response, {remainder}."
+        interval = (
+            "too few runs for an interval" if math.isnan(share.low) else f"{MONTE_CARLO} {low} to {high}%"
+        )
+        if share.is_clear and 0 < share.value < NEARLY_ALL:
+            return f"About {value}% of {effect} ({interval}) {DETERRED}: that part disappears {UNEXPECTED}."
+        if share.is_clear:
+            extent = "None" if share.value < 0 else "All" if share.value >= 1 else "Nearly all"
+            return f"{extent} of {effect} {DETERRED}: {UNEXPECTED}, {self._remainder(DETERRENCE)}."
+        if share.high < 0.5:
+            return f"Little or none of {effect} {DETERRED}: {UNEXPECTED}, {self._remainder(DETERRENCE)}."
+        return f"It is uncertain how much of {effect} {DETERRED}; the estimate is {value}% ({interval})."
 
     def finding(self, effect: str = "") -> str:
         """Return the clause on the named mechanism, which is the title of the chart. `effect` is a shorter subject."""
-        effect, needed = effect or f"the {self._noun} in {self.measure.noun}", self.attribution.needed
+        effect = effect or f"the {self._noun} in {self.measure.noun}"
         if not self.folder:
             return f"there is no clear change in {self.measure.noun} to explain"
         if self.mechanism:
-            extent = "mostly" if self.attribution.changes[self.mechanism].share.value > 0.5 else "partly"
-            return f"{effect} rests {extent} on the assumption that {mechanisms()[self.mechanism].phrase}"
-        if needed == 1:
-            return f"apart from deterrence, none of the tested mechanisms accounts for a third of {effect}"
+            which = "the key" if self.attribution.changes[self.mechanism].share.value > 0.5 else "one"
+            return f"{which} assumption behind {effect} is that {mechanisms()[self.mechanism].phrase}"
+        if self.attribution.needed == 1:
+            return f"no single assumption that was tested clearly accounts for a third of {effect}"
         shares = [x.share for key, x in self.attribution.changes.items() if key not in (NONE, DETERRENCE)]
         if sum(x.value >= SUBSTANTIAL and x.corrected(len(shares)).is_clear for x in shares) > 1:
-            return f"several mechanisms each account for much of {effect}, and none clearly leads"
-        return f"these runs are too few to single out a mechanism behind {effect}"
+            return f"{effect} rests on several assumptions, none of which stands out"
+        return f"the evidence is too weak to single out an assumption behind {effect}"
 
     def _mechanism_sentence(self) -> str:
-        finding, needed = capital(self.finding(f"this {self._noun}")), self.attribution.needed
+        finding = capital(self.finding(f"this {self._noun}"))
         if self.mechanism:
             return f"{finding}: without it, {self._remainder(self.mechanism)}."
+        if self.untestable:
+            return f"{finding}, but it could not be tested whether it matters that {self.untestable[0]}."
+        if self.attribution.needed == 1 and self.deterrence.high < 0.5:
+            return f"{finding}, which may therefore follow directly from the change."
+        return f"{finding}."
+
+    def _runs_notes(self) -> list[str]:
+        """Return the note on the further runs, and on how many would decide if they do not."""
+        runs, needed = f"Each case with a switch has {counted(self.runs, 'run')}.", self.attribution.needed
         if needed == 1:
-            return f"{finding}."
+            return [runs]
         if math.isinf(needed):
-            return f"{finding}, and even {MORE_RUNS[-1] * self.runs:,} runs of each case might not decide."
-        return f"{finding}; about {int(needed) * self.runs:,} runs of each case would probably decide."
+            return [runs, f"Even {MORE_RUNS[-1] * self.runs:,} might not single out an assumption."]
+        return [runs, f"About {int(needed) * self.runs:,} runs would probably decide which assumption leads."]
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield both levels, the effect and the share of it that is removed, for each row of the table."""
@@ -192,6 +206,16 @@ class WhyResults(Result):
             del changes[ORIGINAL]
         return changes
 
+    @property
+    def _intervals(self) -> str:
+        """What the brackets and the bars show."""
+        estimates = (each for change in self.changes.values() for each in change[2:] if each.is_known)
+        return (
+            f"{MONTE_CARLO}s, where runs suffice"
+            if any(math.isnan(x.low) for x in estimates)
+            else f"{MONTE_CARLO}s"
+        )
+
     def answer(self) -> Answer:
         """Return the effect and its reasons, with a table of the effect without each mechanism."""
         rows, digits = [], self.measure.digits(each.value for each in self.original[:2])
@@ -206,10 +230,11 @@ class WhyResults(Result):
             f"change, {unit}" if unit else "change",
             "share of the effect\nremoved, %",
         ]
-        sentences, notes = [self.effect_sentence], [f"Levels: {self.measure.axis}. Brackets: {MONTE_CARLO}s."]
+        sentences = [self.effect_sentence]
+        notes = [f"Levels: {self.measure.axis}. Brackets: {self._intervals}."]
         if self.folder:
             sentences += [self._deterrence_sentence(), self._mechanism_sentence(), self.other_changes]
-            notes = [f"{notes[0]} Each case with a switch has {self.runs:,} runs.", OF_THE_MODEL]
+            notes = [" ".join([*notes, *self._runs_notes()]), OF_THE_MODEL]
         return Answer(self.question, sentences, heads, rows, [*notes, *self.notes], self.settings)
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
@@ -221,9 +246,8 @@ class WhyResults(Result):
             is_stated = key in (DETERRENCE, self.mechanism)
             colour, is_hollow = Colour.PLAN if is_stated else GREY, not (is_stated or key in LABELS)
             cases.append(Case(label_of_switch(key), change.effect, text="", colour=colour, hollow=is_hollow))
-        switches = "Each row switches one of the model's mechanisms off; the dashed line is the whole effect."
-        notes = [self.question, *assuming_briefly(self.settings), switches if self.folder else ""]
-        notes += [f"Bars: {MONTE_CARLO}s.", *(briefly(note) for note in self.notes if note in WARNINGS)]
+        notes = [self.question, *assuming_briefly(self.settings), CHART_KEY if self.folder else ""]
+        notes += [f"Bars: {self._intervals}.", *(briefly(note) for note in self.notes if note in WARNINGS)]
         label = f"change in {self.measure.axis.removesuffix(', %').removesuffix(', points')}"
         if self.is_relative or self.measure.scale > 1:
             axes = plot_cases(

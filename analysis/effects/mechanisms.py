@@ -48,10 +48,16 @@ class Mechanism(NamedTuple):
             return "that would remove what is counted"
         if all(case[key] == value for case in cases for key, value in self.off.items()):
             return "that is already switched off"
+        if setting := self.defeated_by(cases):
+            return f"its switch does not work with {setting}"
+        return ""
+
+    def defeated_by(self, cases: Sequence[Mapping[str, Any]]) -> str:
+        """Return a setting of some cases with which the switch does not work, as KEY=VALUE; empty if there is none."""
         for pattern, limit in self.fails_at.items():
             for key, value in ((key, case[key]) for case in cases for key in matching(case, pattern)):
                 if value == limit if isinstance(limit, str) else value >= limit:
-                    return f"its switch does not work with {key}={value}"
+                    return f"{key}={value}"
         return ""
 
 

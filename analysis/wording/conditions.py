@@ -10,7 +10,7 @@ from environment.parameters import schema
 from experiments.settings.combining import merged
 from experiments.settings.plain_names import DAYS
 from experiments.settings.ranges import ends_of
-from experiments.settings.what_ifs import MEMBERS
+from experiments.settings.what_ifs import MEMBERS, members_text
 
 if TYPE_CHECKING:
     from experiments.settings.scenario import Scenario
@@ -65,9 +65,11 @@ def _days_left_at_end(scenario: Scenario) -> list[float]:
 
 
 def keeps_united_states(scenario: Scenario) -> bool:
-    """Return whether the coalition's members are chosen, and the United States responds beside them."""
+    """Return whether the United States responds, although a list of the coalition's members leaves it out."""
+    members = merged(scenario.file_settings, scenario.settings).get(MEMBERS)
     return (
-        MEMBERS in merged(scenario.file_settings, scenario.settings)
+        members is not None
+        and "USA" not in map(tables.state_code, members_text(members).split(","))
         and bool(scenario.values.get("state.USA.takes_part", 1))
         and any({"usa", "USA"} & {*tier.called.value} for tier in scenario.framework.tiers)
     )

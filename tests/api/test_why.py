@@ -12,8 +12,10 @@ import pytest
 import ceasefire
 from analysis import why as explaining
 from analysis.answers.statements import MOST_WORDS
-from analysis.answers.why_results import OF_THE_MODEL
-from analysis.effects.mechanisms import mechanisms
+from analysis.answers.why_results import OF_THE_MODEL, WhyResults
+from analysis.effects.mechanisms import Attribution, Change, mechanisms
+from analysis.estimation.reported import Estimate
+from analysis.estimation.vocabulary import Measure
 from analysis.wording.limits import FEW_STATES
 from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
@@ -78,8 +80,8 @@ def test_an_effect_of_expectations_alone_is_all_deterrence(monkeypatch):
     results = ceasefire.compare(changes={"measures.punishment": 5}, runs=120, days=90, **QUIET)
     why = results.why("violations", runs=120, **QUIET)
     assert why.deterrence.value == pytest.approx(1) and why.mechanism == ""
-    assert why.answer().sentences[1].startswith("All of this fall is due to deterrence")
-    assert "none of the tested mechanisms" in why.answer().sentences[2]
+    assert why.answer().sentences[1].startswith("All of this fall comes from a change in deterrence")
+    assert "No single assumption that was tested" in why.answer().sentences[2]
 
 
 @pytest.mark.slow
@@ -148,6 +150,34 @@ def test_an_unclear_effect_simulates_nothing_and_completes_no_folder():
         assert "no effect to explain" in why.answer().paragraph and why.folder is None
         assert why.plot() and why.memo("memo.docx").unlink() is None
         assert files() == before
+
+
+@pytest.mark.slow
+def test_the_paragraph_says_if_a_switch_does_not_work(monkeypatch):
+    only(monkeypatch, "open_war")
+    why = ceasefire.compare(reliability=1, runs=80, days=60, **QUIET).why(runs=80, **QUIET)
+    assert "open_war" not in why.changes
+    assert why.answer().sentences[2].endswith("whether it matters that partners may join an open war.")
+
+
+@pytest.mark.parametrize(
+    ("share", "opening"),
+    [
+        (Estimate(0.34, 0.22, 0.44), "About 34% of this fall"),
+        (Estimate(0.95, 0.9, 1.02), "Nearly all of this fall"),
+        (Estimate(-0.4, -0.6, -0.2), "None of this fall"),
+        (Estimate(0.05, -0.1, 0.2), "Little or none of this fall"),
+        (Estimate(0.6, -0.1, 1.3), "It is uncertain how much"),
+        (Estimate(0.91), "It is uncertain how much"),
+        (Estimate(), "These runs cannot tell"),
+    ],
+)
+def test_the_sentence_on_deterrence_follows_its_interval(share, opening):
+    whole = Change(Estimate(2.0), Estimate(1.0), Estimate(-0.5, -0.6, -0.4))
+    left = whole._replace(effect=whole.effect.times(1 - share.value), share=share)
+    found = Attribution({"none": whole, "deterrence": left})
+    why = WhyResults(Measure.named("attacks"), True, whole, "", "", "", [], "", None, found, 400, Path())
+    assert why.answer().sentences[1].startswith(opening)
 
 
 class Patient(ceasefire.Russia):

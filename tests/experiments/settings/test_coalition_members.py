@@ -73,6 +73,7 @@ def test_a_later_source_wins():
 def test_the_united_states_is_said_to_take_part_only_if_it_does():
     assert scenario_warnings(resolve(settings={KEY: "UK"})) == [UNITED_STATES_STAYS]
     assert scenario_warnings(resolve(settings={KEY: "UK", "state.USA.takes_part": 0})) == []
+    assert scenario_warnings(resolve(settings={KEY: "UK,US"})) == []
     assert scenario_warnings(resolve("multi-tier-europe", settings={KEY: "UK"})) == []
 
 
