@@ -183,7 +183,7 @@ class LeadingEffect:
         clauses = [f"{each.measure.noun} {each.predicate(with_levels=False)}" for each in contrary or clear]
         if not clauses:
             return "None of the other main outcomes changes clearly and substantially."
-        opening = "in the same comparison, however" if contrary else "in the same comparison"
+        opening = "on the other hand" if contrary else "at the same time"
         return sentence(opening, ", and ".join(clauses[:2]))
 
     @property

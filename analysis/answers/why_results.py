@@ -176,11 +176,9 @@ class WhyResults(Result):
     def _mechanism_sentence(self) -> str:
         finding = capital(self.finding(f"this {self._noun}"))
         if self.mechanism:
-            return f"{finding}: without it, {self._remainder(self.mechanism)}."
+            return f"{finding}: without that assumption, {self._remainder(self.mechanism)}."
         if self.untestable:
             return f"{finding}, but it could not be tested whether it matters that {self.untestable[0]}."
-        if self.attribution.needed == 1 and self.deterrence.high < 0.5:
-            return f"{finding}, which may therefore follow directly from the change."
         return f"{finding}."
 
     def _runs_notes(self) -> list[str]:

@@ -116,7 +116,7 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
     fresh = ceasefire.compare(changes=settings, out=tmp_path / "called", **SMALL)
     for result in (fresh, ceasefire.load(folder), fresh.about("cost"), fresh.about(["cost", "survival"])):
         assert result.answer().notes[0] == warning and result.answer().notes.count(warning) == 1
-        assert chart_has(warning, result.plot())
+        assert briefly(warning) in result.answer().paragraph and chart_has(warning, result.plot())
     assert not has(warning, fresh.results)
 
     monkeypatch.setattr(more, "PROVISIONAL_RUNS", 4)
