@@ -167,10 +167,10 @@ class WhyResults(Result):
             which = "the key" if self.attribution.changes[self.mechanism].share.value > 0.5 else "one"
             return f"{which} assumption behind {effect} is that {mechanisms()[self.mechanism].phrase}"
         if self.attribution.needed == 1:
-            return f"no single assumption that was tested clearly accounts for a third of {effect}"
+            return f"none of the tested assumptions clearly accounts for a third of {effect}"
         shares = [x.share for key, x in self.attribution.changes.items() if key not in (NONE, DETERRENCE)]
         if sum(x.value >= SUBSTANTIAL and x.corrected(len(shares)).is_clear for x in shares) > 1:
-            return f"{effect} rests on several assumptions, none of which stands out"
+            return f"{effect} rests on several assumptions, and these runs cannot tell which matters most"
         return f"the evidence is too weak to single out an assumption behind {effect}"
 
     def _mechanism_sentence(self) -> str:

@@ -81,7 +81,7 @@ def test_an_effect_of_expectations_alone_is_all_deterrence(monkeypatch):
     why = results.why("violations", runs=120, **QUIET)
     assert why.deterrence.value == pytest.approx(1) and why.mechanism == ""
     assert why.answer().sentences[1].startswith("All of this fall comes from a change in deterrence")
-    assert "No single assumption that was tested" in why.answer().sentences[2]
+    assert "None of the tested assumptions" in why.answer().sentences[2]
 
 
 @pytest.mark.slow
