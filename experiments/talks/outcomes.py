@@ -112,11 +112,13 @@ def course_outcomes(setting: Setting, worth: PackageValues, course: Course) -> d
         "agreements": sum(m.outcome == AGREED for m in course.meetings),
         "truces": len(course.truces),
         "days_to_agreement": (first.ended - first.began) / DAY if agreed else math.nan,
+        "talks_days": (first.ended - first.began) / DAY,
         "rounds": first.rounds,
         "talks_ending": TALKS_ENDINGS[first.outcome],
         **zone_outcomes(first, worth.responds),
         **_bargain(first, agreed > 0.0),
         **_terms(setting, first),
+        **_first_ceasefire(course),
         "days_survived": peace,
         "days_at_war": course.fought / DAY,
         "war_ended": float(course.exhausted),
@@ -127,6 +129,18 @@ def course_outcomes(setting: Setting, worth: PackageValues, course: Course) -> d
         "trust": course.trusts[-1] if course.trusts else math.nan,
         "ground_km2": course.front.taken,
         "responder_cost": sum(float(t.outcomes["responder_cost"]) for t in course.truces),
+    }
+
+
+def _first_ceasefire(course: Course) -> dict[str, Outcome]:
+    """Return how long the first agreed cease-fire lasted, how long it could have lasted, and how it ended."""
+    if not course.truces:
+        return {"first_truce_days": math.nan, "first_truce_horizon": math.nan, "first_truce_ending": ""}
+    truce = course.truces[0]
+    return {
+        "first_truce_days": truce.days,
+        "first_truce_horizon": (course.ended - truce.began) / DAY,
+        "first_truce_ending": str(truce.outcomes["ending"]),
     }
 
 
@@ -170,6 +184,7 @@ OUTCOMES = (
     "agreements",
     "truces",
     "days_to_agreement",
+    "talks_days",
     "rounds",
     "zone",
     "zone_exists",
@@ -190,6 +205,8 @@ OUTCOMES = (
     "gain_russia",
     "gain_ukraine",
     *(f"from_{name}" for name in SOLUTIONS),
+    "first_truce_days",
+    "first_truce_horizon",
     "days_survived",
     "days_at_war",
     "war_ended",
@@ -204,5 +221,6 @@ OUTCOMES = (
 
 def outcome_types() -> dict[str, type]:
     """Return the type (`float` or `str`) of every outcome of a run of talks."""
-    texts = ("talks_ending", "ending", "broken_off_by", *(f"agreed_{issue.name}" for issue in issues()))
+    terms = (f"agreed_{issue.name}" for issue in issues())
+    texts = ("talks_ending", "first_truce_ending", "ending", "broken_off_by", *terms)
     return dict.fromkeys(OUTCOMES, float) | dict.fromkeys(texts, str)
