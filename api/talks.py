@@ -22,6 +22,7 @@ from experiments.running.progress import bar, say
 from experiments.running.warmup import warm
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.keys import TALKS_DAYS
+from experiments.settings.own_classes import load_classes, with_negotiators
 from experiments.talks import shipped
 from experiments.talks.engine import ENGINES, course, prepare, worth_of
 from experiments.talks.outcomes import OUTCOMES
@@ -63,6 +64,7 @@ def talks(
         The scenario of the cease-fires: a built-in name or a TOML file.
     settings : mapping, optional
         Parameters of the talks and of the cease-fires by key, such as ``{"talks.protocol": "alternating"}``.
+        The value of ``talks.russia`` or ``talks.ukraine`` may be your own subclass of `Negotiator`.
     without_guarantees : bool
         Negotiate with no guarantee, whether given or on the table.
     days : float, optional
@@ -97,10 +99,11 @@ def talks(
     engine = _checked_engine(engine)
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
     framework = WITHOUT_GUARANTEE if without_guarantees else PLAN
-    given = merged_settings(settings, keywords, scenario, TALKS_DAYS)
+    given = with_negotiators(merged_settings(settings, keywords, scenario, TALKS_DAYS), {})
     refuse_two_names(given, days, TALKS_DAYS)
     setting = resolve_talks(framework, name_or_path("scenario", scenario), given, days)
     refuse_package_settings(setting)
+    load_classes([setting.values])  # refuses a faulty class before the packages are valued
     warm()
     with progress_bar() if progress else nullcontext() as report_progress:
         worth = prepare(setting, report_progress)

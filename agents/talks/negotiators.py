@@ -52,22 +52,45 @@ class View:
 
 
 class Negotiator(ABC):
-    """A strategy for alternating offers.
+    """A side's bargaining strategy. Subclass it, and give your class as ``talks.russia`` or ``talks.ukraine``.
 
-    One side proposes, and the other observes the offer and then accepts it or proposes next. No strategy offers or
-    accepts a package that is vetoed or worse than no agreement. In the last turn, every other offer is accepted.
+    Only `insists` is required. Under alternating offers, one side proposes, and the other hears the offer and then
+    accepts it or proposes next. In mediated talks only `accepts` is asked, and not about the mediator's final proposal.
+    No strategy may offer or accept a package that is vetoed or worse than no agreement.
+
+    Each method gets a `view`. Its arrays have one entry per package: ``own`` and ``other`` (this side's gain over war
+    and its estimate of the other's, in war-years) and ``admissible`` (whether the package may be offered or accepted).
+    ``progress`` runs from 0 to 1 at the deadline, and ``turns_left`` includes the current turn.
+
+    Each negotiation creates a new instance, without arguments. That of your own class has the generators
+    ``self.random`` and ``self.rng``, which the run seeds.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> class Stubborn(ceasefire.Negotiator):
+    ...     def insists(self, view):
+    ...         return 0.9 * view.own[view.admissible].max()
+    >>> small = {"talks.on_the_table": "deployment", "worth.runs": 8}
+    >>> negotiation = ceasefire.talks(settings=small | {"talks.russia": Stubborn}, days=60, progress=False)
+    >>> "Russia's bargaining strategy is Stubborn" in negotiation.answer().settings
+    True
     """
 
-    @abstractmethod
     def propose(self, view: View) -> int:
-        """Return the index of the package to offer, or -1 if no available package is acceptable to this side."""
+        """Return the index of the package to offer, or -1 to make no offer.
+
+        By default it is the package that seems best for the other side, among those that reach what this side
+        `insists` on.
+        """
+        return most_welcome(view, view.other, self.insists(view))
 
     @abstractmethod
     def insists(self, view: View) -> float:
         """Return the smallest gain for which this side accepts an offer before the last turn."""
 
     def accepts(self, view: View, offer: int) -> bool:
-        """Return whether this side accepts the other side's offer."""
+        """Return whether this side accepts an offer. By default it takes any admissible one in the last turn."""
         if offer == NONE or not (view.open[offer] and view.own[offer] >= 0.0):
             return False
         return view.turns_left <= 1 or bool(view.own[offer] >= self.insists(view))

@@ -15,7 +15,7 @@ RANGE = re.compile(r"[-+\s\d.eE]*\d\s*\.\.\s*[-+.]*\d[-+\s\d.eE]*")
 NEW_PARTY = "To add a new kind of party, let your own agent create it in __init__, as in Mediator(self.model)"
 NO_CLASS = (
     "a built-in value. Your own classes are supported only as russia, ukraine, coalition or usa in run, compare, "
-    f"sweep, threshold and CeasefireModel. {NEW_PARTY}"
+    f"sweep, threshold and CeasefireModel, and as talks.russia or talks.ukraine in talks and sweep. {NEW_PARTY}"
 )
 
 

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from agents.talks.delegations import Europe, GainCache, Principal, USMediator, negotiator
+from agents.talks.negotiators import Negotiator
 from agents.talks.preferences import Preferences, drawn
 from environment.log import Event, Row
 from environment.outcomes import Outcome
@@ -23,8 +24,11 @@ from environment.talks.front import WEEK, Front
 from environment.talks.model import AGREED, YEAR, TalksModel
 from environment.talks.packages import RUSSIA, UKRAINE, options_of
 from environment.talks.parties import Table
+from experiments.engines import NEGOTIATORS, custom_parties
+from experiments.settings.own_runs import fresh_classes
 from experiments.settings.scenario import Scenario
 from experiments.talks.memory import Memory
+from experiments.talks.own_negotiator import CheckedNegotiator
 from experiments.talks.run_cache import with_own_set
 from experiments.talks.setting import Setting
 from experiments.talks.terms import ceasefire
@@ -95,8 +99,9 @@ class _Run:
         replication: int,
         keep_log: bool,
         told: ProgressCallback | None,
+        negotiators: Mapping[str, type],
     ) -> None:
-        self.told = told
+        self.told, self.negotiators = told, negotiators
         self.setting, self.worth, self.simulate = setting, worth, simulate
         self.seed, self.replication, self.keep_log = seed, replication, keep_log
         self.space = setting.space
@@ -146,15 +151,22 @@ class _Run:
         truth = Preferences(self.space, self.values, table, shift)
         return GainCache(truth), GainCache(Preferences(self.space, self.setting.values, table, shift))
 
+    def _negotiator(self, model: TalksModel, side: int, guess: GainCache) -> Negotiator:
+        """Create a side's negotiator for one negotiation: the user's own, or else a built-in one."""
+        key = NEGOTIATORS[side]
+        if key not in self.negotiators:
+            return negotiator(model, side, guess)
+        return CheckedNegotiator(self.negotiators[key], key, f"{self.seed} {self.replication} {model.number}")
+
     def _talk(self) -> Meeting:
         truth, guess = self._gain_tables()
 
         def assemble(model: TalksModel) -> Table:
             prior = self.worth.prior(self.trust, self.course.front.shift, self.told)
-            sides = (
-                Principal(model, k, truth, guess, negotiator(model, k, guess)) for k in (RUSSIA, UKRAINE)
+            russia, ukraine = (
+                Principal(model, k, truth, guess, self._negotiator(model, k, guess))
+                for k in (RUSSIA, UKRAINE)
             )
-            russia, ukraine = sides
             return Table((russia, ukraine), USMediator(model, truth, prior), Europe(model, truth))
 
         gains = truth.gains(self.course.front.donetsk).copy()
@@ -312,4 +324,5 @@ def unfold(
     told
         Progress callback for the valuation of packages.
     """
-    return _Run(setting, worth, simulate, seed, replication, keep_log, told).unfold()
+    with fresh_classes(custom_parties(setting.values), seed, replication) as negotiators:
+        return _Run(setting, worth, simulate, seed, replication, keep_log, told, negotiators).unfold()
