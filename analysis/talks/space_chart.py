@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
@@ -14,9 +14,9 @@ from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
 from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.figures.frame import captioned, house_style
-from analysis.talks.charts import set_title
 from analysis.talks.negotiation import POINTS, solutions
 from environment.log import Event, Row, actor_name
+from environment.support.formatting import listed
 from environment.talks.model import AGREED
 from environment.talks.packages import PRINCIPALS
 from experiments.talks.course import Course
@@ -34,7 +34,7 @@ SPEAKERS = {
 """Colour and marker of each party's offers."""
 
 MOST_DOTS = 2000
-"""Number of packages above which they are plotted as small, faint dots."""
+"""Number of visible packages above which they are plotted as small, faint dots."""
 
 
 @dataclass(frozen=True)
@@ -125,7 +125,8 @@ def draw_talks_space(seen: TalksSpace, caption: str) -> dict[str, bytes]:
 
 def plot_talks_space(ax: Axes, seen: TalksSpace) -> Axes:
     """Plot packages, offers, agreement and solutions on `ax`, with a legend below it, and return `ax`."""
-    set_title(ax, _draw_space(ax, seen))
+    ax.set_title(_draw_space(ax, seen), loc="left", fontsize=10, fontweight="bold")
+    ax.spines[["top", "right"]].set_visible(False)
     ax.legend(loc="upper center", bbox_to_anchor=(0.5, -0.12), ncols=3, frameon=False, fontsize=8)
     return ax
 
@@ -134,15 +135,16 @@ def _draw_space(axes: Axes, seen: TalksSpace) -> str:
     """Plot the packages and offers by both sides' gains, and return the figure's title."""
     _packages(axes, seen)
     _talks(axes, seen)
+    _shade_zone(axes)
     axes.set_xlabel("gain of Russia over war (war-years)")
     axes.set_ylabel("gain of Ukraine over war (war-years)")
     inside = int((seen.drawn & seen.zone).sum())
-    return f"{inside} of {len(seen.gains)} packages suit both sides and are vetoed by nobody"
+    return f"{inside:,} of {len(seen.gains):,} packages suit both sides and are vetoed by nobody"
 
 
 def _packages(axes: Axes, seen: TalksSpace) -> None:
     """Plot all packages, the zone of agreement and the Pareto front."""
-    size, alpha = (1, 0.15) if len(seen.gains) > MOST_DOTS else (16, 0.6)
+    size, alpha = (3, 0.3) if seen.drawn.sum() > MOST_DOTS else (16, 0.6)
     for group, colour, marker, label in (
         (seen.open & ~seen.zone, GREY, "o", "other packages"),
         (~seen.open, Colour.PLAN, "x", "vetoed by the US or Europe"),
@@ -160,18 +162,45 @@ def _packages(axes: Axes, seen: TalksSpace) -> None:
     axes.plot(0.0, 0.0, "P", color="black", mec="white", ms=8, label="no agreement: war goes on")
 
 
+def _shade_zone(axes: Axes) -> None:
+    """Shade the quadrant in which both sides gain, without changing the limits of the axes."""
+    across, up = axes.get_xlim(), axes.get_ylim()
+    axes.fill_between(
+        [0.0, across[1]], 0.0, up[1], color=GREEN, alpha=0.1, lw=0, zorder=0, label="both sides gain"
+    )
+    axes.set(xlim=across, ylim=up)
+
+
+def _label_rounds(axes: Axes, seen: TalksSpace, offers: Sequence[Offer]) -> None:
+    """Label some offers with their rounds. Offers at one point share a label, and other labels point apart."""
+    rounds: dict[tuple[float, float], list[str]] = {}
+    for offer in offers:
+        russia, ukraine = seen.gains[offer.place]
+        rounds.setdefault((russia, ukraine), []).append(str(offer.round))
+    for (at, numbers), rise in zip(
+        sorted(rounds.items(), key=lambda each: -each[0][1]), (22, -26), strict=False
+    ):
+        axes.annotate(
+            f"round {numbers[0]}" if len(numbers) == 1 else f"rounds {listed(numbers)}",
+            at,
+            (34, rise),
+            textcoords="offset points",
+            arrowprops={"arrowstyle": "-", "linewidth": 0.7, "shrinkB": 7},
+            bbox={"facecolor": "white", "edgecolor": "none", "alpha": 0.8, "pad": 1},
+        )
+
+
 def _talks(axes: Axes, seen: TalksSpace) -> None:
     """Plot the sequence of offers, the agreement, and the bargaining solutions marked by their initials."""
     offers = [offer for offer in seen.offers if seen.drawn[offer.place]]
     for pair in sorted({tuple(sorted((one.place, two.place))) for one, two in pairwise(offers)}):
-        axes.plot(*seen.gains[list(pair)].T, ":", color="black", lw=0.7)
+        axes.plot(*seen.gains[list(pair)].T, color=GREY, lw=0.5, alpha=0.35, zorder=1)
     for by, (colour, marker) in SPEAKERS.items():
         places = sorted({offer.place for offer in offers if offer.by == by})
         if places:
             label = f"offered by {by}" if by != "United States" else "proposed by the United States"
             axes.plot(*seen.gains[places].T, marker, color=colour, mec="black", mew=0.7, ms=7, label=label)
-    for offer in dict.fromkeys(offers[:1] + offers[-1:]):
-        axes.annotate(f"round {offer.round}", seen.gains[offer.place], (8, -10), textcoords="offset points")
+    _label_rounds(axes, seen, [*dict.fromkeys(offers[:1] + offers[-1:])])
     if seen.agreed >= 0:
         axes.plot(*seen.gains[seen.agreed], "*", color="black", mec="white", ms=14, label="agreement")
     letters: dict[tuple[float, float], str] = {}
@@ -181,7 +210,7 @@ def _talks(axes: Axes, seen: TalksSpace) -> None:
             letters[at] = letters.get(at, "") + POINTS[name][0].upper()
     for at, text in letters.items():
         axes.plot(*at, "o", color="none", mec="black", ms=14)
-        beside = (-16, -12) if text.startswith("E") else (8, 6)  # often next to K
+        beside = (-16, -12) if text.startswith("E") else (-4, 10)  # often next to K
         axes.annotate(text, at, beside, textcoords="offset points", weight="bold")
     if letters:
         names = "solutions: Nash, Kalai-Smorodinsky,\negalitarian, greatest welfare"

@@ -6,11 +6,13 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
+from matplotlib.figure import Figure
+from matplotlib.text import Text
 
 from agents.talks.bargaining import pareto_front, zone
 from agents.talks.preferences import REFUSED
 from analysis.talks.negotiation import zone_error
-from analysis.talks.space_chart import Offer, TalksSpace, draw_talks_space, talks_space
+from analysis.talks.space_chart import Offer, TalksSpace, draw_talks_space, plot_talks_space, talks_space
 from environment.log import Event
 from environment.talks.model import AGREED, DEADLINE
 from environment.talks.packages import PRINCIPALS
@@ -113,3 +115,19 @@ def test_the_error_of_the_zone_is_small(negotiated):
     setting, worth, _ = negotiated
     errors = [zone_error(setting, worth, course(setting, 1, k, "compiled").values) for k in range(8)]
     assert 0.0 <= np.mean(errors) < 0.2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("last", [0, 1])
+def test_labels_of_rounds_do_not_overlap_and_the_zone_stands_out_among_refused_packages(last):
+    gains = np.array([[0.5, 0.5], [0.501, 0.499], [-0.2, 1.0], *[[REFUSED, 0.0]] * 3000])
+    offers = (Offer(2, 0, "Russia"), Offer(45, last, "Ukraine"))
+    seen = TalksSpace(gains, np.ones(len(gains), bool), zone(gains), np.arange(3), offers, -1, gains[0], {})
+    axes = plot_talks_space(Figure().subplots(), seen)
+    axes.figure.draw_without_rendering()
+    if last:
+        first, second = map(Text.get_window_extent, axes.texts)
+        assert not first.overlaps(second)
+    else:
+        assert [text.get_text() for text in axes.texts] == ["rounds 2 and 45"]
+    assert axes.collections[1].get_sizes()[0] > 10
