@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from analysis.answers.changes import ChangeResults
     from analysis.results import Results
     from analysis.sensitivity.sampled_results import SampledResults
-    from analysis.talks.results import TalksResults
+    from analysis.talks.study_results import TalksResults
 
 
 def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults | TalksResults:
@@ -25,7 +25,7 @@ def open_result(folder: str | Path) -> Results | ChangeResults | SampledResults 
     except (OSError, ValueError, CeasefireError):  # verifying the folder says what is wrong, and what to do
         study = None
     if study and study.kind == "talks":
-        from analysis.talks.results import TalksResults  # loads Mesa
+        from analysis.talks.study_results import TalksResults  # loads Mesa
 
         return TalksResults(place)
     if study and study.sample:

@@ -3,36 +3,42 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager, nullcontext
-from functools import cache, partial
+from contextlib import ExitStack, contextmanager
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
 import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
 from analysis.answers.call import records_call
-from analysis.talks.results import Negotiation, TalksResults
+from analysis.talks.results import Negotiation
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
 from api.running import check_outcomes, results_folder
 from environment.errors import BadInput, nearest
 from environment.frameworks.names import PLAN
+from environment.support.formatting import counted
 from environment.support.plain_values import plain_arguments, whole_number
-from experiments.running.progress import bar, say
+from experiments.running.progress import announce, bar, showing_progress
 from experiments.running.warmup import warm
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.keys import TALKS_DAYS
 from experiments.settings.own_classes import load_classes, with_negotiators
 from experiments.talks import shipped
-from experiments.talks.engine import ENGINES, course, prepare, worth_of
+from experiments.talks.engine import ENGINES, course, prepare, unvalued, worth_of
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package_settings, resolve_talks
 from experiments.talks.worth import PackageValues, ProgressCallback
 
 if TYPE_CHECKING:
+    from analysis.talks.study_results import TalksResults
     from experiments.designs.study import Study
+    from experiments.settings.scenario import Scenario
 
-__all__ = ["Negotiation", "TalksResults", "sweep_talks", "talks"]
+NEGOTIATION_SECONDS, CEASEFIRE_SECONDS = 0.3, 0.007
+"""The processor time of a default negotiation, and of one cease-fire that values a package, on a 2 GHz core."""
+
+__all__ = ["Negotiation", "sweep_talks", "talks"]
 
 
 @names_arguments
@@ -105,7 +111,7 @@ def talks(
     refuse_package_settings(setting)
     load_classes([setting.values])  # refuses a faulty class before the packages are valued
     warm()
-    with progress_bar() if progress else nullcontext() as report_progress:
+    with showing_progress(progress), progress_bar() as report_progress:
         worth = prepare(setting, report_progress)
     negotiation = course(setting, seed, replication, engine)
     return Negotiation(setting, worth, negotiation, seed, replication, _origin(worth))
@@ -151,26 +157,30 @@ def sweep_talks(
     """
     from analysis.documents.stored_answer.answer_files import store_answer
     from analysis.talks.conclusion import conclude_talks
-    from experiments.designs.design import build_design
-    from experiments.sweep import checked_workers, claimed_folder, run_sweep
+    from analysis.talks.study_results import TalksResults
+    from experiments.storage.folder import store_files
+    from experiments.sweep import checked_workers, claimed_folder, design_of, run_sweep
 
     simulate = ENGINES[_checked_engine(engine)]
-    _check_study(study)
+    study = _checked_study(study)
     threads = checked_workers(workers, cluster)
-    design = build_design(study, resolve_talks)  # type: ignore[arg-type]
-    settings = cast("list[Setting]", [point.scenario for point in design.points])
+    design = design_of(study)
+    settings = cast("list[Setting]", [group.scenario for group in design.groups])
     for setting in settings:
         refuse_package_settings(setting)
+    _ = design.own_classes  # refuses a faulty class before the packages are valued
     finished: list[TalksResults] = []
 
     def finish(folder: Path) -> None:
-        finished.append(TalksResults(folder, conclude_talks(folder, figures)))
-        store_answer(folder, finished[0])
+        finished.append(results := TalksResults(folder, conclude_talks(folder, figures)))
+        if figures:
+            store_files(folder, {f"figures/{name}": data for name, data in results.figure_files().items()})
+        store_answer(folder, results)
 
-    with claimed_folder(out, study, resume) as folder:
+    with showing_progress(progress), claimed_folder(out, study, resume) as folder:
         results_folder(folder, study, resume)  # refuse it before simulating package values for minutes
         warm()
-        _simulate_package_values(settings, threads, progress)
+        _simulate_package_values(settings, design.size(), threads)
         run_sweep(
             study,
             folder,
@@ -181,6 +191,7 @@ def sweep_talks(
             simulate=simulate,
             resolve=resolve_talks,  # type: ignore[arg-type]
             cluster=cluster,
+            design=design,
         )
     return finished[0]
 
@@ -191,7 +202,14 @@ def _checked_engine(engine: str | None) -> str:
     return engine or "compiled"
 
 
-def _check_study(study: Study) -> None:
+def _checked_study(study: Study) -> Study:
+    """Return a study whose quantities have the names of the talks; raise `BadInput` if talks cannot run it."""
+    from analysis.estimation.talks_quantities import talks_quantity
+    from analysis.talks.study_results import talks_baseline
+
+    for framework in {study.settings_at(row)[0] for row in study.rows()} - {PLAN, WITHOUT_GUARANTEE}:
+        raise BadInput("framework", framework, "none in a study of talks; set talks.given_framework instead")
+    talks_baseline(study.baseline)
     if study.precision:
         raise BadInput(
             "--precision", study.precision, "no value, because a study of talks has a fixed number of runs"
@@ -201,29 +219,41 @@ def _check_study(study: Study) -> None:
         raise BadInput(
             "arms", list(study.arms), 'arms = ["full"]: talks have no other arms', where=study.name
         )
-
-
-def _simulate_package_values(settings: Sequence[Setting], threads: int, progress: bool) -> None:
-    """Simulate the package values of each design point. Workers then read them from the cache."""
-    if progress:
-        _announce_package_runs(settings)
-    with progress_bar() if progress else nullcontext(lambda done, of: None) as report_progress:
-
-        def report_point(number: int, done: int, of: int) -> None:
-            report_progress(number * of + done, len(settings) * of)
-
-        for number, setting in enumerate(settings):
-            prepare(setting, partial(report_point, number), threads)
-
-
-def _announce_package_runs(settings: Sequence[Setting]) -> None:
-    """Say how many cease-fires value the packages. It is an upper bound, since equal or cached runs are reused."""
-    runs = sum(len(worth_of(each).missing_codes()) * int(each.values["worth.runs"]) for each in settings)
-    if runs:
-        say(
-            f"valuing the packages first takes up to {runs:,} simulated cease-fires; "
-            "the setting worth.runs gives the number for each package"
+    changes: dict[str, Any] = {"quantity": study.quantity and talks_quantity(study.quantity)}
+    if study.answer:
+        changes["answer"] = study.answer.model_copy(
+            update={"also": (*map(talks_quantity, study.answer.also),)}
         )
+    return study.model_copy(update=changes)
+
+
+def _simulate_package_values(settings: Sequence[Setting], negotiations: int, threads: int) -> None:
+    """Announce the whole job, and simulate the package values that are missing. Workers read them from the cache."""
+    missing: dict[str, tuple[Setting, Scenario]] = {}
+    valuations = 0
+    for setting in settings:
+        own = {name: (setting, each) for name, each in unvalued(setting).items() if name not in missing}
+        missing, valuations = missing | own, valuations + (bool(own) and setting.guarantees)
+    runs = sum(int(setting.values["worth.runs"]) for setting, _ in missing.values())
+    job = f"{counted(negotiations, 'negotiation')} ({_processor_time(negotiations * NEGOTIATION_SECONDS)})"
+    if missing:
+        job = (
+            f"{counted(max(valuations, 1), 'valuation')} of the packages ({runs:,} simulated cease-fires at this "
+            f"worth.runs, {_processor_time(runs * CEASEFIRE_SECONDS)}), then {job}. Each value of a "
+            "cease-fire's setting needs its own valuation, which is kept for later sweeps"
+        )
+        if any(int(setting.values["talks.truces"]) > 1 for setting, _ in missing.values()):
+            job += ". Talks after a failed cease-fire may need more; talks.truces=1 avoids them"
+    announce(f"this sweep of talks consists of {job}")
+    with progress_bar() as report_progress:
+        for number, (setting, scenario) in enumerate(missing.values(), 1):
+            worth_of(setting, threads).simulate(scenario)
+            report_progress(number, len(missing))
+
+
+def _processor_time(seconds: float) -> str:
+    minutes = round(seconds / 60)
+    return f"roughly {counted(minutes, 'minute')} of processor time" if minutes else "under a minute"
 
 
 @contextmanager
@@ -233,7 +263,7 @@ def progress_bar() -> Iterator[ProgressCallback]:
 
         @cache
         def opened() -> Any:
-            return stack.enter_context(bar(0, "simulating package values", "cease-fire", quiet=1.0))
+            return stack.enter_context(bar(0, "simulating package values", "package", quiet=1.0))
 
         def update(done: int, of: int) -> None:
             shown = opened()  # where everything is stored, nothing is reported and no bar appears

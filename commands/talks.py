@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from packaging_support.deferred import deferred
 
@@ -18,9 +18,9 @@ with deferred(*DEFERRED_MODULES):
 
     from analysis.formats.tables import json_rows
     from analysis.talks.agreement import format_talks
-    from analysis.talks.answer import assumption_notes
+    from analysis.talks.answer import assumption_notes, setting_warnings
     from analysis.talks.negotiation import about
-    from api.talks import Negotiation, TalksResults, sweep_talks, talks
+    from api.talks import Negotiation, sweep_talks, talks
     from commands.options import Options, figure_names
     from commands.output import Output, print_json, print_place
     from commands.stopping import resumable, stoppable
@@ -31,6 +31,9 @@ with deferred(*DEFERRED_MODULES):
     from experiments.designs.study import Study
     from experiments.settings.explaining import explain_parameters, meanings_of
     from experiments.talks.setting import explained, guarantees_of
+
+if TYPE_CHECKING:
+    from analysis.talks.study_results import TalksResults
 
 
 def talks_command(
@@ -110,7 +113,11 @@ def _figure_files(result: Negotiation) -> dict[str, bytes]:
     from analysis.talks.space_chart import draw_talks_space, talks_space
 
     caption = " ".join(
-        [f"First talks of {result.identity}. {about(result.setting)}.", *assumption_notes(result.setting)]
+        [
+            f"First talks of {result.identity}. {about(result.setting)}.",
+            *assumption_notes(result.setting),
+            *setting_warnings(result.setting.values),
+        ]
     )
     return draw_talks_space(talks_space(result.setting, result.course), caption)
 
@@ -150,7 +157,8 @@ def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> Non
             "notes": caveats(guarantees_of(study)),
             "rows": json_rows(results.table),
         }
-        print_json(head | rest)
+        answer = {"about": results.chosen.to_dict()} if results.chosen else {}
+        print_json(head | rest | answer)
     elif form == "text":
         if results.failed:
             print(first_failure(folder), end="\n\n")

@@ -21,7 +21,7 @@ from analysis.estimation.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.estimation.residuals import YEAR_RESIDUAL
 from analysis.wording.limits import failure_notes
 from environment.errors import BadInput, CeasefireError, FolderInUse, notice
-from experiments.designs.design import OBSERVE_ONLY, Design, build_design
+from experiments.designs.design import OBSERVE_ONLY, Design
 from experiments.designs.study import Study, stored_study
 from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE, group_columns
 from experiments.running.progress import say
@@ -229,11 +229,9 @@ class ResultsFolder(OpenedFiles):
 def same_design(stored: ResultsFolder) -> Design | None:
     """Rebuild a stored study's design, and return it only if its scenarios match the stored ones."""
     from experiments.sweep import design_of
-    from experiments.talks.setting import resolve_talks
 
-    study = stored.study
     try:
-        design = build_design(study, resolve_talks) if study.kind == "talks" else design_of(study)  # type: ignore[arg-type]
+        design = design_of(stored.study)
         digests = [group.recipe.digest for group in design.groups]
     except (CeasefireError, OSError):  # a file of a framework may be gone, a key may have been renamed
         return None

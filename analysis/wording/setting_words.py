@@ -17,7 +17,7 @@ from environment.parameters import schema
 from environment.support.formatting import exact, listed, positional, significant
 from environment.support.plain_values import plain
 from environment.support.spellings import as_kind, class_name
-from experiments.designs.study import Study, load_study, shipped_studies
+from experiments.designs.study import Study
 from experiments.settings.keys import DAYS, TALKS_DAYS, rule_file
 from experiments.settings.labels import ANY_VALUE, Label, label_of, level_words, part_words, spelled_out
 from experiments.settings.ranges import ends_of
@@ -78,12 +78,8 @@ def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> C
 
 
 def describe_study(study: Study) -> Clauses:
-    """Return a study's scenario and settings as clauses, without those that define a built-in study of talks."""
-    is_built_in = study.kind == "talks" and study.name in shipped_studies()
-    usual = load_study(study.name).settings if is_built_in else {}
-    return describe_setup(
-        {key: x for key, x in study.settings.items() if usual.get(key) != x}, study.scenario
-    )
+    """Return a study's scenario and settings as clauses."""
+    return describe_setup(study.settings, study.scenario)
 
 
 def what_if(condition: str) -> str:

@@ -88,10 +88,10 @@ def values(settings: Mapping[str, Any], where: str | None = None) -> dict[str, V
         if on_the_table and isinstance(value, str) and not value.strip():
             raise BadInput(key, value, allowed(key), where=where)
     given = {key: check(key, value, where, specs) for key, value in settings.items()}
-    return {key: spec.value for key, spec in specs.items()} | given | _implied_reading(given, where)
+    return {key: spec.value for key, spec in specs.items()} | given | implied_reading(given, where)
 
 
-def _implied_reading(settings: Mapping[str, Value], where: str | None) -> dict[str, Value]:
+def implied_reading(settings: Mapping[str, Value], where: str | None = None) -> dict[str, Value]:
     """Return the setting ``talks.guarantee=negotiated`` if other settings imply it, otherwise an empty dict."""
     opening = [key for key in (f"table.{issue}" for issue in GIVEN_ISSUES) if key in settings]
     if GIVEN_ISSUES.keys() & str(settings.get(OPEN, "")).split():

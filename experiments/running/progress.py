@@ -38,6 +38,12 @@ def say(note: str) -> None:
         print(f"ceasefire: {note}", file=sys.stderr, flush=True)
 
 
+def announce(note: str) -> None:
+    """Say what the user is about to wait for, unless progress is hidden."""
+    if _IS_SHOWN.get():
+        say(note)
+
+
 class Lines:
     """A replacement for tqdm that prints occasional lines, for output that is not a terminal."""
 

@@ -21,6 +21,7 @@ from api.thresholds import threshold_study
 from experiments.designs.toml_text import study_toml
 from experiments.storage.checksums import ledger_text, scan_ledger
 from experiments.storage.layout import ANSWER_FILES
+from tests.support import negotiators
 from tests.support.command_line import printed
 from tests.support.tiers import long_except
 
@@ -37,6 +38,9 @@ TALKS = {
     "parameters": {"talks.protocol": ["mediated", "alternating"]},
     "settings": {"talks.on_the_table": "deployment", "worth.runs": 8},
 }
+SMALL_TALKS = {"talks.on_the_table": "line", "talks.hypotheses": 8, "talks.truces": 1, "worth.runs": 8}
+SET_SMALL_TALKS = " ".join(f"--set {key}={value}" for key, value in SMALL_TALKS.items())
+STUBBORN = f"{negotiators.__file__}:Stubborn"
 CASES = {"case": {"as now": {}, "=1+1 <b>é</b>": {"reliability": 0.9}, "slow": {"arrival_hours": 96}}}
 FILE = "sweep study.toml"
 KINDS = {  # the command, the same call in Python, and the options of both
@@ -85,6 +89,16 @@ KINDS = {  # the command, the same call in Python, and the options of both
         {"runs": 4},
     ),
     "talks": (FILE, partial(ceasefire.sweep, TALKS), {"runs": 4, "days": 60}),
+    "typed talks": (
+        f"{VARY_TWO} {SET_SMALL_TALKS}",
+        partial(ceasefire.sweep, TWO, settings=SMALL_TALKS),
+        {"runs": 4, "days": 200, "quantity": "talks_days"},
+    ),
+    "own negotiator": (
+        f"sweep --vary {shlex.quote(f'talks.russia=conceder,{STUBBORN}')} {SET_SMALL_TALKS}",
+        partial(ceasefire.sweep, {"talks.russia": ["conceder", STUBBORN]}, settings=SMALL_TALKS),
+        {"runs": 4, "days": 200},
+    ),
 }
 NUMBER = re.compile(r"(?<![<>\d.])[+-]?\d+(?:\.\d+)?")
 """Matches a printed number, unless it is only a bound, as in ">99%"."""
@@ -132,7 +146,7 @@ def test_every_route_gives_the_same_answer_and_the_folder_holds_it(kind, tmp_pat
     flags = [word for name, value in options.items() for word in (f"--{name}", str(value))]
     typed, called = tmp_path / "typed", tmp_path / "called"
 
-    output = printed(*command.split(), *flags, "--workers", "1", "--out", "typed", cwd=tmp_path)
+    output = printed(*shlex.split(command), *flags, "--workers", "1", "--out", "typed", cwd=tmp_path)
     result = call(out=called, **options, **QUIET)
     unused = pickle.loads(pickle.dumps(ceasefire.load(typed)))
 

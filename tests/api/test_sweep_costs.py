@@ -55,7 +55,7 @@ def test_talks_announce_their_package_runs_and_use_the_given_workers(tmp_path, m
     for workers in (3, 1):  # the second call finds the first one's package values in memory
         with pytest.raises(Simulating, match=str(workers)):
             ceasefire.sweep(STUDIES["talks"], settings=settings, workers=workers, out=tmp_path)
-        assert ",000 simulated cease-fires; the setting worth.runs" in capsys.readouterr().err
+        assert ",000 simulated cease-fires at this worth.runs" in capsys.readouterr().err
 
 
 @pytest.mark.slow_cases(1)

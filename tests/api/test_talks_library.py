@@ -8,6 +8,7 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
+from analysis.figures.axes import title_of
 from environment.log import TALKS_ENDINGS
 from experiments.talks.course import Course
 from experiments.versioning.identity import SEMANTICS
@@ -27,7 +28,7 @@ def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
     short, rounds, everything = (talks(*words).stdout for words in ([], ["--rounds"], ["--all"]))
     assert short.startswith(f"{agreed}\n") and "round 1" not in short
     before, _, settings_and_rest = short.partition("assumes")  # the test's many settings are named in words
-    assert len((before + settings_and_rest[settings_and_rest.index("\n\n") :]).splitlines()) < 20
+    assert len((before + settings_and_rest[settings_and_rest.index("\n\n") :]).splitlines()) < 23
     assert rounds == f"{agreed.rounds()}\n" and "round 1" in rounds and len(everything) > len(rounds)
     for text in (short, rounds, everything):
         assert "package values are simulated. All cease-fires use calibrated parameter sets" in text
@@ -82,7 +83,8 @@ def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_com
         repr(results)
     )
     ax = results.plot(Figure().subplots())
-    assert ax.containers[0].lines[0].get_ydata().tolist() == pytest.approx(stored["agreed"].tolist())
+    assert "chance of an agreement" in " ".join(title_of(ax).split())
+    assert results.about("agreed").tidy()["estimate"].tolist() == pytest.approx(stored["agreed"].tolist())
     with pytest.raises(ceasefire.BadInput, match="missing"):
         ceasefire.TalksResults(tmp_path / "missing")
     note = f"Made by model version {SEMANTICS}"

@@ -7,6 +7,7 @@ import pytest
 
 from analysis.estimation import quantity_names
 from analysis.estimation.event_kinds import EVENTS
+from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from environment.frameworks import framework as frameworks
 from experiments.designs import study
 from experiments.settings import scenario
@@ -16,7 +17,7 @@ NAMES = {
     "studies": [*study.shipped_studies()],
     "scenarios": [*scenario.shipped()],
     "frameworks": [*frameworks.shipped()],
-    "quantities": [*quantity_names.NAMES.values()],
+    "quantities": [*quantity_names.NAMES.values(), *TALKS_QUANTITIES],
     "events": [*EVENTS],
 }
 
@@ -48,7 +49,10 @@ def test_one_kind_is_listed_with_the_same_descriptions_in_text_and_json(kind):
 
 
 def test_quantities_are_listed_by_topic_and_keep_their_released_names_in_json():
-    assert re.findall(r"^ (\S.*)", printed("list", "quantities"), re.MULTILINE) == [*quantity_names.TOPICS]
+    assert re.findall(r"^ (\S.*)", printed("list", "quantities"), re.MULTILINE) == [
+        *quantity_names.TOPICS,
+        "Negotiations",
+    ]
     entries = json.loads(printed("list", "quantities", "--format", "json"))["quantities"]
     assert {"strikes", "war-by", "spared", "gain", "major_attacks"} <= {entry["name"] for entry in entries}
 

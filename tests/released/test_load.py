@@ -1,5 +1,6 @@
 """`ceasefire.load` opens the results folders of every release, and trusts only their runs."""
 
+import io
 import pickle
 import tarfile
 from pathlib import Path
@@ -8,6 +9,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
+from analysis.documents.stored_answer.answer_files import answer_files
 from tests.support.command_line import printed
 
 HERE = Path(__file__).parent
@@ -16,12 +18,18 @@ ARCHIVES = {
     for pattern in ("results/*.tar.xz", "stored-*/*.tar.xz")
     for path in sorted(HERE.glob(pattern))
 }
-KINDS = {"what-if": "ChangeResults", "copied": "ChangeResults", "sobol": "SampledResults"}
+KINDS = {
+    "what-if": "ChangeResults",
+    "copied": "ChangeResults",
+    "sobol": "SampledResults",
+    "talks": "TalksResults",
+}
 ESTIMATES = {
     "grid": ("cost", [16.86462, 16.86462, 22.951816, 22.951816]),
     "own-class": ("russia_probes", [6, 12]),
     "copied": ("survival", [0.8975, 0.8930]),
     "baseline": ("cost", [18.217856, 22.951816]),
+    "talks": ("agreed", [0.25, 0.625, 0.25, 0.5, 0, 0]),
 }
 """What the release that wrote each folder answered about it."""
 
@@ -100,3 +108,27 @@ def test_anything_but_a_results_folder_is_refused(tmp_path):
     for wrong in (tmp_path, tmp_path / "absent", ARCHIVES["grid"], None, 3):
         with pytest.raises(ceasefire.BadInput, match="folder"):
             ceasefire.load(wrong)
+
+
+@pytest.mark.slow
+def test_earlier_talks_keep_their_rows_and_answer_what_their_columns_allow(tmp_path):
+    folder = unpacked("talks", tmp_path)
+    results, released = ceasefire.load(folder), pd.read_csv(folder / "answer.csv")
+    now = pd.read_csv(io.BytesIO(answer_files(results, "")["answer.csv"]))
+    pd.testing.assert_frame_equal(now.head(len(released))[released.columns], released)
+    gains = results.about("gain_ukraine").tidy()["estimate"]
+    assert gains.tolist() == pytest.approx(results.table["gain_ukraine"].tolist(), nan_ok=True)
+    with pytest.raises(ceasefire.BadInput, match="no column first_truce_days"):
+        results.about("agreement_survival")
+
+
+@pytest.mark.long
+def test_earlier_talks_resume_with_their_own_columns(tmp_path):
+    folder = unpacked("talks", tmp_path)
+    opened = ceasefire.load(folder)
+    before = ceasefire.load(folder).runs
+    more = ceasefire.sweep(folder / "study.toml", folder, runs=9, resume=True, workers=1, figures=False)
+    assert more.runs.columns.equals(before.columns) and len(more.runs) == 9 * 12
+    pd.testing.assert_frame_equal(more.runs.query("replication < 8").reset_index(drop=True), before)
+    pd.testing.assert_frame_equal(opened.runs, before)
+    printed("verify", str(folder))

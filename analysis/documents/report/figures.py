@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-import pandas as pd
-
 from analysis.answers.estimates_chart import NAME
 from analysis.answers.range_results import main_ranking
 from analysis.answers.ranking import Ranking
@@ -19,9 +17,9 @@ from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALO
 from analysis.figures.maps import draw_study_maps
 from analysis.figures.spread import draw_spread
 from analysis.figures.survival import draw_incidence
-from analysis.figures.sweep import draw_study, marks_of
+from analysis.figures.sweep import draw_study
 from analysis.survival.curves import ending_curves
-from analysis.talks.charts import draw_talks
+from analysis.talks.experiment import talks_experiment, zone_figure
 from analysis.wording.labels import outcome_name, total_warning
 
 
@@ -30,7 +28,7 @@ def drawings(data: ReportContext) -> list[Drawing]:
     if data.stored.sampled:
         return list(_stored(data))
     if data.talks is not None:
-        figures = [_talks(data, data.talks)]
+        figures = [_talks(data)]
     else:
         figures = [*_estimates(data), _map(data), _effect(data), *_single_points(data)]
     return [figure for figure in figures if figure.files]
@@ -77,13 +75,12 @@ def _map(data: ReportContext) -> Drawing:
     )
 
 
-def _talks(data: ReportContext, table: pd.DataFrame) -> Drawing:
-    study = data.study
+def _talks(data: ReportContext) -> Drawing:
     caption = (
         "A party accepts a package of terms if it prefers the package to continued war. Package values are simulated "
         "once per design point, and the intervals omit their error."
     )
-    files = draw_talks(table, data.caption(), study.figure.x_label, marks_of(study))
+    files = zone_figure(talks_experiment(data.study, data.runs, len(data.failures)))
     return Drawing("zone", data.caption(caption), files)
 
 

@@ -30,8 +30,8 @@ from analysis.formats.point_columns import joined
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
-from analysis.talks.charts import talks_words
 from compat.analysis_functions import estimate_effects
+from compat.talks_charts import talks_words
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study, override
 from experiments.storage.lock import FolderLock

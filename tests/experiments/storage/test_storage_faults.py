@@ -215,6 +215,23 @@ def test_resume_rejects_another_sweep(copy, tmp_path, monkeypatch, change, said)
     assert stored(copy) == before and not (copy / "lease").exists()
 
 
+@pytest.mark.slow
+def test_a_folder_resumes_with_its_own_columns_after_the_engine_gains_an_outcome(copy, tmp_path, monkeypatch):
+    later = (
+        "from tests.support.toy_engines import simulate_at_once\n"
+        "def simulate(scenario, seed, replication): return simulate_at_once(scenario, seed, replication) | {'new': 1}\n"
+        "def outcome_types(): return {'new': float}\n"
+        "def engine_digest(): return 'of a later day'\n"
+    )
+    (tmp_path / "later_rules.py").write_text(later, "utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    lost, columns = shard(copy, 1), load(copy).columns
+    content = lost.read_bytes()
+    lost.unlink()
+    sweep(copy, resume=True, simulate="later_rules:simulate")
+    assert lost.read_bytes() == content and load(copy).columns.equals(columns)
+
+
 def test_resume_rejects_another_semantics_version(copy, monkeypatch):
     monkeypatch.setattr("experiments.versioning.identity.SEMANTICS", SEMANTICS + 1)
     with pytest.raises(

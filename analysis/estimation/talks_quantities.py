@@ -1,0 +1,182 @@
+"""Declare the quantities of negotiations, as `analysis.estimation.quantities` declares those of cease-fires.
+
+No name is also that of a cease-fire's quantity or column, so asking for one makes a study one of talks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+
+from analysis.estimation.quantities import YEAR, Arm, Quantity, column_total, is_recorded
+from environment.errors import BadInput, nearest
+
+if TYPE_CHECKING:
+    from analysis.estimation.quantities import Floats
+
+AGREED, SURVIVAL = "agreed", "agreement_survival"
+TOPIC = "Negotiations"
+INTERRUPTIONS = ("breakdown", "exhaustion", "horizon")
+"""The endings of talks that neither side decides."""
+FIRST_ATTEMPT = "Only the first attempt at talks counts."
+NO_AGREEMENT = "no talks reached an agreement"
+SUITS_BOTH = "A package suits both sides if both prefer it to war when the talks begin, and nobody vetoes it."
+FEWER_PACKAGES = (
+    "With monitoring only, the share is of fewer packages, because Western troops need a guarantee."
+)
+WAR_YEAR = "A war-year is what a year of war costs that side."
+
+
+def _ended(endings: tuple[str, ...], arm: Arm) -> Floats:
+    return np.isin(np.asarray(arm.runs["talks_ending"]), endings).astype(np.float64)
+
+
+def _uninterrupted(arm: Arm) -> Floats:
+    return 1.0 - _ended(INTERRUPTIONS, arm)
+
+
+def _ever_agreed(arm: Arm) -> Floats:
+    return (arm.column("agreements") > 0).astype(np.float64)
+
+
+def _followed_for_a_year(arm: Arm) -> Floats:
+    """Return 1 where the first cease-fire began at least a year before the horizon, however it then fared."""
+    return (arm.column("first_truce_horizon") >= YEAR).astype(np.float64)
+
+
+def _lasted_a_year(arm: Arm) -> Floats:
+    return _followed_for_a_year(arm) * (arm.column("first_truce_days") >= YEAR)
+
+
+def _mean(column: str, words: str, head: str, **options: Any) -> Quantity:
+    """Declare the mean of a column over the negotiations that have a value in it."""
+    amount, over = partial(column_total, [column]), partial(is_recorded, column)
+    return Quantity(column, words, head, amount, over, (column,), **options)
+
+
+def _chance(
+    key: str, words: str, head: str, amount: Any, columns: tuple[str, ...], **options: Any
+) -> Quantity:
+    """Declare the share of negotiations, or of those that `over` selects, in which `amount` is 1."""
+    return Quantity(key, words, head, amount, columns=columns, unit="%", digits=0, share=True, **options)
+
+
+def _ending(ending: str, clause: str, head: str) -> Quantity:
+    words, amount = f"the chance that {clause}", partial(_ended, (ending,))
+    return _chance(f"ended_by_{ending}", words, head, amount, ("talks_ending",), note=FIRST_ATTEMPT)
+
+
+def _gain(side: str) -> Quantity:
+    return _mean(
+        f"gain_{side.lower()}",
+        f"{side}'s gain from an agreement",
+        f"{side}'s gain, war-years",
+        unit="war-years",
+        signed=True,
+        definition=f"The gain is over continued war, in talks that agree. {WAR_YEAR}",
+        undefined=NO_AGREEMENT,
+    )
+
+
+def _acceptance(side: str) -> Quantity:
+    words, head = f"the share of packages that {side} prefers to war", f"packages that {side} accepts"
+    return _mean(f"accepts_{side.lower()}", words, head, unit="%", digits=0, definition=FEWER_PACKAGES)
+
+
+_DECLARED = (
+    _chance(
+        AGREED,
+        "the chance of an agreement",
+        "talks that agree",
+        partial(column_total, [AGREED]),
+        (AGREED,),
+        note=f"{FIRST_ATTEMPT} Outside events can end talks, which caps this chance; "
+        "“agreed_unless_interrupted” leaves such talks out.",
+    ),
+    _chance(
+        "agreed_unless_interrupted",
+        "the chance that uninterrupted talks agree",
+        "uninterrupted talks that agree",
+        partial(column_total, [AGREED]),
+        (AGREED, "talks_ending"),
+        over=_uninterrupted,
+        definition="Talks are interrupted by an outside event, the end of the war or the end of the simulation.",
+        note=FIRST_ATTEMPT,
+        undefined="all talks were interrupted",
+    ),
+    _chance(
+        "ever_agreed",
+        "the chance of an agreement in any attempt",
+        "agreement in any attempt",
+        _ever_agreed,
+        ("agreements",),
+    ),
+    _chance(
+        "zone_exists",
+        "the chance that some package suits both sides",
+        "some package suits both sides",
+        partial(column_total, ["zone_exists"]),
+        ("zone_exists",),
+        definition=SUITS_BOTH,
+    ),
+    _mean(
+        "zone",
+        "the share of packages that suit both sides",
+        "packages that suit both sides",
+        unit="%",
+        digits=1,
+        definition=f"{SUITS_BOTH} {FEWER_PACKAGES}",
+    ),
+    *map(_acceptance, ("Russia", "Ukraine")),
+    _ending("deadline", "the talks reach their deadline without agreement", "talks that reach the deadline"),
+    _ending("walkout", "a side walks out", "talks that end in a walkout"),
+    _ending("breakdown", "an outside event ends the talks", "talks ended by an outside event"),
+    _ending("exhaustion", "the war ends during the talks", "talks during which the war ends"),
+    _ending("horizon", "the talks outlast the simulation", "talks that outlast the simulation"),
+    _mean(
+        "talks_days",
+        "the length of the talks",
+        "length of the talks, days",
+        unit="days",
+        digits=0,
+        note=FIRST_ATTEMPT,
+    ),
+    _mean("rounds", "the number of rounds of talks", "rounds of talks", digits=0, note=FIRST_ATTEMPT),
+    _mean(
+        "days_to_agreement",
+        "the time to an agreement",
+        "days to an agreement",
+        unit="days",
+        digits=0,
+        definition="Only talks that agree at the first attempt count.",
+        undefined=NO_AGREEMENT,
+    ),
+    *map(_gain, ("Russia", "Ukraine")),
+    _chance(
+        SURVIVAL,
+        "the one-year survival of the agreed cease-fire",
+        "agreed cease-fires that last a year",
+        _lasted_a_year,
+        ("first_truce_days", "first_truce_horizon"),
+        over=_followed_for_a_year,
+        better="higher",
+        definition="Each run's first cease-fire counts, if it begins at least a year before the horizon.",
+        note="The cases differ in which talks agree and on what terms, and both affect survival.",
+        undefined="no agreed cease-fire began at least a year before the horizon",
+    ),
+)
+TALKS_QUANTITIES: Mapping[str, Quantity] = {quantity.key: quantity for quantity in _DECLARED}
+"""The quantities of negotiations, by name."""
+
+
+def talks_quantity(name: str) -> str:
+    """Return the name of a quantity of the talks, for which "survival" may stand; raise `BadInput` for any other."""
+    if name == "survival":
+        return SURVIVAL
+    if name not in TALKS_QUANTITIES:
+        allowed = f"a quantity of the talks: {', '.join(TALKS_QUANTITIES)}"
+        raise BadInput("quantity", name, allowed, nearest=nearest(name, TALKS_QUANTITIES))
+    return name

@@ -1,0 +1,101 @@
+"""Present a study of talks in the form that the general answer takes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from analysis.answers.layouts import study_layout
+from analysis.answers.quantity_results import Experiment
+from analysis.answers.several_quantities import answer_about
+from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.without_effect import study_notes
+from analysis.estimation.estimate_table import EstimateTable
+from analysis.estimation.talks_quantities import AGREED, TALKS_QUANTITIES
+from analysis.talks.answer import setting_warnings
+from analysis.wording.labels import framework_subject
+from analysis.wording.limits import failure_notes
+from environment.frameworks.framework import caveats
+from environment.talks.packages import GIVEN_FRAMEWORK
+from environment.talks.parameters import implied_reading, schema, values
+from experiments.settings.keys import TALKS_DAYS
+from experiments.talks.setting import guarantees_of
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+    from experiments.designs.study import Study
+
+JUDGEMENT = "Stakes and red lines are judgement."
+FIRM_RUSSIA = "Russia is assumed never to cross its red lines."
+VALUATION_ERROR = "Intervals omit the error of package values, so check a result with another worth.seed."
+ZONE = ("zone_exists", AGREED)
+"""The quantities of the figure ``zone``."""
+
+
+class TalksWording(StudyAnswer):
+    """The facts of a study of talks, in words."""
+
+    @property
+    def opening(self) -> str:
+        """The words with which an answer begins."""
+        return "In the model"
+
+    @property
+    def basis_words(self) -> str:
+        """A phrase that says whether each negotiation draws the parties' stakes."""
+        is_fixed = all(own["talks.uncertainty"] == "none" for own in self._values)
+        return "with fixed stakes" if is_fixed else "with sampled stakes"
+
+    def subject(self, point: int) -> str:
+        """Return the guarantee of a design point as a sentence names it."""
+        own = self._values[point]
+        if own["talks.guarantee"] == "negotiated":
+            return "a negotiable guarantee"
+        return framework_subject(str(own[GIVEN_FRAMEWORK]), self.study)
+
+    @cached_property
+    def _values(self) -> list[Mapping[str, Any]]:
+        return [talks_values(self.study, row) for row in self._grid]
+
+    @cached_property
+    def caveats(self) -> list[str]:
+        """The notes on failed runs, on the settings and on the guarantees, which every answer and chart repeats."""
+        warnings = setting_warnings(*self._values)
+        return [*failure_notes(self.failed), *warnings, *caveats(guarantees_of(self.study))]
+
+    def assumption_note(self) -> str:
+        """Return the note on what is assumed about the sides, and on what the intervals omit."""
+        is_firm = all(own["talks.red_lines"] != "cost" for own in self._values)
+        return " ".join([JUDGEMENT, *([FIRM_RUSSIA] if is_firm else []), VALUATION_ERROR])
+
+
+def talks_values(study: Study, row: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the parameters of the talks at a design point, without opening any file that the study names."""
+    given = {key: value for key, value in study.settings_at(row)[1].items() if key in schema()}
+    horizon = {} if study.days is None else {TALKS_DAYS: study.days}
+    return values({}) | given | horizon | implied_reading(given)
+
+
+def talks_experiment(study: Study, runs: pd.DataFrame, failed: int = 0) -> Experiment:
+    """Return a study of talks with the table of its `runs`, its layout and its notes."""
+    table = EstimateTable(runs, study.varied(), own_outcomes=[*TALKS_QUANTITIES])
+    grid = study.grid()
+    for (
+        number,
+        point,
+    ) in table.points.items():  # the time in force does not show the horizon, as it does without talks
+        days = float(talks_values(study, grid[number])[TALKS_DAYS])
+        point.arms.update({name: replace(arm, days=days) for name, arm in point.arms.items()})
+    wording = TalksWording(study, table, failed=failed)
+    notes = [*study_notes(study), wording.assumption_note()]
+    return Experiment(wording, study_layout(wording), wording.settings, notes)
+
+
+def zone_figure(experiment: Experiment) -> dict[str, bytes]:
+    """Plot how often an agreement is possible and how often it is reached, and return the figure's files by name."""
+    answer = answer_about(experiment, ZONE, "")
+    files = answer.figure_files()
+    return {f"zone{name.removeprefix(answer.file_stem)}": data for name, data in files.items()}

@@ -1,0 +1,50 @@
+"""Say why a setting cannot affect a negotiation."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from agents.talks.preferences import Preferences
+from environment.talks.packages import is_given, red_lines
+from experiments.engines import NEGOTIATORS
+from experiments.settings.scenario import OF_PARTNERS
+from experiments.talks.setting import RESPONDING, Setting
+
+OF_MEDIATOR = ("talks.pressure", "talks.pressure_on_russia", "talks.mediator_interest")
+
+
+def unused_because(key: str, setting: Setting) -> str | None:
+    """Return why a setting has no effect on some talks, as a clause; None if it can have one."""
+    values, group, name = setting.values, *key.partition(".")[::2]
+    is_mediated, strategies = values["talks.protocol"] == "mediated", {values[side] for side in NEGOTIATORS}
+    if key in OF_MEDIATOR and not is_mediated:
+        return "the mediator makes no proposal under alternating offers"
+    if key == "talks.pressure_on_russia" and not values["talks.pressure"]:
+        return "the pressure on Russia is a multiple of that on Ukraine (talks.pressure), which is 0"
+    if key == "talks.conceder" and "conceder" not in strategies:
+        return "neither side has the strategy “conceder”"
+    if key == "talks.boulware" and not (is_mediated or strategies & {"boulware", "bayesian"}):
+        return "neither side has the strategy “boulware” or “bayesian”"
+    if group == "red_line":
+        return _red_line_reason(name, setting)
+    if group == "stakes":
+        issue, option, _ = name.split(".")
+        return (
+            None if setting.space.has({issue: (option,)}).any() else "no package on the table has that option"
+        )
+    if (key == "reliability" or key.startswith(OF_PARTNERS)) and not setting.space.has(
+        {"guarantee": RESPONDING}
+    ).any():
+        return "no package on the table asks a partner to respond"
+    return None
+
+
+def _red_line_reason(name: str, setting: Setting) -> str | None:
+    line = next(each for each in red_lines() if each.name == name)
+    if not setting.space.has(line.when).any():
+        return "no package on the table crosses that red line"
+    if line.only_if_negotiated and is_given(setting.values):
+        return "that red line applies only if the guarantee is negotiated"
+    if Preferences(setting.space, setting.values, np.empty(0)).refuses(line):
+        return "that red line is firm, and has a price only with talks.red_lines=cost"
+    return None
