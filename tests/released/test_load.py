@@ -132,3 +132,13 @@ def test_earlier_talks_resume_with_their_own_columns(tmp_path):
     pd.testing.assert_frame_equal(more.runs.query("replication < 8").reset_index(drop=True), before)
     pd.testing.assert_frame_equal(opened.runs, before)
     printed("verify", str(folder))
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
+def test_the_released_chart_of_talks_is_still_drawn_from_their_table(tmp_path):
+    from analysis.figures.talks import draw_talks
+
+    files = draw_talks(pd.read_csv(unpacked("talks", tmp_path) / "talks.csv"), "My caption.")
+    assert files.keys() == {"zone.svg", "zone.png", "zone.pdf"}
+    assert b"the share of talks that agree is 0.25" in files["zone.svg"]
