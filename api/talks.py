@@ -157,6 +157,7 @@ def sweep_talks(
     """
     from analysis.documents.stored_answer.answer_files import store_answer
     from analysis.talks.conclusion import conclude_talks
+    from analysis.talks.experiment import framework_warnings
     from analysis.talks.study_results import TalksResults
     from experiments.storage.folder import store_files
     from experiments.sweep import checked_workers, claimed_folder, design_of, run_sweep
@@ -179,6 +180,8 @@ def sweep_talks(
 
     with showing_progress(progress), claimed_folder(out, study, resume) as folder:
         results_folder(folder, study, resume)  # refuse it before simulating package values for minutes
+        for warning in framework_warnings(study):
+            announce(warning)
         warm()
         _simulate_package_values(settings, design.size(), threads)
         run_sweep(
@@ -207,8 +210,6 @@ def _checked_study(study: Study) -> Study:
     from analysis.estimation.talks_quantities import talks_quantity
     from analysis.talks.study_results import talks_baseline
 
-    for framework in {study.settings_at(row)[0] for row in study.rows()} - {PLAN, WITHOUT_GUARANTEE}:
-        raise BadInput("framework", framework, "none in a study of talks; set talks.given_framework instead")
     talks_baseline(study.baseline)
     if study.precision:
         raise BadInput(

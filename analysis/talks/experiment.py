@@ -18,10 +18,11 @@ from analysis.talks.answer import setting_warnings
 from analysis.wording.labels import framework_subject
 from analysis.wording.limits import failure_notes
 from environment.frameworks.framework import caveats
+from environment.frameworks.names import PLAN
 from environment.talks.packages import GIVEN_FRAMEWORK
 from environment.talks.parameters import implied_reading, schema, values
 from experiments.settings.keys import TALKS_DAYS
-from experiments.talks.setting import guarantees_of
+from experiments.talks.setting import WITHOUT_GUARANTEE, guarantees_of
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -31,6 +32,7 @@ if TYPE_CHECKING:
 JUDGEMENT = "Stakes and red lines are judgement."
 FIRM_RUSSIA = "Russia is assumed never to cross its red lines."
 VALUATION_ERROR = "Intervals omit the error of package values, so check a result with another worth.seed."
+UNUSED_FRAMEWORK = "Warning: talks ignore the study's framework; set talks.given_framework instead."
 ZONE = ("zone_exists", AGREED)
 """The quantities of the figure ``zone``."""
 
@@ -52,6 +54,8 @@ class TalksWording(StudyAnswer):
     def subject(self, point: int) -> str:
         """Return the guarantee of a design point as a sentence names it."""
         own = self._values[point]
+        if self.study.settings_at(self._grid[point])[0] == WITHOUT_GUARANTEE:
+            return framework_subject(WITHOUT_GUARANTEE, self.study)
         if own["talks.guarantee"] == "negotiated":
             return "a negotiable guarantee"
         return framework_subject(str(own[GIVEN_FRAMEWORK]), self.study)
@@ -63,13 +67,20 @@ class TalksWording(StudyAnswer):
     @cached_property
     def caveats(self) -> list[str]:
         """The notes on failed runs, on the settings and on the guarantees, which every answer and chart repeats."""
-        warnings = setting_warnings(*self._values)
+        warnings = [*framework_warnings(self.study), *setting_warnings(*self._values)]
         return [*failure_notes(self.failed), *warnings, *caveats(guarantees_of(self.study))]
 
     def assumption_note(self) -> str:
         """Return the note on what is assumed about the sides, and on what the intervals omit."""
         is_firm = all(own["talks.red_lines"] != "cost" for own in self._values)
         return " ".join([JUDGEMENT, *([FIRM_RUSSIA] if is_firm else []), VALUATION_ERROR])
+
+
+def framework_warnings(study: Study) -> list[str]:
+    """Return a warning if a study names a framework, which talks do not read."""
+    if {study.settings_at(row)[0] for row in study.rows()} <= {PLAN, WITHOUT_GUARANTEE}:
+        return []
+    return [UNUSED_FRAMEWORK]
 
 
 def talks_values(study: Study, row: Mapping[str, Any]) -> dict[str, Any]:
@@ -83,10 +94,8 @@ def talks_experiment(study: Study, runs: pd.DataFrame, failed: int = 0) -> Exper
     """Return a study of talks with the table of its `runs`, its layout and its notes."""
     table = EstimateTable(runs, study.varied(), own_outcomes=[*TALKS_QUANTITIES])
     grid = study.grid()
-    for (
-        number,
-        point,
-    ) in table.points.items():  # the time in force does not show the horizon, as it does without talks
+    # The time in force does not show the horizon, as it does without talks.
+    for number, point in table.points.items():
         days = float(talks_values(study, grid[number])[TALKS_DAYS])
         point.arms.update({name: replace(arm, days=days) for name, arm in point.arms.items()})
     wording = TalksWording(study, table, failed=failed)

@@ -94,7 +94,6 @@ def test_no_name_of_the_talks_is_also_one_of_cease_fires():
         ("sweep --vary talks.pressure=0,1 --quantity cost", "a quantity of the talks: agreed"),
         ("sweep --vary reliability=0,1 --quantity agred", "did you mean 'agreed'"),
         ("sweep --vary talks.pressure=0,1 --baseline ukraine-alone", "only baseline of talks"),
-        ("sweep --vary talks.pressure=0,1 --framework ad-hoc", "talks.given_framework"),
     ],
 )
 def test_what_talks_cannot_do_is_refused_before_any_work(words, said, tmp_path):
@@ -274,6 +273,16 @@ def test_an_unused_setting_is_explained_instead_of_listed_as_an_assumption(tourn
         assert "Warning: with only 16 runs" in notes
     assert "how often talks agree" in one.notes[-1]
     assert setting_warnings(resolve_talks().values) == []
+
+
+@pytest.mark.slow
+def test_a_framework_that_talks_ignore_is_reported_and_not_described(tournament):
+    swept = ceasefire.TalksResults(tournament.folder)
+    assert "ignore the study's framework" not in " ".join(swept.answer().notes)
+    swept = ceasefire.TalksResults(tournament.folder)
+    swept._study = swept.study.model_copy(update={"framework": "ad-hoc"})
+    assert "ignore the study's framework" in " ".join(swept.answer().notes)
+    assert "ad hoc" not in repr(swept)
 
 
 @pytest.mark.slow
