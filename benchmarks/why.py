@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import os
 import statistics
 import tempfile
 from collections.abc import Callable
@@ -20,6 +19,7 @@ from pathlib import Path
 
 import ceasefire
 from benchmarks.common import Figures, finish, say_machine
+from benchmarks.store import spent
 from experiments.compiled import simulate_many
 from experiments.designs.study import Study, stored_study
 from experiments.sweep import design_of
@@ -27,10 +27,10 @@ from experiments.uncertainty.parameter_sets import over_sets
 
 
 def processor_seconds(part: Callable[[], object]) -> float:
-    """Return the processor time of a call, with that of the workers that it starts and ends."""
-    before = sum(os.times()[:4])
+    """Return the processor time of a call, with that of its workers."""
+    before = spent()
     part()
-    return sum(os.times()[:4]) - before
+    return spent() - before
 
 
 def explain(folder: Path, runs: int, studies: list[Study]) -> None:
