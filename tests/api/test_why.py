@@ -46,9 +46,15 @@ def assert_is_short(why):
     assert len(sentences) <= 4 and max(len(each.split()) for each in sentences) <= MOST_WORDS + 3
 
 
-@pytest.mark.slow
-def test_a_planted_cause_is_named_and_no_other():
+@pytest.mark.parametrize(
+    "rivals",
+    [pytest.param(("wear", "growth"), marks=pytest.mark.slow), pytest.param(None, marks=pytest.mark.long)],
+    ids=["two rivals", "all mechanisms"],
+)
+def test_a_planted_cause_is_named_and_no_other(rivals, monkeypatch):
     """A stronger air defence can act only by halting violations sooner."""
+    if rivals:
+        only(monkeypatch, "halting", *rivals)
     changes = {"measures.air_defence_deployment.denial": 0.3}
     results = ceasefire.compare(changes=changes, reliability=0.9, runs=80, days=60, out="mine", **QUIET)
     before = files("mine")
