@@ -240,8 +240,8 @@ def _simulate_package_values(settings: Sequence[Setting], negotiations: int, thr
     if missing:
         job = (
             f"{counted(max(valuations, 1), 'valuation')} of the packages ({runs:,} simulated cease-fires at this "
-            f"worth.runs, {_processor_time(runs * CEASEFIRE_SECONDS)}), then {job}. Each value of a "
-            "cease-fire's setting needs its own valuation, which is kept for later sweeps"
+            f"worth.runs, {_processor_time(runs * CEASEFIRE_SECONDS)}), then {job}. A setting that changes "
+            "what a cease-fire is worth needs a valuation for each value, which is kept for later sweeps"
         )
         if any(int(setting.values["talks.truces"]) > 1 for setting, _ in missing.values()):
             job += ". Talks after a failed cease-fire may need more; talks.truces=1 avoids them"

@@ -208,7 +208,7 @@ def sweep_options(command: Command) -> Command:
 SWEEP = (
     option(
         "--days",
-        help="Number of days to simulate. Survival is reported up to this day. [default: 365]",
+        help="Number of days to simulate. Survival is reported up to this day. [default: 365; three years in talks]",
         type=float,
     ),
     fixed_parameters_option,

@@ -27,6 +27,7 @@ SUITS_BOTH = "A package suits both sides if both prefer it to war when the talks
 FEWER_PACKAGES = (
     "With monitoring only, the share is of fewer packages, because Western troops need a guarantee."
 )
+ONLY_AGREEMENTS = "A change can come from other terms, or from other talks reaching an agreement."
 WAR_YEAR = "A war-year is what a year of war costs that side."
 
 
@@ -77,6 +78,7 @@ def _gain(side: str) -> Quantity:
         unit="war-years",
         signed=True,
         definition=f"The gain is over continued war, in talks that agree. {WAR_YEAR}",
+        note=ONLY_AGREEMENTS,
         undefined=NO_AGREEMENT,
     )
 
@@ -165,7 +167,7 @@ _DECLARED = (
         better="higher",
         definition="Each run's first cease-fire counts, if it begins at least a year before the horizon.",
         note="The cases differ in which talks agree and on what terms, and both affect survival.",
-        undefined="no agreed cease-fire began at least a year before the horizon",
+        undefined="no agreed cease-fire began at least a year before the horizon, so simulate more days",
     ),
 )
 TALKS_QUANTITIES: Mapping[str, Quantity] = {quantity.key: quantity for quantity in _DECLARED}
