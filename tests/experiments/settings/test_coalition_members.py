@@ -32,7 +32,7 @@ SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
         {"UK", "France"},
         np.array(["UK", "France"]),
     ],
-    ids=repr,
+    ids=lambda members: type(members).__name__,
 )
 def test_every_spelling_gives_the_scenario_that_is_set_by_hand(members):
     assert resolve(settings={KEY: members}).digest() == resolve(settings=BY_HAND).digest()
