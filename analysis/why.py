@@ -56,7 +56,7 @@ def explain(
             "why explains only runs of the current model version; run the study again with it"
         )
     if quantity is None:
-        quantity = chosen_quantity(study) or (study.target.measured if study.target else "survival")
+        quantity = chosen_quantity(study) or results._default_quantity
         baseline = study.baseline if baseline is None else baseline
     baseline = baseline_named(baseline or "")
     warnings = QuantityResults(experiment, quantity, baseline).warnings()
