@@ -9,7 +9,7 @@ from typing import Any
 from analysis.estimation.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from analysis.one_run.summary import describe_parameters, outcome_lines
 from analysis.wording.labels import describe_value
-from analysis.wording.limits import scenario_caveats, setting_warnings
+from analysis.wording.limits import possible_warnings, scenario_caveats
 from api.single import run
 from commands.options import offered
 from environment.frameworks.framework import short_title
@@ -97,7 +97,7 @@ def _explained(wanted: str) -> str:
     from experiments.settings.what_ifs import PATTERNS
 
     meanings = devices_last(meanings_of({**plain_specs(), **schema(), **PATTERNS}) | dict(clauses()))
-    return explain_parameters(wanted, meanings, explain, "ceasefire run --explain", setting_warnings)
+    return explain_parameters(wanted, meanings, explain, "ceasefire run --explain", possible_warnings)
 
 
 def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]], chances: str) -> str:
