@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -81,6 +81,11 @@ def offered(*words: object, settings: Mapping[str, Any], **options: object) -> s
 def expand_home(text: str) -> str:
     """Expand a leading ``~``, which the shell leaves alone in ``--out=~/claims`` and between quotes."""
     return os.path.expanduser(text) if text.startswith("~") else text  # noqa: PTH111 - a string stays as typed
+
+
+def quantity_names(given: str | Sequence[str] | None) -> list[str]:
+    """Return the distinct values of ``--quantity``, which a program may also pass as a single name."""
+    return [given] if isinstance(given, str) else [*dict.fromkeys(given or ())]
 
 
 def check_out(
@@ -177,7 +182,8 @@ replication_option = option(
 )
 quantity_option = option(
     "--quantity",
-    help="Answer about this quantity, such as major_attacks, violations, war_risk or cost, instead of survival. "
+    multiple=True,
+    help="Answer about this quantity, such as major_attacks, war_risk or cost, instead of survival (may be repeated). "
     "`ceasefire list quantities` shows all.",
     metavar="NAME",
 )
@@ -268,7 +274,7 @@ SWEEP = (
     option(
         "--all",
         "everything",
-        help="Also print every table: attacks, violence, other incentives to attack, and the parts of the effect.",
+        help="Also print every note, and tables on attacks, violence, other incentives and the parts of the effect.",
         is_flag=True,
     ),
     format_option,
@@ -299,5 +305,5 @@ class Options:
     days: float | None = None
     fixed_parameters: bool = False
     margin: float | None = None
-    quantity: str | None = None
+    quantity: str | Sequence[str] | None = None
     baseline: str | None = None

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from commands.options import check_out
-from environment.support.platforms import prints_unicode
+from environment.support.platforms import prints_unicode, shell_quote
 from environment.support.user_files import write_files
 
 if TYPE_CHECKING:
@@ -55,12 +55,20 @@ class Output:
 
 
 def print_place(folder: Path, result: Result, everything: bool) -> None:
-    """Print the last line of a sweep, which says where its answer is stored."""
+    """Print the last lines of a sweep, which say where its answer is stored."""
     from analysis.documents.stored_answer.answer_files import describe_place, stored_chart
 
     if not everything:
-        print("Add --all to print every table.")
+        print("Add --all to print every note and table.")
+    offer_explanation(folder, result)
     print(describe_place(folder, stored_chart(folder, result)))
+
+
+def offer_explanation(folder: str | Path, result: Result, *options: str) -> None:
+    """Print the command that explains an answer whose outcomes disagree. `options` are those that chose its cases."""
+    if quantity := result.answer().to_explain:
+        words = ["ceasefire", "effects", str(folder), *options, "--quantity", quantity, "--why"]
+        print(f"The outcomes disagree. To learn why, run: {' '.join(map(shell_quote, words))}")
 
 
 def print_json(values: object, escaped: bool = True) -> None:

@@ -5,11 +5,10 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Any
 
-from analysis.answers.quantity_results import Experiment
-from analysis.effects.factorial import Cell, Factor, Layout, Place
+from analysis.answers.experiment import Experiment
+from analysis.effects.factorial import Cell, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
 from analysis.wording.assumptions import with_clauses
 from environment.errors import BadInput
@@ -35,7 +34,7 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
     for place, cell in cells.items():
         new_place = tuple(levels[number].index(place[number]) for number in varied)
         renumbered[new_place] = cell._replace(labels=[cell.labels[k] for k in columns])
-    kept = [_with_levels(factors[number], levels[number]) for number in varied]
+    kept = [factors[number].with_levels(levels[number]) for number in varied]
     return experiment._replace(
         layout=Layout(kept, renumbered, [heads[k] for k in columns]),
         scope=" ".join(scope),
@@ -68,13 +67,3 @@ def _swept_value(key: str, given: Any, allowed: Sequence[Any]) -> Any:
                 return value
     check_choice(f"where: {key}", given, allowed)
     return given
-
-
-def _with_levels(factor: Factor, levels: Sequence[int]) -> Factor:
-    return replace(
-        factor,
-        values=[factor.values[level] for level in levels],
-        phrases=[factor.phrases[level] for level in levels],
-        labels=[factor.labels[level] for level in levels],
-        has_reference=factor.has_reference and 0 in levels,
-    )

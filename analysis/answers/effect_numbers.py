@@ -33,9 +33,11 @@ class EffectNumbers:
     def _digits(self) -> int:
         """The decimals that tell each level from the ends of its interval, and let a reader retrace the leading effect.
 
-        Survival and the risk of direct war are rounded as in a sweep's usual answer.
+        Survival has at most one decimal, unless its error is smaller than that.
         """
         factorial, scale, digits = self._factorial, self._measure.scale, self._least_digits
+        if self._measure.is_survival and any(x.error * scale >= 0.1 for x in factorial.estimates.values()):
+            return min(digits, 1)
         if self._measure.is_survival or self._measure.quantity.key == WAR:
             return digits
         pairs = [
@@ -77,7 +79,9 @@ class EffectNumbers:
             for x in changes
             if x.low < x.high
         )
-        return self._digits + int(is_blurred or 0 < largest * 10**self._digits < 3)
+        digits = self._digits + int(is_blurred or 0 < largest * 10**self._digits < 3)
+        is_noisy = self._measure.is_survival and any(x.error * self._measure.scale >= 0.1 for x in changes)
+        return min(digits, 1) if is_noisy else digits
 
     def _number(self, value: float) -> str:
         return self._measure.number(value, self._digits)
@@ -101,6 +105,13 @@ class EffectNumbers:
         if change.monte_carlo.is_clear and not change.is_clear:
             return f"{value} ({phrases.FEW_DIFFER})"
         return f"{value} ({low} to {high})" if change.low < change.high else value
+
+    def change_in_row(self, change: Estimate, unit: str) -> str:
+        """Return a change for a table of levels, from whose intervals its square brackets tell it apart."""
+        value, low, high = self._rounded(change)
+        if change.monte_carlo.is_clear and not change.is_clear:
+            return f"{value}{unit}\n({phrases.FEW_DIFFER})"
+        return f"{value}{unit}\n[{low} to {high}]" if change.low < change.high else value + unit
 
     def _rounded(self, change: Estimate, signed: bool = True) -> list[str]:
         """Return a change and the ends of its interval. Those of a clear change are never rounded to zero."""
@@ -176,9 +187,9 @@ class EffectNumbers:
         return [] if agree else ["Changes are calculated before rounding."]
 
     def _gives_change(self, effect: Effect) -> bool:
-        """Return whether the rounded levels of an effect differ by its rounded change."""
+        """Return whether the rounded levels of an effect differ by its change, when that is rounded as they are."""
         old, new = self._ends(effect, self._digits)
-        return math.isclose(new - old, float(self._rounded(effect.change)[0]), abs_tol=1e-9)
+        return math.isclose(new - old, float(self._number(effect.change.value)), abs_tol=1e-9)
 
 
 def number_range(numbers: Sequence[str], form: str = "{} to {}") -> str:

@@ -8,7 +8,7 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.answers.quantity_results import Experiment
+from analysis.answers.experiment import Experiment
 from analysis.answers.replayed import Arms, Sources, arms_of
 from analysis.estimation.estimate_table import OWN, Case, EstimateTable
 from analysis.estimation.event_counts import Count

@@ -94,12 +94,27 @@ class GapWords(EffectWords):
         named = f"{claim}, regardless of {listed([factor.noun for factor in self._factors])}"
         return named if is_short(named) else f"{claim} in every case"
 
+    @property
+    def _strongest(self) -> Effect:
+        return max(self._factorial.stated[0], key=Effect.strength)
+
+    @cached_property
+    def _gaps_at_ends(self) -> list[str]:
+        """The differences at the two levels of the leading effect; empty unless they are worth telling apart."""
+        effect = self._strongest
+        if not (effect.change.is_clear and any(each.is_clear for each in self._gaps.values())):
+            return []
+        first, last = (
+            self._gap_where_clear(
+                [each for place, each in self._gaps.items() if place[effect.factor] == level]
+            )
+            for level in (effect.start, effect.end)
+        )
+        return [] if first == last else [first, last]
+
     def finding(self, with_interval: bool = False) -> str:
         """Return the differences at the two levels of the leading effect or, if that is unclear, over all cases."""
-        effect, baseline = (
-            max(self._factorial.stated[0], key=Effect.strength),
-            self._measure.selection.baseline,
-        )
+        effect, baseline = self._strongest, self._measure.selection.baseline
         factor, subject, every = (
             self._factors[effect.factor],
             self._scoped(self._level_noun),
@@ -110,21 +125,16 @@ class GapWords(EffectWords):
             if effect.change.is_clear:
                 return f"{claim}, although the estimate varies with {factor.noun}"
             return self._everywhere(claim)
-        first, last = (
-            self._gap_where_clear(
-                [each for place, each in self._gaps.items() if place[effect.factor] == level]
-            )
-            for level in (effect.start, effect.end)
-        )
-        if first == last or not effect.change.is_clear:
+        if not self._gaps_at_ends:
             claim = f"{subject} is {self._gap(every)} than with {baseline}"
             if clear < len(every):
                 return f"{claim}, but the difference is clear in only {clear} of {len(every)} cases"
             return self._everywhere(claim)
+        first, last = self._gaps_at_ends
         start, end = self._at(effect.factor, effect.start), self._at(effect.factor, effect.end)
         if factor.axis:
             end = f"at {factor.labels[effect.end]}"
-        elif end.startswith(f"if {factor.noun} is "):
+        elif end == f"if {factor.noun} is {factor.quoted(effect.end)}":
             end = f"if it is {factor.quoted(effect.end)}"
         return (
             f"compared with {baseline}, {self._level_noun}{self._scope} is {first} {start}, and {last} {end}"
@@ -134,8 +144,7 @@ class GapWords(EffectWords):
         """Return the `finding`, and then how the difference changes."""
         gaps, effects = sentence(opening, self.finding()), self._factorial.stated[0]
         factor = self._factors[effects[0].factor]
-        is_named = factor.has_reference and factor.phrases[effects[0].end] in gaps
-        if is_named:
+        if factor.has_reference and self._gaps_at_ends:  # the first sentence names the change
             forms = self.statement(effects, [self.short_noun], course="with this change")
         elif self._sign and len(effects) == 1 and self.rounding_notes(effects):
             forms = self.statement(effects, [self.short_noun], "before rounding")

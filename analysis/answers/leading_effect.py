@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from analysis.answers.effect_words import SLIGHT, EffectWords
-from analysis.answers.quantity_results import Experiment
+from analysis.answers.experiment import Experiment
 from analysis.answers.statements import is_short, sentence
 from analysis.effects.factorial import Factorial
 from analysis.effects.mechanisms import Change, estimate_effect

@@ -87,6 +87,14 @@ def write_memo(
         The sentences on the limits of this kind of result.
     """
     target = None if path is None else memo_path(path)
+    content = memo_content(answer, plot, reproduction, limits)
+    return write_new_file(DEFAULT_NAME, content) if target is None else write_file(target, content)
+
+
+def memo_content(
+    answer: Answer, plot: Callable[[Axes], object], reproduction: Reproduction, limits: str
+) -> bytes:
+    """Return the Word file that `write_memo` writes."""
     page = _Page(answer.question)
     page.add_text(answer.question, HEADING)
     page.add_text(answer.lead, BODY)
@@ -97,7 +105,7 @@ def write_memo(
     if answer.effects:
         page.add_text("Changes between the cases:")  # Word would join two adjacent tables
         page.add_table(answer.effects)
-    page.add_text(" ".join(answer.notes))
+    page.add_text(" ".join(answer.footnotes(everything=True)))
     place = page.document.add_paragraph()
     for differences in reproduction.frameworks:
         page.add_text(differences, label="Framework")
@@ -116,9 +124,7 @@ def write_memo(
         page.add_annex(reproduction.files)
     content = io.BytesIO()
     page.document.save(content)
-    if target is None:
-        return write_new_file(DEFAULT_NAME, content.getvalue())
-    return write_file(target, content.getvalue())
+    return content.getvalue()
 
 
 def memo_path(path: object, argument: str = "path") -> Path:

@@ -5,15 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from analysis.wording.setting_words import describe_settings, value_words
+from analysis.wording.setting_words import TAKES_PART, describe_settings, value_name, value_words
 from environment.data import tables
+from environment.engine.what_ifs import SCHEDULE
 from environment.errors import BadInput
+from environment.frameworks.names import PLAN
 from environment.parameters import schema
 from experiments.designs.study import Study
 from experiments.settings.combining import merged
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import ARRIVAL, CALIBRATED, VIOLATOR
-from experiments.settings.scenario import Scenario
+from experiments.settings.scenario import Scenario, resolve
 from experiments.settings.table import CLAUSE, RESETS, SETS, key_of, parameters_of
 from experiments.uncertainty.parameter_sets import fixed_keys, ordered_draws
 
@@ -34,6 +36,18 @@ def old_values(study: Study, changes: Mapping[str, Any]) -> dict[str, Any]:
     return values
 
 
+def reported_value(study: Study, name: str) -> str:
+    """Return in words the value that a setting has in the plan as reported; empty if a study starts from another."""
+    if study.scenario != "baseline" or study.model_version():
+        return ""
+    if label_of(name).form == TAKES_PART:
+        return value_words(name, True)
+    if key_of(name).startswith(CLAUSE) and {study.settings_at(row)[0] for row in study.rows()} != {PLAN}:
+        return ""
+    value = _value(key_of(name), resolve(), not study.fixed_parameters)
+    return "" if value is None else value_words(name, value)
+
+
 def beside_old_values(changes: Mapping[str, Any], old: Mapping[str, Any]) -> dict[str, str]:
     """Return a clause with both values for each change whose usual clause names the new value.
 
@@ -42,8 +56,10 @@ def beside_old_values(changes: Mapping[str, Any], old: Mapping[str, Any]) -> dic
     """
     clauses = {}
     for key, value in old.items():
-        clause, new = describe_settings({key: changes[key]}), value_words(key, changes[key])
-        replaced = "its calibrated value" if value == CALIBRATED else value_words(key, value)
+        if key.startswith(SCHEDULE):  # its clause states all changes of that day together
+            continue
+        clause, new = describe_settings({key: changes[key]}), value_name(key, changes[key])
+        replaced = "its calibrated value" if value == CALIBRATED else value_name(key, value)
         if clause.endswith(f" {new}"):
             clauses[key] = f"{clause} instead of {replaced}"
         elif f" {new} " in clause or value == CALIBRATED:

@@ -13,11 +13,11 @@ import pandas as pd
 from analysis.answers.answer import Answer
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.study_answer import early_period_notes
+from analysis.answers.study_notes import early_period_notes
 from analysis.answers.without_effect import scenario_notes, simulated_settings
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.estimators import FEWEST_SETS, conditional_level
-from analysis.estimation.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
+from analysis.estimation.quantities import BLOCK_COLUMN, LASTS, UNMEANT, YEAR, Arm
 from analysis.estimation.residuals import adjusted_survival
 from analysis.figures.case_rows import Case
 from analysis.formats.tables import json_rows
@@ -25,6 +25,7 @@ from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.labels import describe_framework
 from analysis.wording.limits import IMPROVED_BY_ATTACK, limit_notes, scenario_caveats
+from analysis.wording.notes import GOOD_FAITH, NO_FORECAST
 from analysis.wording.setting_words import describe_setup
 from environment.errors import CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
@@ -302,12 +303,13 @@ class OutlookResults(Result):
         if self.scenario.ranges:
             sets += " and the given ranges"
         error = format_points(max(odds.survival.error for odds in self._odds.values()), 1)
-        faith = "" if self.scenario.values[UNMEANT] else f"{VALUES_PEACE} "
         return [
             f"{marks}: 90% intervals over {sets}, weighted by how well they fit the news.",
             f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed}). "
             f"Monte Carlo standard error of survival: up to {error} points.",
-            f"No major attack is under way on day {self.news.day:,}. {faith}This is not a forecast.",
+            f"No major attack is under way on day {self.news.day:,}.",
+            "" if self.scenario.values[UNMEANT] else GOOD_FAITH,
+            NO_FORECAST,
             *scenario_notes(self.scenario),
             *limit_notes(self.settings, [IMPROVED_BY_ATTACK] if self._is_improved_by_attack else []),
             *early_period_notes(self.days, self.scenario.values),

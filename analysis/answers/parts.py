@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from analysis.answers.quantity_results import Experiment
+from analysis.answers.experiment import Experiment
 from analysis.answers.replayed import Arms, Sources, events_behind, with_counts, with_totals, without_outcomes
 from analysis.effects.factorial import Cell, Factor, Layout, Place
 from analysis.estimation.event_counts import Count, check_choice

@@ -8,8 +8,9 @@ from typing import Any
 
 from analysis.answers.breakdown import Breakdown
 from analysis.answers.chosen_cases import with_cases
+from analysis.answers.experiment import Experiment
 from analysis.answers.parts import with_parts
-from analysis.answers.quantity_results import Experiment, QuantityResults
+from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.replayed import Sources, arms_of, offering_same_days, with_all_columns, with_quantities
 from analysis.answers.same_days import on_same_days
 from analysis.answers.several_quantities import answer_about

@@ -11,14 +11,15 @@ import pandas as pd
 
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Cases
+from analysis.answers.number_rows import Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.study_notes import StudyNotes
 from analysis.answers.tidy import MAIN, factors, selections
 from analysis.answers.without_effect import as_simulated
 from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import UNMEANT, VALUES_PEACE, WAR
+from analysis.estimation.quantities import UNMEANT, WAR
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
 from analysis.estimation.vocabulary import Measure
 from analysis.figures.case_rows import Case, End
@@ -26,6 +27,7 @@ from analysis.figures.colours import GREY, Colour
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note, definitions
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE, capital
 from analysis.wording.setting_words import describe_setup, setting_label, setting_name, value_words
 from environment.errors import BadInput
@@ -60,7 +62,7 @@ class RangeResults(Result):
 
     Parameters
     ----------
-    wording : StudyAnswer
+    wording : StudyNotes
         The study and its estimates.
     quantity, point
         As for `Results.what_matters`.
@@ -82,7 +84,7 @@ class RangeResults(Result):
 
     def __init__(
         self,
-        wording: StudyAnswer,
+        wording: StudyNotes,
         quantity: str = "survival",
         point: int | None = None,
         source: Callable[[], ResultsFolder] | None = None,
@@ -143,15 +145,19 @@ class RangeResults(Result):
             for each in self.effects
         ]
         settings = self.wording.study.settings_at(self.wording.study.grid()[self.point])[1]
-        faith = (
-            ""
-            if expanded(settings).get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT))
-            else f"{VALUES_PEACE} "
-        )
-        notes = [*self.notes(), *self.wording.limit_notes, f"{faith}This is not a forecast."]
+        has_good_faith = not expanded(settings).get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT))
+        notes = [*self.notes(), *self.wording.limit_notes, GOOD_FAITH if has_good_faith else "", NO_FORECAST]
         if not self.effects[0].is_clear or self.cases.rivals:
-            notes[-1] += f" More runs may decide: try {max(HEADLINE_RUNS, 4 * self._runs):,}."
-        return Answer(question, self.sentences(), heads, rows, notes, self.settings)
+            notes.append(f"More runs may decide: try {max(HEADLINE_RUNS, 4 * self._runs):,}.")
+        return Answer(question, self.sentences(), heads, rows, notes, self.settings, numbers=self.numbers)
+
+    def numbers(self) -> Iterator[Row]:
+        """Yield the quantity at both ends of each range, and the change between them."""
+        for effect in self.effects:
+            low, high = (f"{self.label(effect)}: {end}" for end in self.ends(effect))
+            yield Row.level({"end_of_range": low}, self.measure, Estimate(effect.at_low))
+            yield Row.level({"end_of_range": high}, self.measure, Estimate(effect.at_high))
+            yield Row.change({"end_of_range": high}, self.measure, effect.change, low)
 
     def summary(self) -> pd.DataFrame:
         """Return one row per range, the most important first.
@@ -316,19 +322,27 @@ class RangeResults(Result):
         if not others:
             verb = "depends" if first.is_clear else "does not clearly depend"
             return f"{subject} {verb} on {setting_name(first.key)}"
-        if first.is_clear and not self.cases.rivals:
+        if not self._is_decided:
+            return f"these runs cannot tell which range matters most for {subject}"
+        if not self.cases.rivals:
             return f"{subject} depends most on {setting_name(first.key)}"
-        if first.is_clear and others[0].is_clear and self.cases.rivals == [1]:
-            both = f"{setting_name(first.key)} and {setting_name(others[0].key)}"
-            tie = self.cases.tie(0, 1, "the two effects")
-            return f"{subject} depends {'most on' if others[1:] else 'on both'} {both}; {tie}"
-        return f"these runs cannot tell which range matters most for {subject}"
+        both = f"{setting_name(first.key)} and {setting_name(others[0].key)}"
+        tie = self.cases.tie(0, 1, "the two effects")
+        return f"{subject} depends {'most on' if others[1:] else 'on both'} {both}; {tie}"
+
+    @property
+    def _is_decided(self) -> bool:
+        """Whether there is no rival range, or the runs show one or two that matter most."""
+        if len(self.effects) < 2:
+            return True
+        first, second, *_ = self.effects
+        return first.is_clear and (not self.cases.rivals or (second.is_clear and self.cases.rivals == [1]))
 
     def sentences(self) -> list[str]:
         """Return the finding, and the two largest changes that are clear."""
         finding = self.finding()
         opening = "In the model and over the given ranges" if len(self.effects) > 1 else "In the model"
-        sentences = [f"{capital(finding)}." if finding.startswith("these") else f"{opening}, {finding}."]
+        sentences = [f"{opening}, {finding}." if self._is_decided else f"{capital(finding)}."]
         subject = "Survival" if self._is_survival else capital(self._noun)
         for each in [each for each in self.effects if each.is_clear][:2]:
             low, high = self.ends(each)
@@ -358,14 +372,18 @@ class RangeResults(Result):
 
     def notes(self) -> list[str]:
         """Return the notes on the method, and the caveats of the frameworks."""
+        return [*self.method_notes(), *self.measure.notes, *self.wording.caveats]
+
+    def method_notes(self) -> list[Note]:
+        """Return the notes on the values and on their intervals."""
         values = self.measure.axis if self.measure.kind == "amount" else self._noun
-        return [
-            f"Values: {values}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
-            "all else that is uncertain.",
-            f"Brackets: simultaneous 95% Monte Carlo intervals. One that includes 0 shows {NO_CLEAR_DIFFERENCE}.",
-            *self.measure.notes,
-            *self.wording.caveats,
-        ]
+        return definitions(
+            [
+                f"Values: {values}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
+                "all else that is uncertain.",
+                f"Brackets: simultaneous 95% Monte Carlo intervals. One that includes 0 shows {NO_CLEAR_DIFFERENCE}.",
+            ]
+        )
 
     def label(self, effect: RangeEffect) -> str:
         """Return the setting of a range in words."""
@@ -388,23 +406,23 @@ class RangeResults(Result):
         return f"{size} ({interval})" if interval else size
 
 
-def ranged_points(wording: StudyAnswer) -> Mapping[int, dict[str, str]]:
+def ranged_points(wording: StudyNotes) -> Mapping[int, dict[str, str]]:
     """Return the ranges of each completed design point that has some."""
     return {point: ranges for point, ranges in wording.ranges.items() if point in wording.table.points}
 
 
-def _quantities(wording: StudyAnswer, point: int) -> list[str]:
+def _quantities(wording: StudyNotes, point: int) -> list[str]:
     chosen = selections(MAIN, wording.table.survival)
     return [name for name, selection in chosen.items() if selection.estimate(wording.table, point).is_known]
 
 
-def main_ranking(wording: StudyAnswer) -> RangeResults | None:
+def main_ranking(wording: StudyNotes) -> RangeResults | None:
     """Return the ranking for survival that a study shows, or None if it has no ranges or they cannot be ranked."""
     ranking = RangeResults(wording) if ranged_points(wording) else None
     return ranking if ranking and ranking.effects else None
 
 
-def ranges_table(wording: StudyAnswer) -> pd.DataFrame:
+def ranges_table(wording: StudyNotes) -> pd.DataFrame:
     """Return `RangeResults.summary` for every design point and quantity, for ``ranges.csv`` and JSON."""
     places = factors(wording.study, wording.table) if wording.ranges else {}
     rows = []

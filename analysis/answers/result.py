@@ -156,6 +156,12 @@ class Result(ABC):
 
         return write_memo(path, self._memo_answer(), self.plot, self._reproduction(), self.limits)
 
+    def memo_content(self) -> bytes:
+        """Return the Word file that `memo` writes."""
+        from analysis.answers.memo import memo_content
+
+        return memo_content(self._memo_answer(), self.plot, self._reproduction(), self.limits)
+
     def to_latex(self, caption: str = "", label: str = "") -> str:
         r"""Return the table of the answer for a LaTeX document that loads the package ``booktabs``.
 
@@ -256,7 +262,7 @@ class Result(ABC):
     def _shared_keys(self) -> dict[str, Any]:
         from analysis.formats.tables import json_rows
 
-        answer = self._displayed()
+        answer = self.displayed()
         words = {"question": answer.question, "answer": answer.paragraph, "notes": [*answer.notes]}
         if answer.story:
             words["story"] = "\n".join(answer.story)
@@ -277,15 +283,16 @@ class Result(ABC):
         """A note on the model version of a stored result that this version cannot reproduce; otherwise empty."""
         return ""
 
-    def _displayed(self) -> Answer:
+    def displayed(self) -> Answer:
+        """Return the `answer` with any note on the model version of its runs."""
         answer = self.answer()
         return replace(answer, notes=[*answer.notes, *filter(None, [self._origin_note])])
 
     def __repr__(self) -> str:
-        return self._displayed().text()
+        return self.displayed().text()
 
     def _repr_html_(self) -> str:
-        return self._displayed().html()
+        return self.displayed().html()
 
 
 def _json_values(value: Any) -> Any:

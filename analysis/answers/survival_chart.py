@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, NamedTuple
 import numpy as np
 from matplotlib.ticker import MaxNLocator
 
-from analysis.answers.study_answer import Line, StudyAnswer
+from analysis.answers.main_table import MainTable
+from analysis.answers.study_facts import Line
 from analysis.estimation.quantities import WAR, YEAR
 from analysis.figures.axes import axes_or_new
 from analysis.figures.case_chart import WIDTH, add_heading, heading_height, heading_lines, label_axis
@@ -33,13 +34,13 @@ LINE_HEIGHT = 0.16
 class Curve(NamedTuple):
     """A line of a study's table, with its name in a legend and the words that begin its label."""
 
-    answer: StudyAnswer
+    answer: MainTable
     line: Line
     name: str
     words: str
 
 
-def plot_over_time(answer: StudyAnswer, ax: Axes | None) -> Axes:
+def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
     """Plot the share of cease-fires that are still in force, with a labelled curve for each case; return the axes."""
     points = answer.table.points
     lines = sorted(answer.lines, key=lambda line: points[line.point].framework != PLAN)  # the plan is blue
@@ -52,14 +53,15 @@ def plot_over_time(answer: StudyAnswer, ax: Axes | None) -> Axes:
         )
     notes = [
         *assuming_briefly(answer.settings),
-        answer.definitions,
+        *answer.framework_definitions,
         answer.basis_note(),
         MEAN_RISK,
         *answer.interval_limits,
         *answer.limit_notes,
         *answer.caveats,
+        *answer.assumptions,
     ]
-    return plot_curves(ax, curves, answer.finding(), notes)
+    return plot_curves(ax, curves, finding, notes)
 
 
 def plot_curves(ax: Axes | None, curves: Sequence[Curve], finding: str, notes: Sequence[str]) -> Axes:

@@ -4,23 +4,28 @@ from __future__ import annotations
 
 import math
 import textwrap
-from dataclasses import replace
+from collections.abc import Iterator
 from functools import cached_property
 
 import numpy as np
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.study_answer import Line, StudyAnswer
+from analysis.answers.experiment import Experiment
+from analysis.answers.main_table import Column, MainTable
+from analysis.answers.number_rows import PERCENT, Row, compared_rows, level_rows
+from analysis.answers.study_facts import Line
 from analysis.answers.tidy import MAIN
+from analysis.answers.usual_answer import table_numbers
 from analysis.answers.without_effect import why_unused
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import RELIABILITY
+from analysis.wording.notes import ONLY_ERROR, Note, Rank
 from analysis.wording.phrases import RUNS_FOR_AN_INTERVAL, capital
-from analysis.wording.setting_words import is_share, setting_name, value_words
+from analysis.wording.setting_words import is_share, setting_label, setting_name, value_words
 from environment.support.formatting import (
     PARENTHESES,
     between,
@@ -31,16 +36,19 @@ from environment.support.formatting import (
 )
 from experiments.designs.study import default_question
 from experiments.designs.study_model import DEFAULT, Target
+from experiments.settings.labels import label_of
 from experiments.settings.plain_names import ARRIVAL, expanded
 from experiments.settings.table import spec_of
 from experiments.settings.what_ifs import is_what_if
 
 HEAD_LETTERS = 24
+INTERPOLATED = Note("Values between those tested are interpolated.", Rank.DEFINITION)
+ARRIVAL_NOTE = Note("Arrival time counts from the decision to respond.", Rank.DEFINITION)
 SHORT_NOUNS = {"survival": "Survival", "contribution": "The contribution", "war_risk": "The risk"}
 """What a second sentence calls the main quantities."""
 
 
-class ThresholdAnswer(StudyAnswer):
+class ThresholdAnswer(MainTable):
     """The answer of a study with a ``[target]``. Its intervals are Monte Carlo intervals, as the threshold's is."""
 
     @cached_property
@@ -60,20 +68,35 @@ class ThresholdAnswer(StudyAnswer):
 
     def answer(self) -> Answer:
         """Return the answer. Its table gains a column for a quantity that it does not usually show."""
-        usual = super().answer()
-        if self.quantity in MAIN and not self.study.baseline:
-            return usual
-        heads = [
-            usual.heads[0],
-            textwrap.fill(self.measure.axis, HEAD_LETTERS),
-            usual.heads[1],
-            self.war_head,
-        ]
-        rows = [
-            [row[0], self._entry(line), row[1], self._cell(line, WAR, "", OWN)]
-            for line, row in zip(self.lines, usual.rows, strict=True)
-        ]
-        return replace(usual, heads=heads, rows=rows, notes=[*self.measure.notes, *usual.notes])
+        columns, is_usual = self.printed_columns, self.quantity in MAIN and not self.study.baseline
+        if not is_usual:
+            subtracted = self._baseline_columns(*filter(None, [self.measure.selection.baseline]))
+            columns = [columns[0], *(subtracted if self.measure.is_survival else []), columns[-1]]
+        heads, rows = self.tabulated(columns)
+        notes = [*self.table_notes(columns), *self.method_notes, *self.shared_notes]
+        if not is_usual:
+            heads.insert(1, textwrap.fill(self.measure.axis, HEAD_LETTERS))
+            rows = [
+                [label, self._entry(line), *cells]
+                for line, (label, *cells) in zip(self.lines, rows, strict=True)
+            ]
+            notes += self.measure.notes
+        return Answer(
+            self.question, self.sentences(), heads, rows, notes, self.settings, numbers=self._numbers
+        )
+
+    @property
+    def outcome_columns(self) -> list[Column]:
+        """The risk of direct war, which alone accompanies survival."""
+        return [Column(self.war_head, WAR)]
+
+    def _numbers(self) -> Iterator[Row]:
+        experiment = Experiment.of(self)
+        unit = PERCENT if is_share(self.setting) else label_of(self.setting).unit or "number"
+        yield Row({}, f"threshold of {setting_label(self.setting)}", unit, self.threshold.estimate)
+        yield from compared_rows(experiment.factorial(self.quantity, self.study.baseline))
+        yield from level_rows(experiment.factorial("survival"))
+        yield from table_numbers(self, experiment)
 
     def _entry(self, line: Line) -> str:
         """Return the quantity in a line of the table, with its interval."""
@@ -108,7 +131,7 @@ class ThresholdAnswer(StudyAnswer):
     def goal(self) -> float:
         """The level of the quantity that is the target."""
         [given] = self._target.goals.values()
-        return float(given) if self.rival is None else self._survival(self.rival)
+        return float(given) if self.rival is None else self.survival_at(self.rival)
 
     def _level(self, point: int) -> Estimate:
         return self.measure.estimate(self.table, point)
@@ -174,7 +197,7 @@ class ThresholdAnswer(StudyAnswer):
         value = self._value(self.setting, self._grid[point][self.setting])
         return f"{value} {self.at(point)}" if point == self.rival else value
 
-    def title(self, line: Line) -> str:
+    def title(self, line: Line, as_stored: bool = False) -> str:
         """Return the label of a line, which needs no other form in figures and memos."""
         return line.label
 
@@ -321,10 +344,10 @@ class ThresholdAnswer(StudyAnswer):
             survival = self.interpolated(self.table.survival)
             share = format_percent(survival.value) + self.brackets(survival)
             return f"At the threshold, {self.survival_name} is {share}."
-        risk = f"At the threshold, {self._risk_name} is {self._yearly(self.interpolated(WAR), 0)}"
+        risk = f"At the threshold, {self.risk_name} is {self.yearly_risk(self.interpolated(WAR), 0)}"
         if self.rival is None:
             return f"{risk}."
-        rival_risk = self._yearly(self.table.get(WAR, self.rival), self.rival)
+        rival_risk = self.yearly_risk(self.table.get(WAR, self.rival), self.rival)
         return f"{risk}, compared with {rival_risk} {self.at(self.rival)}."
 
     def _qualification(self) -> str:
@@ -339,12 +362,14 @@ class ThresholdAnswer(StudyAnswer):
             else ""
         )
 
-    def basis_note(self, marks: str = "Brackets") -> str:
-        """Return the sentences on the runs and on what the intervals cover."""
+    def basis_note(self, marks: str = "Brackets") -> Note:
+        """Return the note on the runs and the intervals."""
         runs = min(len(point.arms[OWN]) for point in self.table.points.values())
-        origin = " Arrival time counts from the decision to respond." if self.setting == ARRIVAL else ""
-        return (
-            f"{marks}: {self.interval_name}s ({runs:,} runs {self.basis_words}, seed {self.study.seed}). "
-            "They cover only simulation error, which more runs reduce. "
-            f"Values between those tested are interpolated.{origin}"
-        )
+        size = f"{runs:,} runs {self.basis_words}, seed {self.study.seed}"
+        return Note(f"{marks}: {self.interval_name}s ({size}).", Rank.STANDING)
+
+    @property
+    def method_notes(self) -> list[Note]:
+        """The notes on what the intervals cover, and on how the threshold is found."""
+        notes = [ONLY_ERROR, INTERPOLATED]
+        return [*notes, ARRIVAL_NOTE] if self.setting == ARRIVAL else notes

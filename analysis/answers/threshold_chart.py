@@ -25,8 +25,14 @@ LABEL_LETTERS, AXIS_LETTERS = 22, 36
 def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
     """Plot the crossing and return the axes. The threshold's interval is where the band covers the target."""
     band = "Band" if answer.rival is None else "Band, for the difference between the frameworks"
-    notes = [*assuming_briefly(answer.settings), answer.basis_note(band), *answer.limit_notes]
-    notes += [*answer.measure.notes, answer.definitions, *answer.caveats]
+    notes = [*assuming_briefly(answer.settings), answer.basis_note(band), *answer.method_notes]
+    notes += [
+        *answer.measure.notes,
+        *answer.framework_definitions,
+        *answer.limit_notes,
+        *answer.caveats,
+        *answer.assumptions,
+    ]
     axes = axes_or_new(ax, (WIDTH, 4.6 + heading_height(heading_lines(answer.finding(), notes))))
     colour = Colour.HARM if answer.quantity == "war_risk" else Colour.PLAN
     values, goal, found = [*answer.tested.values()], answer.goal, answer.threshold.estimate

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 import pandas as pd
 
-from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.study_facts import StudyFacts
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure, quantity_of_column
@@ -25,7 +25,7 @@ def format_rate(rate: Measure, found: Estimate) -> str:
     return estimated(found.value, found.low, found.high, rate.quantity.digits)
 
 
-def explain_total(wording: StudyAnswer, outcome: str, point: int | None = None) -> str:
+def explain_total(wording: StudyFacts, outcome: str, point: int | None = None) -> str:
     """Return the warning about a total per run, followed by any yearly rate; empty for other outcomes.
 
     The rate is given at a design point or, by default, at those where it is lowest and highest.
@@ -41,7 +41,7 @@ def explain_total(wording: StudyAnswer, outcome: str, point: int | None = None) 
     return f"{total_warning(outcome)} {_rate_sentence(wording, rate, sorted({known[0], known[-1]}))}"
 
 
-def outcome_note(wording: StudyAnswer, effects: pd.DataFrame) -> str:
+def outcome_note(wording: StudyFacts, effects: pd.DataFrame) -> str:
     """Return what a reader must know beside the effects on one outcome; empty if there is nothing to add."""
     if effects.empty:
         return ""
@@ -51,7 +51,7 @@ def outcome_note(wording: StudyAnswer, effects: pd.DataFrame) -> str:
     return f"{undefined} {explain_total(wording, outcome)}".strip()
 
 
-def _rate_sentence(wording: StudyAnswer, rate: Measure, points: Iterable[int]) -> str:
+def _rate_sentence(wording: StudyFacts, rate: Measure, points: Iterable[int]) -> str:
     table, unit = wording.table, f" {rate.quantity.unit}".rstrip()
     levels, baselines = [], []
     for point in points:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from analysis.answers.answer import Answer
 from analysis.answers.effect_words import MONTE_CARLO
+from analysis.answers.number_rows import PERCENT, Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.effects.mechanisms import (
@@ -25,7 +26,7 @@ from analysis.estimation.vocabulary import POINTS, Measure
 from analysis.figures.case_rows import Case
 from analysis.figures.colours import GREY, Colour
 from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.limits import WARNINGS, briefly
+from analysis.wording.notes import Rank, definitions, ranked
 from analysis.wording.phrases import capital
 from environment.support.formatting import MISSING, counted, fixed
 
@@ -233,7 +234,27 @@ class WhyResults(Result):
         if self.folder:
             sentences += [self._deterrence_sentence(), self._mechanism_sentence(), self.other_changes]
             notes = [" ".join([*notes, *self._runs_notes()]), OF_THE_MODEL]
-        return Answer(self.question, sentences, heads, rows, [*notes, *self.notes], self.settings)
+        return Answer(
+            self.question,
+            sentences,
+            heads,
+            rows,
+            [*definitions(notes), *self.notes],
+            self.settings,
+            numbers=self._rows,
+        )
+
+    def _rows(self) -> Iterator[Row]:
+        """Yield both levels, their change and the share of the effect that is removed, for each row of the table."""
+        measure = self.measure
+        for key, (before, after, effect, share) in self.changes.items():
+            switch = {"mechanisms": label_of_switch(key)}
+            yield Row.level(switch | {"case": "before"}, measure, before)
+            yield Row.level(case := switch | {"case": "after"}, measure, after)
+            change = Row.change(case, measure, effect, "before")
+            yield change._replace(unit=PERCENT) if self.is_relative else change
+            if share.is_known:
+                yield Row(switch, "share of the effect that is removed", PERCENT, share)
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the effect without each mechanism, against a line for the whole effect, and return the axes."""
@@ -245,8 +266,11 @@ class WhyResults(Result):
             colour, is_hollow = Colour.PLAN if is_stated else GREY, not (is_stated or key in LABELS)
             cases.append(Case(label_of_switch(key), change.effect, text="", colour=colour, hollow=is_hollow))
         notes = [self.question, *assuming_briefly(self.settings), CHART_KEY if self.folder else ""]
-        notes += [f"Bars: {self._intervals}.", *(briefly(note) for note in self.notes if note in WARNINGS)]
-        label = f"change in {self.measure.axis.removesuffix(', %').removesuffix(', points')}"
+        notes += [
+            f"Bars: {self._intervals}.",
+            *(note for note in ranked(self.notes) if note.rank == Rank.WARNING),
+        ]
+        label = f"change in {self.measure.label}"
         if self.is_relative or self.measure.scale > 1:
             axes = plot_cases(
                 ax, cases, self.finding(), f"{label}, {self._unit.strip()}", notes, scale="change"

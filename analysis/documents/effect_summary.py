@@ -12,6 +12,7 @@ import pandas as pd
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Cases
 from analysis.answers.caveats import study_caveats
+from analysis.answers.study_facts import Line
 from analysis.answers.totals import explain_total, format_rate, yearly_rate
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
@@ -59,7 +60,7 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     estimated = table[table["effect"].notna()]
     best = None if estimated.empty else _cases(results, estimated, name).ranked[0]
     sentences = [
-        wording.sentences()[0],
+        results.usual_answer().sentences[0],
         _effect_sentence(results, table, name),
         explain_total(wording, name, best),
         "" if estimated.empty else _differences_sentence(_cases(results, estimated, name)),
@@ -68,12 +69,12 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     heads = [
         wording.first_heading,
         f"{textwrap.fill(outcome_name(name), HEAD_LETTERS)}\n{change_word(name)}",
-        f"lasts\n{wording.period}",
+        textwrap.fill(wording.survival_name, HEAD_LETTERS),
         "risk of direct war\nper year",
     ]
     rows = [
         [
-            wording.label(point),
+            wording.title(Line("", point)),
             percent(row["effect"], row["low"], row["high"]),
             _cell(results.table.row(results.table.survival, point), 0),
             _cell(results.table.get(WAR, point), 1),
@@ -154,7 +155,7 @@ def _cases(results: Results, effects: pd.DataFrame, outcome: str) -> Cases[int]:
 
     cases = {
         point: Case(
-            results.wording.label(point),
+            results.wording.title(Line("", point)),
             Estimate(row["effect"], row["low"], row["high"]),
             table.get(WAR, point),
             phrase=results.wording.at(point),

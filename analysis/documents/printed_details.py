@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from analysis.answers.study_answer import Line, StudyAnswer
+from analysis.answers.main_table import MainTable
+from analysis.answers.study_facts import Line
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
 from analysis.formats.tables import text_table
@@ -24,7 +25,7 @@ class Column(NamedTuple):
     baseline: str = ""
 
 
-def detail_tables(answer: StudyAnswer) -> Iterator[str]:
+def detail_tables(answer: MainTable) -> Iterator[str]:
     """Yield text tables on endings, partners' choices and major attacks, if the runs recorded them."""
     if not answer.table.points:
         return
@@ -94,20 +95,20 @@ def harm_tables(uncertainty: Uncertainty) -> Iterator[str]:
         yield f"The parameters that differ most in the harmful sets\n\n{text_table(heads, 'lr', rows).text()}"
 
 
-def _table(answer: StudyAnswer, title: str, note: str, columns: Sequence[Column]) -> Iterator[str]:
+def _table(answer: MainTable, title: str, note: str, columns: Sequence[Column]) -> Iterator[str]:
     def has_estimate(line: Line, column: Column) -> bool:
         return answer.row(line, column.quantity, column.baseline).is_known
 
     shown = [column for column in columns if any(has_estimate(line, column) for line in answer.lines)]
     lines = [line for line in answer.lines if any(has_estimate(line, column) for column in shown)]
     if lines:
-        rows = [[line.label, *(_cell(answer, line, column) for column in shown)] for line in lines]
+        rows = [[answer.title(line), *(_cell(answer, line, column) for column in shown)] for line in lines]
         table = text_table([answer.first_heading, *(column.heading for column in shown)], "l", rows)
         note = filled(f"{note} Brackets: 95% Monte Carlo intervals.")
         yield "\n".join([title, note, "", table.text()])
 
 
-def _cell(answer: StudyAnswer, line: Line, column: Column) -> str:
+def _cell(answer: MainTable, line: Line, column: Column) -> str:
     row = answer.row(line, column.quantity, column.baseline)
     digits = 1 if column.baseline else 0
     if not row.is_known:

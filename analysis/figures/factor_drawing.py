@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import textwrap
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
@@ -38,6 +39,8 @@ COLUMN_WIDTH = 3.4
 """The width in inches of a column in a journal."""
 CHANGES_WIDTH = 3.0
 """The width in inches of the changes, if they are beside the levels."""
+CURVE_HEIGHT = 3.9
+"""The height in inches of a curve and its gain, without their heading."""
 SERIES_COLOURS = (Colour.PLAN, *SPARE)
 LEAST_SPAN = 0.5
 """The least length of the axis of levels, as a share of their size, so that a tiny change looks tiny."""
@@ -49,6 +52,8 @@ END_LETTERS = 36
 LOGARITHMIC = 100
 """The ratio of the largest to the smallest value from which geometrically spaced values get a logarithmic axis."""
 MOST_IN_LEGEND = 12
+MARK_ROW = 0.048
+"""The height of the label of a mark, as a share of the plot."""
 
 
 def plot_chart(chart: FactorChart, ax: Axes | None, finding: str = "", notes: Sequence[str] = ()) -> Axes:
@@ -64,6 +69,23 @@ def plot_chart(chart: FactorChart, ax: Axes | None, finding: str = "", notes: Se
         _grow(host, drawing.height + heading)
         drawing.add_changes(host)
     drawing.draw(host)
+    return host
+
+
+def plot_with_gain(
+    levels: FactorChart, gain: FactorChart, ax: Axes | None, finding: str, notes: Sequence[str]
+) -> Axes:
+    """Draw a curve beside its gain over a baseline, and return the axes of the curve."""
+    host = axes_or_new(ax, (WIDTH, CURVE_HEIGHT + 0.16 * heading_lines(finding, notes)))
+    add_heading(host, finding, notes)
+    figure, width = host.figure, host.figure.bbox.width / host.figure.dpi
+    grid = figure.add_gridspec(1, 2, width_ratios=(5, 4))
+    host.set_subplotspec(grid[0])
+    left = _Drawing(replace(levels, labels_marks=True), width)
+    left.draw(host)
+    left.write_marks(host)
+    _Drawing(replace(gain, labels_marks=True), width).draw(figure.add_subplot(grid[1]))
+    figure.sca(host)
     return host
 
 
@@ -263,23 +285,17 @@ class _Drawing:
         host.tick_params(which="both", left=False, bottom=False, labelleft=False, labelbottom=False)
         grid: list[Axes] = []
         for number, title in enumerate(self.titles):
-            box = self._locate(host, number)
-            axes = host.inset_axes(box.bounds, transform=host.figure.transSubfigure, sharex=host, sharey=host)
+            locate = partial(_locate, host, number, self.rows, self.columns, self.title_height)
+            axes = host.inset_axes(
+                locate().bounds, transform=host.figure.transSubfigure, sharex=host, sharey=host
+            )
             axes.set_facecolor("none")  # a line that a user adds to the host stays visible
-            axes.set_axes_locator(partial(self._locate, host, number))
+            axes.set_axes_locator(locate)
             axes.set_title(title, fontsize=self.font, loc="center", pad=3, y=1)
             is_lowest = number + self.columns >= len(self.titles)
             axes.tick_params(labelleft=number % self.columns == 0, labelbottom=is_lowest)
             grid.append(axes)
         return grid
-
-    def _locate(self, host: Axes, number: int, *_: object) -> Bbox:
-        """Return the position of a panel, whose title keeps its room if the figure is resized."""
-        (row, column), gap = divmod(number, self.columns), 0.06
-        title = min(self.title_height * host.figure.dpi / host.bbox.height, 0.7 / self.rows)
-        across, down = (1 + gap) / self.columns, (1 + title) / self.rows
-        box = Bbox.from_bounds(column * across, (self.rows - 1 - row) * down, across - gap, down - title)
-        return box.transformed(host.transAxes - host.figure.transSubfigure)
 
     def _draw_series(self, axes: Axes, number: int, places: Sequence[Place]) -> None:
         """Draw estimates with their intervals. Several series are shifted slightly, so that their bars stay apart."""
@@ -375,19 +391,38 @@ class _Drawing:
             elif all(np.diff(along.values) >= np.ptp(along.values) / (intervals + 1)):
                 axes.set_xticks(along.values)
                 axes.margins(x=0.05 if self.labels_ends else 0.15)
-            axes.xaxis.set_major_formatter(lambda x, _: tick_label(x, along.is_share))
+            axes.xaxis.set_major_formatter(partial(_format_tick, along.is_share))
         if chart.unit is not None:
             in_percent(measured, symbol=chart.unit)
         if chart.is_difference:
             (axes.axhline if along.axis else axes.axvline)(0, color=GREY, linewidth=0.7)
         for number, x in enumerate(chart.marks, 1):
             axes.axvline(x, color=GREY, linewidth=0.6, linestyle=":")
+            if chart.labels_marks:
+                continue
             edge = axes.get_xaxis_transform()
             axes.annotate(str(number), (x, 0), (2, 2), edge, "offset points", color=GREY, fontsize=self.font)
         measured.grid(True, color=GRID, linewidth=0.6)
         axes.set_axisbelow(True)
         axes.tick_params(labelsize=self.font)
         axes.spines[["top", "right"]].set_visible(False)
+
+    def write_marks(self, axes: Axes) -> None:
+        """Label each mark on its own row below the curves. The leftmost is lowest, so no line crosses a label."""
+        marks, (low, high) = self.chart.marks, axes.get_ylim()
+        if not marks:
+            return
+        room = min(MARK_ROW * (len(marks) + 0.5), 0.5)
+        axes.set_ylim(low - (high - low) * room / (1 - room), high)
+        axes.set_yticks([y for y in axes.get_yticks() if max(low, 0) <= y <= high])
+        for row, (line, (x, label)) in enumerate(zip(axes.lines[-len(marks) :], marks.items(), strict=True)):
+            y = room * (row + 0.3) / (len(marks) + 0.5)
+            line.set_ydata([y, 1])
+            text = plain(f"{tick_label(x, self.chart.along.is_share)}: {label}")
+            place = axes.get_xaxis_transform()
+            axes.annotate(
+                text, (x, y), (2, 0), place, "offset points", color=GREY, fontsize=7, in_layout=False
+            )
 
     def _label_ends(self, host: Axes, lines: Mapping[str, Line2D]) -> None:
         """Write each line's last value at its end, after its label unless it is in the legend."""
@@ -452,6 +487,19 @@ class _Drawing:
 def tick_label(value: float, is_share: bool) -> str:
     """Return a value of a factor for its axis."""
     return Formatter.fix_minus(unrounded(value, is_share))
+
+
+def _format_tick(is_share: bool, value: float, position: int) -> str:
+    return tick_label(value, is_share)
+
+
+def _locate(host: Axes, number: int, rows: int, columns: int, title_height: float, *_: object) -> Bbox:
+    """Return the position of a panel, whose title keeps its height in inches if the figure is resized."""
+    (row, column), gap = divmod(number, columns), 0.06
+    title = min(title_height * host.figure.dpi / host.bbox.height, 0.7 / rows)
+    across, down = (1 + gap) / columns, (1 + title) / rows
+    box = Bbox.from_bounds(column * across, (rows - 1 - row) * down, across - gap, down - title)
+    return box.transformed(host.transAxes - host.figure.transSubfigure)
 
 
 def _lines(texts: Sequence[str]) -> int:

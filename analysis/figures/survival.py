@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
-from matplotlib.ticker import FuncFormatter, LogLocator, NullFormatter
+from matplotlib.ticker import LogLocator, NullFormatter
 
 from analysis.figures.colours import BLACK, GREY, PURPLE, Colour
 from analysis.figures.frame import arm_lines, captioned, house_style, in_percent, label_ends, panels, plain
@@ -239,7 +239,7 @@ def _forest(axes: Axes, rows: pd.DataFrame, labels: list[str], ends: tuple[float
     decades = round(math.log10(high / low))
     axes.xaxis.set_major_locator(LogLocator(base=10 if decades < 4 else 100))
     axes.xaxis.set_minor_formatter(NullFormatter())
-    axes.xaxis.set_major_formatter(FuncFormatter(lambda value, _: f"{value:g}"))
+    axes.xaxis.set_major_formatter("{x:g}")
     axes.grid(axis="y", lw=0.3)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 import math
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from pathlib import Path
 from typing import Any
@@ -18,6 +18,7 @@ from environment.support.user_files import write_files
 MADE = datetime(2000, 1, 1)  # a fixed creation date makes files reproducible
 LONGEST_SHEET = 31  # Excel's limit on sheet names
 LONGEST_NAME, LONGEST_LABEL = 32, 80  # Stata's limits on variable names and labels
+COLUMN_LETTERS = 18
 FORMULA = re.compile(r"(?:[\t\r]|[\s\u200b\ufeff]*[=+\-@\uff1d\uff0b\uff0d\uff20]).", re.DOTALL)
 """Matches the start of text that a spreadsheet would read as a formula, including full-width signs."""
 NEEDS_QUOTES = re.compile(r'["\n]|,(?![ \d])')
@@ -106,15 +107,39 @@ def write_copies(tables: Iterable[Path]) -> None:
         write_files(table.parent, {name: data for name, data in files.items() if not name.endswith(".csv")})
 
 
-def workbook(sheets: Mapping[str, pd.DataFrame]) -> bytes:
-    """Return an Excel workbook with one named sheet per table."""
+def workbook(
+    sheets: Mapping[str, pd.DataFrame], above: Sequence[str] = (), below: Sequence[str] = ()
+) -> bytes:
+    """Return an Excel workbook with one named sheet per table. The first may have lines of text `above` and `below`."""
     options = {"strings_to_formulas": False, "strings_to_urls": False, "in_memory": True}
     file = io.BytesIO()
     with pd.ExcelWriter(file, engine="xlsxwriter", engine_kwargs={"options": options}) as writer:
         writer.book.set_properties({"created": MADE})
-        for name, frame in sheets.items():
-            frame.to_excel(writer, sheet_name=name[:LONGEST_SHEET], index=False, freeze_panes=(1, 0))
+        for number, (name, frame) in enumerate(sheets.items()):
+            if above and not number:
+                _write_among_text(writer, name, frame, above, below)
+            else:
+                frame.to_excel(writer, sheet_name=name[:LONGEST_SHEET], index=False, freeze_panes=(1, 0))
     return file.getvalue()
+
+
+def _write_among_text(
+    writer: pd.ExcelWriter, name: str, frame: pd.DataFrame, above: Sequence[str], below: Sequence[str]
+) -> None:
+    """Write a sheet for readers: a bold first line, wrapped headings, and rounded numbers that keep their digits."""
+    top = len(above) + 1
+    frame.to_excel(writer, sheet_name=name, index=False, header=False, startrow=top + 1)
+    sheet, style = writer.sheets[name], writer.book.add_format
+    for column, kind in enumerate(frame.dtypes):
+        sheet.set_column(
+            column, column, COLUMN_LETTERS, style({"num_format": "0.0#"} if kind.kind == "f" else {})
+        )
+    sheet.write_row(
+        top, 0, [*frame.columns], style({"bold": True, "text_wrap": True, "valign": "top", "bottom": 1})
+    )
+    sheet.write_string(0, 0, above[0], style({"bold": True}))
+    sheet.write_column(1, 0, above[1:])
+    sheet.write_column(top + len(frame) + 2, 0, below)
 
 
 def _stata(frame: pd.DataFrame) -> bytes:

@@ -13,7 +13,7 @@ import pandas as pd
 from analysis.answers.answer import Answer, story_text
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.study_notes import StudyNotes
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate, share_estimate
 from analysis.estimation.quantities import blocks_of
@@ -70,7 +70,7 @@ class TypicalFailure(Result):
 
     def __init__(
         self,
-        wording: StudyAnswer,
+        wording: StudyNotes,
         point: int,
         reproduction: Callable[[], Reproduction],
         study: Study | None = None,
@@ -158,7 +158,7 @@ class TypicalFailure(Result):
             f"{counted(self._count, 'run')} {wording.basis_words}.",
             "Survival is adjusted to reduce Monte Carlo error, so it can differ from the share of runs that lasted. "
             + CAVEAT,
-            wording.assumption_note(),
+            *wording.assumptions,
         ]
         return Answer(
             "How does a cease-fire typically fail?",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -11,6 +12,7 @@ import pandas as pd
 
 from analysis.answers.answer import Answer
 from analysis.answers.caveats import study_caveats
+from analysis.answers.number_rows import Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.without_effect import as_simulated, study_notes
@@ -24,6 +26,7 @@ from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.labels import framework_subject
 from analysis.wording.limits import failure_notes
+from analysis.wording.notes import NO_FORECAST, definitions
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import describe_study, setting_label, setting_name, value_words
 from environment.support.formatting import BARE, PARENTHESES, between, counted, fixed, listed
@@ -132,7 +135,19 @@ class SensitivityResults(Result):
             table.body,
             self._notes("Brackets"),
             describe_study(as_simulated(self._study)),
+            numbers=self._numbers,
         )
+
+    def _numbers(self) -> Iterator[Row]:
+        """Yield every index of each parameter."""
+        measure, names = self._measure, {"second": "second order", **self._indices}
+        for factors, _, estimate in self.estimate_rows():
+            case = {key: value for key, value in factors.items() if key != "baseline"}
+            row = Row.change(
+                case | {"index": names[case["index"]]}, measure, estimate, measure.selection.baseline
+            )
+            unit = "share of variance" if self._is_sobol else row.unit
+            yield row._replace(quantity=f"sensitivity of {replace(measure, as_stored=True).noun}", unit=unit)
 
     def plot(self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False) -> ChartAxes:
         """Plot the indices of the strongest parameters with their intervals.
@@ -321,7 +336,7 @@ class SensitivityResults(Result):
             f"{marks}: 95% Monte Carlo intervals ({sample.points():,} sampled points, "
             f"{counted(study.runs, 'run')} each, seed {study.seed}). {noise}"
         )
-        scope = [*self._measure.notes, "Parameters that are not sampled are fixed. This is not a forecast."]
+        scope = [*self._measure.notes, "Parameters that are not sampled are fixed."]
         if len(self._keys) > MOST_PARAMETERS:
             scope.append(f"The strongest {MOST_PARAMETERS} of {len(self._keys)} parameters are shown.")
         fewest = min((each.rows for each in self._rankings if not each.table.empty), default=sample.size)
@@ -330,8 +345,8 @@ class SensitivityResults(Result):
                 f"Some indices rest on only {fewest} of the sample's {sample.size} rows, and may be biased: "
                 "in the other rows a run failed or the quantity is undefined."
             )
-        scope += failure_notes(self._stored.failed)
-        return [" ".join(method), basis, " ".join(scope), *study_notes(study), *study_caveats(study)]
+        caveats = [*failure_notes(self._stored.failed), *study_notes(study), *study_caveats(study)]
+        return [*definitions([*method, basis, *scope]), *caveats, NO_FORECAST]
 
     def _reproduction(self) -> Reproduction:
         quantity = (

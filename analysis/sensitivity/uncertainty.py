@@ -17,9 +17,10 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer
+from analysis.answers.number_rows import PERCENT, POINTS, Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.study_notes import StudyNotes
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
@@ -36,6 +37,7 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
+from analysis.wording.notes import NO_FORECAST
 from analysis.wording.phrases import capital
 from environment.support.formatting import format_percent, format_points, told_apart
 from experiments.uncertainty.parameter_sets import COLUMN
@@ -68,6 +70,11 @@ ROWS = {
 MOST_MARKERS = 3
 """Maximum number of parameters that the short answer names as typical of harmful sets."""
 
+SHARES_OF_SETS = {
+    "harm": "parameter sets in which the partners lower survival by over 5 points",
+    "help": "parameter sets in which the partners raise survival by over 5 points",
+}
+
 
 class Uncertainty(Result):
     """The results of ``ceasefire sweep all-assumptions``. Print the object for the short answer.
@@ -76,7 +83,7 @@ class Uncertainty(Result):
 
     Parameters
     ----------
-    wording : StudyAnswer
+    wording : StudyNotes
         The estimates of a single design point whose parameter sets are the sampled points.
     parameters : pandas.DataFrame
         The varied parameters, indexed by the number of the set.
@@ -108,7 +115,7 @@ class Uncertainty(Result):
 
     def __init__(
         self,
-        wording: StudyAnswer,
+        wording: StudyNotes,
         parameters: pd.DataFrame,
         deployment_days: float = 0.0,
         origin: str = "",
@@ -205,16 +212,40 @@ class Uncertainty(Result):
         if self._draws.empty:
             needed = f"These runs are too few for a spread: it takes {FEWEST_SETS} parameter sets with 2 runs each."
             notes = [f"{size}.", *self._wording.caveats]
-            return Answer(study.question, [needed], heads, rows, notes, self._wording.settings)
+            return Answer(
+                study.question, [needed], heads, rows, notes, self._wording.settings, numbers=self._numbers
+            )
         notes = [
             f"{size}. Percentiles are over sets, with noise removed.",
             f"{self._parameters.shape[1]} parameters vary: calibrated ones by the posterior, others evenly over their "
             "assumed ranges.",
-            "The framework's clauses and the model's rules do not vary. This is not a forecast.",
+            "The framework's clauses and the model's rules do not vary.",
+            NO_FORECAST,
             *self._wording.caveats,
         ]
         sentences = [f"In the model, {self._finding()}.", self._harm_sentence(), self._cause_sentence()]
-        return Answer(study.question, [*filter(None, sentences)], heads, rows, notes, self._wording.settings)
+        return Answer(
+            study.question,
+            [*filter(None, sentences)],
+            heads,
+            rows,
+            notes,
+            self._wording.settings,
+            numbers=self._numbers,
+        )
+
+    def _numbers(self) -> Iterator[Row]:
+        """Yield each quantity's mean and median over all assumptions, and the shares of harm and help."""
+        medians = self.summary()["median"]
+        for _, name, estimate in self.estimate_rows():
+            if name in SHARES_OF_SETS:
+                yield Row({"statistic": "share"}, SHARES_OF_SETS[name], PERCENT, estimate)
+                continue
+            quantity, baseline = ROWS[name].label.removesuffix(", points"), ROWS[name].baseline
+            for statistic, value in (("mean", estimate), ("median", Estimate(medians[name]))):
+                yield Row(
+                    {"statistic": statistic}, quantity, POINTS if baseline else PERCENT, value, baseline
+                )
 
     def _row(self, name: str) -> dict[str, float]:
         return {str(column): float(values[name]) for column, values in self.summary().items()}

@@ -7,16 +7,16 @@ from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from analysis.answers.layouts import study_layout
-from analysis.answers.quantity_results import Experiment
+from analysis.answers.experiment import Experiment
 from analysis.answers.several_quantities import answer_about
-from analysis.answers.study_answer import StudyAnswer
+from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import study_notes
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.talks_quantities import AGREED, TALKS_QUANTITIES
 from analysis.talks.answer import setting_warnings
 from analysis.wording.labels import framework_subject
 from analysis.wording.limits import failure_notes
+from analysis.wording.notes import Note, Rank
 from environment.frameworks.framework import caveats
 from environment.frameworks.names import PLAN
 from environment.talks.packages import GIVEN_FRAMEWORK
@@ -37,7 +37,7 @@ ZONE = ("zone_exists", AGREED)
 """The quantities of the figure ``zone``."""
 
 
-class TalksWording(StudyAnswer):
+class TalksWording(StudyNotes):
     """The facts of a study of talks, in words."""
 
     @property
@@ -70,10 +70,17 @@ class TalksWording(StudyAnswer):
         warnings = [*framework_warnings(self.study), *setting_warnings(*self._values)]
         return [*failure_notes(self.failed), *warnings, *caveats(guarantees_of(self.study))]
 
-    def assumption_note(self) -> str:
-        """Return the note on what is assumed about the sides, and on what the intervals omit."""
+    @cached_property
+    def limit_notes(self) -> list[str]:
+        """The notes on settings that have no effect."""
+        return study_notes(self.study)
+
+    @property
+    def assumptions(self) -> list[Note]:
+        """The notes on what is assumed about the sides, and on what the intervals omit."""
         is_firm = all(own["talks.red_lines"] != "cost" for own in self._values)
-        return " ".join([JUDGEMENT, *([FIRM_RUSSIA] if is_firm else []), VALUATION_ERROR])
+        texts = [JUDGEMENT, *([FIRM_RUSSIA] if is_firm else []), VALUATION_ERROR]
+        return [Note(text, Rank.STANDING) for text in texts]
 
 
 def framework_warnings(study: Study) -> list[str]:
@@ -98,9 +105,7 @@ def talks_experiment(study: Study, runs: pd.DataFrame, failed: int = 0) -> Exper
     for number, point in table.points.items():
         days = float(talks_values(study, grid[number])[TALKS_DAYS])
         point.arms.update({name: replace(arm, days=days) for name, arm in point.arms.items()})
-    wording = TalksWording(study, table, failed=failed)
-    notes = [*study_notes(study), wording.assumption_note()]
-    return Experiment(wording, study_layout(wording), wording.settings, notes)
+    return Experiment.of(TalksWording(study, table, failed=failed))
 
 
 def zone_figure(experiment: Experiment) -> dict[str, bytes]:

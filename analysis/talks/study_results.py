@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 import pandas as pd
 
 from analysis.answers.answer import Answer
+from analysis.answers.experiment import Experiment
 from analysis.answers.experiment_results import ExperimentResults
-from analysis.answers.quantity_results import Experiment
+from analysis.answers.number_rows import PERCENT, POINTS, Row
 from analysis.answers.question import Asked, Question
 from analysis.answers.replayed import Sources
 from analysis.answers.reproduction import Reproduction
@@ -202,6 +203,20 @@ class TalksResults(ExperimentResults):
     def usual_answer(self) -> Answer:
         """Return the answer about agreement."""
         return self.about(AGREED).answer()
+
+    def answer(self) -> Answer:
+        """Return the short answer that the results print. Its numbers begin with those of `summary`."""
+        answer = super().answer()
+        return replace(answer, numbers=partial(self._numbers, answer))
+
+    def _numbers(self, answer: Answer) -> Iterator[Row]:
+        for case, name, estimate in self.estimate_rows():
+            quantity, _, unit = COLUMNS[name].rpartition(", ")
+            if unit == PERCENT:
+                yield Row(case, quantity, PERCENT, estimate)
+            else:
+                yield Row(case, quantity, POINTS, estimate, "talks without any guarantee")
+        yield from answer.numbers()
 
     def _usual_plot(self, ax: Axes | None) -> Axes:
         return self.about(AGREED).plot(ax)

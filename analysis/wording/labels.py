@@ -183,7 +183,16 @@ DEFINITIONS = {
     "snapback": "Snapback is a response with sanctions and arms, which are assumed not to start a direct war.",
     "two-sided": "The two-sided plan also has consequences for breaches by Ukraine.",
 }
-"""What a chart says about the short names that a reader may not know."""
+"""What an answer says about the short names that a reader may not know."""
+
+
+def define_framework(framework: str, study: Study) -> str:
+    """Return a sentence on what `framework_subject` calls a built-in framework; empty if it needs none."""
+    if framework in study.files:
+        return ""
+    if framework in SHORT_NAMES:
+        return DEFINITIONS.get(framework, "")
+    return f"{framework_subject(framework, study)} is the framework {framework}."
 
 
 def framework_subject(framework: str, study: Study) -> str:

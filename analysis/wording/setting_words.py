@@ -37,6 +37,8 @@ USUAL_DIGITS, TYPED_DIGITS = 6, 8
 """The significant digits of a value in words, and those up to which it is taken as typed and is not rounded."""
 TAKES_PART, WITHDRAWAL = "state.{state}.takes_part", "state.{state}.withdrawal_day"
 SCHEDULED_DAY = "schedule.{name}.day"
+NEVER = {WITHDRAWAL: "{state} stays", SCHEDULED_DAY: "nothing changes"}
+"""What a day after the simulated period means."""
 
 
 def describe_settings(settings: Mapping[str, Any], reworded: Mapping[str, str] | None = None) -> Clauses:
@@ -57,7 +59,7 @@ def describe_settings(settings: Mapping[str, Any], reworded: Mapping[str, str] |
     return Clauses.of(
         [
             *_initial_clauses(initial, changing, reworded or {}),
-            *(_dated_clause(settings, key) for key in dated),
+            *((reworded or {}).get(key) or _dated_clause(settings, key) for key in dated),
         ]
     )
 
@@ -269,6 +271,34 @@ def value_words(key: str, value: object, digits: int = USUAL_DIGITS) -> str:
     return _amount(key, number, digits) if isinstance(number, int | float) else str(value)
 
 
+def value_name(key: str, value: object) -> str:
+    """Return `value_words`, but a period of several whole years in years.
+
+    >>> value_name("entry.term_days", 7300), value_name("entry.term_days", 400)
+    ('20 years', '400 days')
+    """
+    label = label_of(key)
+    years = WHOLE_YEARS.get(_stored(label, plain(value))) if label.kind == "d" else None
+    return f"{years} years" if years else value_words(key, value)
+
+
+def is_after_period(key: str, value: object, days: float) -> bool:
+    """Return whether a value is the day of a withdrawal or a scheduled change that a period of `days` never reaches."""
+    return label_of(key).form in NEVER and _earliest_day(value) >= days
+
+
+def value_meaning(key: str, value: object, days: float) -> str:
+    """Return a clause in place of a value that would not tell what happens in a period of `days`; otherwise nothing.
+
+    >>> value_meaning("state.TUR.takes_part", 0, 365), value_meaning("state.USA.withdrawal_day", 400, 365)
+    ('Türkiye stays out', 'the United States stays')
+    """
+    label = label_of(key)
+    if is_after_period(key, value, days):
+        return NEVER[label.form].format(**label.parts)
+    return _clause(key, value) if label.form == TAKES_PART else ""
+
+
 def _stored(label: Label, value: object) -> str:
     """Return a value as the tables of a label spell it."""
     number = as_kind(float, value)
@@ -347,12 +377,10 @@ def _dated_clause(settings: Mapping[str, Any], day_key: str) -> str:
 
 def _clause(key: str, value: object, remark: str = "") -> str:
     """Return the clause for one setting. The remark on its value is left out if the clause names no value."""
-    label, words = label_of(key), value_words(key, value)
+    label, words = label_of(key), value_name(key, value)
     stored = _stored(label, plain(value))
     if stored in label.clauses:
         return label.clauses[stored].format(**label.parts)
-    if label.kind == "d" and stored in WHOLE_YEARS:
-        words = f"{WHOLE_YEARS[stored]} years"
     clause = label.clauses.get(ANY_VALUE, "{label} is {value}").format(
         label=label.phrase,
         value=words,

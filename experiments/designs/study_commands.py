@@ -9,6 +9,7 @@ from environment.support.platforms import shell_join
 from experiments.designs.design import option_value
 from experiments.designs.study import NESTED, Study, load_study, override, shipped_studies
 from experiments.designs.study_files import files_of
+from experiments.designs.study_model import AnswerOptions
 from experiments.settings.plain_names import plain_framework, with_plain_incentive
 from experiments.sweep import compare_study
 
@@ -43,6 +44,8 @@ def compare_again(study: Study, *more: str) -> str:
         return sweep_again(study)
     names = study.parameters["framework"]
     free = {"seed", "days", "precision", "fixed_parameters", "arms", "files", "violators", "quantity"}
+    options = study.answer or AnswerOptions()
+    free |= set() if options.reference or options.note else {"answer"}
     free |= set() if study.incentive_runs else {"runs", "incentive_runs"}
     if compare_study(names, study.settings, study.scenario).model_dump(exclude=free) != study.model_dump(
         exclude=free
@@ -62,8 +65,10 @@ def compare_again(study: Study, *more: str) -> str:
         words += ["--precision", f"{study.precision:g}"]
     if study.days:
         words += ["--days", repr(study.days).removesuffix(".0")]
-    if study.quantity:
-        words += ["--quantity", study.quantity]
+    for quantity in filter(None, [study.quantity, *options.also]):
+        words += ["--quantity", quantity]
+    if options.baseline:
+        words += ["--baseline", options.baseline.lower().replace(" ", "-")]
     if study.fixed_parameters:
         words.append("--fixed-parameters")
     if study.arms == NESTED:

@@ -148,7 +148,7 @@ def _change(numbers: Numbers, default: Numbers, runs: int) -> str:
     else:
         lasting = f"{phrases.change('Survival', old, new, survival, rounding.levels)}: {size}"
     danger = f"The risk of direct war {phrases.amount_trend(war)}"
-    rounding = agreeing(default["war"][0], war, change_digits(war, 2), least=1)
+    rounding = agreeing(default["war"][0], war, change_digits(war, 2), least=1, most=3)
     if war.is_clear:
         before, after = told_apart(default["war"][0], numbers["war"][0], rounding.levels)
         danger = f"{danger} from {before} to {after} a year"

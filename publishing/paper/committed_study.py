@@ -8,17 +8,14 @@ from __future__ import annotations
 
 import io
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import replace
 from functools import cached_property
 from typing import Any, NamedTuple, Self
 
 import numpy as np
 import pandas as pd
 
-from analysis.answers.answer import Answer
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow
-from analysis.answers.study_answer import StudyAnswer
 from analysis.answers.tidy import MAIN
 from analysis.closed_forms import ClosedForms
 from analysis.estimation.estimate_table import (
@@ -205,15 +202,6 @@ class CommittedStudy(Results):
         results.tables, results.table = dict(tables), next(iter(tables.values()))
         results._counts, results.closed_forms = counts, closed_forms
         return results
-
-    @cached_property
-    def wording(self) -> StudyAnswer:
-        """The main table and its sentences, without the violations, which are not committed for every baseline."""
-        return replace(super().wording, shows_violations=False)
-
-    def answer(self) -> Answer:
-        """Return the sentences and the table, without the further differences that no document reads."""
-        return StudyAnswer.answer(self.wording)
 
     @property
     def basis(self) -> str:

@@ -16,7 +16,8 @@ from analysis.estimation.estimates import Estimate
 from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.formats.table_files import with_copies
-from analysis.wording.limits import briefly, scenario_warnings
+from analysis.wording.limits import scenario_warnings
+from analysis.wording.notes import in_brief
 from analysis.wording.setting_words import describe_setup
 from environment.frameworks.framework import Framework
 from environment.support.formatting import counted, filled, listed
@@ -192,7 +193,7 @@ class DesignResult(Result):
         axes.set_ylabel(_label(up), fontsize=9)
         legend = "Each dot is a framework; rings mark the Pareto front of all objectives. Fixed parameters."
         return finish(
-            axes, self._finding(), " ".join([f"{_label(across)}.", legend, *map(briefly, self._warnings())])
+            axes, self._finding(), " ".join([f"{_label(across)}.", legend, *in_brief(self._warnings())])
         )
 
     def details(self) -> str:

@@ -50,7 +50,7 @@ def pool(monkeypatch):
     )
     monkeypatch.setattr(
         "analysis.answers.estimates_chart.draw_estimates",
-        lambda wording: {"estimates.svg": wording.answer().text().encode()},
+        lambda table, words: {"estimates.svg": f"{words}{table.tabulated(table.columns)}".encode()},
     )
     return pool
 

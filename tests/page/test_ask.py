@@ -11,9 +11,9 @@ import pandas as pd
 import pytest
 from docx import Document
 
-from analysis.answers.quantity_results import SAME_DAYS
 from analysis.formats.table_files import csv_text
 from analysis.wording.limits import BAD_FAITH_INTERVAL, WITHHELD_INTERVAL
+from analysis.wording.notes import SAME_DAYS
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from api.sweeps import compare
 from environment.errors import BadInput
@@ -203,7 +203,7 @@ def test_the_downloaded_code_gives_the_same_answer_table_chart_and_memo(
     (tmp_path / "question.py").write_text(shown["code"], "utf-8")
     results = runpy.run_path("question.py")["results"]
     answer = results.answer()
-    notes = [note.replace(f" {SAME_DAYS}", "") for note in answer.notes]
+    notes = [note for note in answer.footnotes() if note != SAME_DAYS]
     assert [shown[key] for key in ("lead", "rows", "notes")] == [answer.lead, answer.rows, notes]
     assert question.get("quantity", "survival") in {*results.tidy()["quantity"]}
     assert shown["csv"] == csv_text(results.tidy())

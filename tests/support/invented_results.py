@@ -3,6 +3,7 @@
 import numpy as np
 import pandas as pd
 
+from analysis.answers.survival_words import FrameworkWords
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
 from analysis.estimation.quantities import HOLDS, Arm
 from analysis.estimation.range_effects import range_effects
@@ -96,3 +97,8 @@ def with_target(results, **target):
 def simulated(runs=40, days=60, fixed_parameters=True, **fields):
     """Simulate a small study, by default at fixed parameters: preparing a parameter set costs more than its runs."""
     return results_in_memory(Study(runs=runs, days=days, fixed_parameters=fixed_parameters, **fields))
+
+
+def ranking_of(results):
+    """Return the frameworks of a comparison as its answer ranks them."""
+    return FrameworkWords(results.wording, results.about("survival").factorial).cases

@@ -321,13 +321,13 @@ def ties() -> Entries:
     ):
         yield (
             f"No change is claimed between numbers that read the same: {chances}",
-            exact_sweep(*chances).wording.sentences()[0],
+            exact_sweep(*chances).answer().sentences[0],
         )
 
 
 def _claims(results: Results) -> list[str]:
-    """Return the sentences of an answer and the title of its chart, without the cost of the table and the chart."""
-    return [*results.wording.sentences(), f"title: {results.wording.finding()}"]
+    """Return the sentences of an answer and the title of its chart, without the cost of drawing it."""
+    return [*results.answer().sentences, f"title: {results.finding()}"]
 
 
 TRANSCRIPTS = {

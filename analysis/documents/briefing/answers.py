@@ -236,22 +236,31 @@ class Briefing:
         means = {key: PosteriorMean(row.value, (row.p05, row.p95)) for key, row in rows.items()}
         return means if self.calibrated else {}
 
-    @cached_property
+    @property
     def lead(self) -> list[str]:
-        """The briefing's opening sentences on survival, the partners' contribution, risk and required reliability."""
+        """The `lead_clauses`, each after its heading."""
+        return [f"{heading}: {clause}" for heading, clause in self.lead_clauses.items()]
+
+    @cached_property
+    def lead_clauses(self) -> dict[str, str]:
+        """The opening statements on survival, the partners' contribution, risk and required reliability, by heading."""
         words, both = WORDS["lead"], self._is_known(HOLDS, UKRAINE_ACTS)
         if self.partners:
-            first = [words["achieves"], words["added"]] if both else [words["achieves_one_baseline"]]
-            risks = words["no_risk" if WAR in self.ruled_out else "risks"]
-            return [*map(self.filled, (*first, risks, words["rests"][self.needed_reliability()]))]
+            clauses = {
+                "What it achieves": words["achieves" if both else "achieves_one_baseline"],
+                "What partners add": words["added"] if both else "",
+                "What it risks": words["no_risk" if WAR in self.ruled_out else "risks"],
+                "What it requires": words["rests"][self.needed_reliability()],
+            }
+            return {heading: self.filled(clause) for heading, clause in clauses.items() if clause}
         same = abs(self.measured.row(GAIN_KEY, self.main).value) < 0.005  # the sentence has whole percentages
         first = words["without"]["watched" if same and self.framework.name == OBSERVE_ONLY else "achieves"]
         risks = words["without"]["risks"] if FIRE in self.ruled_out else words["risks"]  # forces on the line
-        return [
-            self.filled(first),
-            self.filled(risks),
-            f"What would change it: {self.largest_changes(HOLDS)}",
-        ]
+        return {
+            "What it achieves": self.filled(first),
+            "What it risks": self.filled(risks),
+            "What would change it": self.largest_changes(HOLDS),
+        }
 
     def _is_baseline(self, case: str) -> bool:
         """Return whether the framework is itself one of the two baselines."""

@@ -8,7 +8,6 @@ from pathlib import Path
 from analysis.answers.estimates_chart import NAME
 from analysis.answers.range_results import main_ranking
 from analysis.answers.ranking import Ranking
-from analysis.answers.study_answer import MONTE_CARLO
 from analysis.answers.totals import outcome_note
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
@@ -21,6 +20,7 @@ from analysis.figures.sweep import draw_study
 from analysis.survival.curves import ending_curves
 from analysis.talks.experiment import talks_experiment, zone_figure
 from analysis.wording.labels import outcome_name, total_warning
+from analysis.wording.phrases import MONTE_CARLO
 
 
 def drawings(data: ReportContext) -> list[Drawing]:

@@ -1,4 +1,4 @@
-"""The main table of a report: the table that the sweep printed, with a name for each of its numbers."""
+"""The main table of a report: the printed table with all its columns, and a name for each of its numbers."""
 
 from __future__ import annotations
 
@@ -7,8 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.study_answer import StudyAnswer
-from analysis.answers.sweep_answer import SweepAnswer
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
@@ -16,6 +14,7 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES, YEAR
 from analysis.formats.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.formats.point_columns import joined, place_cells
 from analysis.formats.tables import Cell, Table
+from analysis.wording.notes import ranked
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
@@ -29,14 +28,13 @@ KEY = ("point", "arm", "quantity", "baseline")
 
 
 def main_tables(data: ReportContext) -> list[Table]:
-    """Return the table of `Results.answer` in a list, which is empty for talks and for sampled studies."""
+    """Return the main table in a list, which is empty for talks and for sampled studies."""
     if not data.has_estimates:
         return []
-    wording, answer = data.results.wording, data.results.usual_answer()
-    if isinstance(wording, SweepAnswer) and wording.is_crossed:  # a report has room for every quantity
-        answer = StudyAnswer.answer(wording)
+    wording = data.results.wording
+    heads, body = wording.tabulated(wording.columns)
     rows, records, numbers = [], [], []
-    for line, (label, *texts) in zip(wording.lines, answer.rows, strict=True):
+    for line, (label, *texts) in zip(wording.lines, body, strict=True):
         cells = [Cell(label)]
         for text, (_, quantity, baseline, arm) in zip(texts, wording.columns, strict=True):
             if text == "-":
@@ -49,15 +47,14 @@ def main_tables(data: ReportContext) -> list[Table]:
             )
             cells.append(Cell(text, numbers[-1].name))
         rows.append(tuple(cells))
-    heads = tuple(" ".join(head.split()) for head in answer.heads)
-    notes = " ".join(answer.notes)
+    notes = " ".join(ranked([*wording.table_notes(wording.columns), *wording.shared_notes]))
     return [
         Table(
-            heads,
+            tuple(" ".join(head.split()) for head in heads),
             tuple(rows),
             "l".ljust(len(heads), "r"),
             ESTIMATES,
-            capital(wording.finding()),
+            capital(data.results.finding()),
             notes,
             joined(pd.DataFrame(records)),
             tuple(numbers),

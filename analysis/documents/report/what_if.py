@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from analysis.answers.changes import CHANGE, DIFFERENCE, ChangeResults
+from analysis.answers.change_estimates import CHANGE, DIFFERENCE
+from analysis.answers.changes import ChangeResults
 from analysis.answers.tidy import MAIN
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.content import Content

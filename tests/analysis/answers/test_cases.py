@@ -16,7 +16,7 @@ from analysis.figures.case_chart import plot_cases
 from analysis.figures.case_rows import Case
 from analysis.wording import phrases
 from environment.frameworks.framework import Framework
-from tests.support.invented_results import invented
+from tests.support.invented_results import invented, ranking_of
 from tests.support.stated_numbers import percentages
 
 FRAMEWORKS = ("multi-tier", "collective-defence", "ad-hoc")
@@ -76,7 +76,7 @@ def test_a_recorded_call_keeps_any_number_of_frameworks():
 )
 def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lost, clear, level):
     outcomes = [(0, 0, 0.004), (saved, lost, 0.012), (0, 400, 0.004)][:count]
-    cases = invented({"frameworks": FRAMEWORKS[:count]}, *outcomes).wording.cases
+    cases = ranking_of(invented({"frameworks": FRAMEWORKS[:count]}, *outcomes))
     lead = cases.lead(1, 0)
     assert lead.value == pytest.approx((saved - lost) / lead.runs)
     assert (lead.is_clear, lead.is_level) == (clear, level)
@@ -91,21 +91,21 @@ def test_the_chart_of_a_tie_states_the_tie_and_both_risks():
 
 def test_the_best_framework_must_also_lead_the_third():
     results = invented({"frameworks": FRAMEWORKS}, (0, 0, 0.004), (48, 0, 0.004), (600, 601, 0.004))
-    cases = results.wording.cases
+    cases = ranking_of(results)
     assert cases.leads(1, 0) and (cases.best, cases.rivals) == (None, [2])
 
 
 def test_a_framework_with_a_substantial_lead_is_the_best():
     results = invented({"frameworks": FRAMEWORKS}, (0, 0, 0.004), (48, 0, 0.012), (0, 400, 0.004))
-    assert results.wording.cases.best == 1
-    assert not results.wording.cases.riskiest_and_safest
+    assert ranking_of(results).best == 1
+    assert not ranking_of(results).riskiest_and_safest
 
 
 def test_tied_cases_of_a_ranking_are_compared_by_their_risk():
     design = {"parameters": {"reliability": [0.2, 0.5, 0.8]}, "figure": {"ranking": "losses"}}
     results = invented(design, (0, 0, 0.004), (0, 400, 0.004), (0, 402, 0.012))
-    assert results.wording.cases.best is None
-    assert results.wording.cases.riskiest_and_safest == (2, 1)
+    assert ranking_of(results).best is None
+    assert ranking_of(results).riskiest_and_safest == (2, 1)
 
 
 def test_a_ranking_whose_first_case_failed_has_a_tidy_table_without_changes():

@@ -9,7 +9,7 @@ from docx import Document
 
 import ceasefire
 from analysis.answers.changes import ChangeResults, open_answer
-from analysis.answers.study_answer import early_period_notes
+from analysis.answers.study_notes import early_period_notes
 from analysis.estimation.quantities import UNMEANT
 from analysis.results import WHAT_IF
 from tests.support.command_line import printed
@@ -55,7 +55,7 @@ def test_variants_with_one_title_are_told_apart(tmp_path, monkeypatch):
         plan.replace(name="fast", tier_3={"opens_hours": 48}),
     )
     results = ceasefire.compare(*variants, **SMALL)
-    for text in (results.answer().sentences[0], results.wording.finding()):
+    for text in (results.answer().sentences[0], results.finding()):
         assert "(no-tier-3)" in text and "(fast)" in text
 
 

@@ -172,7 +172,7 @@ def test_a_quick_look_replays_only_the_chosen_runs(swept, replayed):
         [365 * first["choices_force"].sum() / first["days_survived"].sum()]
     )
     assert replayed == [4, 4]
-    assert set(answer_table(answer)["framework"]) == {"plan", "Ukraine alone"}
+    assert set(answer_table(answer.answer())["framework"]) == {"plan", "Ukraine alone"}
     assert "4 runs, seed 1" in answer.caption()
 
 

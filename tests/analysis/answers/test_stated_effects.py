@@ -14,12 +14,12 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.memo import write_memo
-from analysis.answers.quantity_results import SURVIVORS
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import vocabulary
 from analysis.estimation.withheld import WHY_WITHHELD
 from analysis.figures.change_rows import ChangeRow, Forest
+from analysis.wording.notes import SURVIVORS
 from tests.support.toy_designs import toy_results
 
 FACTORS = {

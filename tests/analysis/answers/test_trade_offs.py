@@ -6,11 +6,11 @@ import pytest
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
-from analysis.answers.study_answer import VALUES_PEACE
 from analysis.storage.range_values import with_range_values
+from analysis.wording.notes import GOOD_FAITH
 from experiments.sweep import scenario_at
 from experiments.uncertainty.parameter_sets import replication_scenario
-from tests.support.invented_results import simulated
+from tests.support.invented_results import ranking_of, simulated
 from tests.support.stated_numbers import percentages
 
 
@@ -24,7 +24,7 @@ def two_years():
 
 @pytest.mark.slow
 def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
-    cases, (levels, _, risks, _) = two_years.wording.cases, two_years.answer().sentences
+    cases, (levels, _, risks, _) = ranking_of(two_years), two_years.answer().sentences
     assert (cases.best, cases.ranked) == (1, [1, 2, 0])
     survival = [100 * two_years.estimate("lasts", point).value for point in cases.ranked]
     assert percentages(levels)[:3] == pytest.approx(survival, abs=0.5)
@@ -39,7 +39,7 @@ def test_charts_say_when_good_faith_is_assumed(bad_faith):
     for plot in (results.plot, results.plot_survival):
         texts = plot(Figure().subplots()).figure.findobj(Text)
         words = " ".join(word for text in texts for word in text.get_text().split())
-        assert (VALUES_PEACE in words) == (bad_faith == 0)
+        assert (GOOD_FAITH.brief in words) == (bad_faith == 0)
 
 
 @pytest.mark.slow
@@ -51,7 +51,7 @@ def test_a_risk_that_is_zero_by_assumption_has_no_interval():
 
 def test_equal_frameworks_have_no_leader():
     results = simulated(frameworks=["plan", "snapback"], settings={"reliability": 0}, runs=8, days=30)
-    assert results.wording.cases.best is None
+    assert ranking_of(results).best is None
 
 
 @pytest.mark.slow

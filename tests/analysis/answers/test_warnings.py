@@ -9,7 +9,7 @@ from matplotlib.text import Text
 
 import ceasefire
 from analysis.answers.caveats import study_warnings
-from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, POSTPONED_WAR, briefly, scenario_warnings
+from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, POSTPONED_WAR, scenario_warnings
 from api.sweeps import comparison
 from environment.frameworks import framework as frameworks
 from environment.parameters import DATA
@@ -35,7 +35,7 @@ def has(warning, text):
 
 def chart_has(warning, axes):
     texts = " ".join(each.get_text() for each in axes.figure.findobj(Text))
-    return has(warning, texts) or has(briefly(warning), texts)
+    return has(warning, texts) or has(warning.brief, texts)
 
 
 def test_built_in_frameworks_and_scenarios_have_no_warning():
@@ -116,7 +116,7 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
     fresh = ceasefire.compare(changes=settings, out=tmp_path / "called", **SMALL)
     for result in (fresh, ceasefire.load(folder), fresh.about("cost"), fresh.about(["cost", "survival"])):
         assert result.answer().notes[0] == warning and result.answer().notes.count(warning) == 1
-        assert briefly(warning) in result.answer().paragraph and chart_has(warning, result.plot())
+        assert warning.brief in result.answer().paragraph and chart_has(warning, result.plot())
     assert not has(warning, fresh.results)
 
     monkeypatch.setattr(more, "PROVISIONAL_RUNS", 4)

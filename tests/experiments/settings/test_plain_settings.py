@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 import ceasefire
-from analysis.answers.study_answer import VALUES_PEACE
 from analysis.answers.without_effect import study_notes
 from analysis.documents.briefing.cases import brief_study
+from analysis.wording.notes import GOOD_FAITH
 from api.changes import changed_study
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
@@ -82,7 +82,7 @@ def test_an_answer_with_bad_faith_does_not_claim_good_faith():
     notes = (
         results_in_memory(ceasefire.Study(parameters={"bad_faith": [0.3]}, runs=4, days=10)).answer().notes
     )
-    assert notes and VALUES_PEACE not in " ".join(notes)
+    assert notes and GOOD_FAITH.brief not in " ".join(notes)
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,70 @@
+"""What an answer about any quantity needs to know about the runs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from analysis.answers.layouts import study_layout
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.study_notes import StudyNotes
+from analysis.effects.factorial import Factorial, Layout
+from analysis.estimation.vocabulary import Measure
+
+
+def _no_reproduction(quantity: str) -> Reproduction:
+    return Reproduction({})
+
+
+class Experiment(NamedTuple):
+    """A study with its layout, and with what the question has changed about it.
+
+    Attributes
+    ----------
+    settings, notes
+        The user's settings in words, and any notes besides those of the study.
+    reproduction
+        Returns how to repeat the runs, given the quantity that they are to be about.
+    origin
+        A note on an earlier model version.
+    condition
+        The single change of a what-if, which is its last factor, as a clause.
+    asked
+        The arguments of ``about``, apart from the baseline, if no command can ask for the answer.
+    same_days
+        Whether the runs count only while all that are compared are in force.
+    same_days_for
+        The names of the quantities that these runs could also compare on the same days.
+    scope
+        The cases to which the layout is restricted, as a phrase: "at 50% reliability".
+    """
+
+    wording: StudyNotes
+    layout: Layout
+    settings: str
+    notes: Sequence[str] = ()
+    reproduction: Callable[[str], Reproduction] = _no_reproduction
+    origin: str = ""
+    condition: str = ""
+    asked: str = ""
+    same_days: bool = False
+    same_days_for: Collection[str] = ()
+    scope: str = ""
+
+    @classmethod
+    def of(cls, wording: StudyNotes) -> Experiment:
+        """Return the whole of a study."""
+        return cls(wording, study_layout(wording), wording.settings)
+
+    def factorial(self, quantity: str, baseline: str = "") -> Factorial:
+        """Return a quantity over the design; raise `BadInput` if its name or its baseline is unknown."""
+        cells = self.layout.cells.values()
+        horizons = frozenset(cell.table.points[cell.point].days for cell in cells)
+        own_outcomes = [*{name: None for cell in cells for name in cell.table.own_outcomes}]
+        measure = Measure.named(quantity, baseline, max(horizons, default=0), own_outcomes)
+        declared = next(
+            (x.table.defined[quantity] for x in cells if quantity in x.table.defined), measure.quantity
+        )
+        measure = replace(measure, quantity=declared, horizons=horizons, same_days=self.same_days)
+        return Factorial(self.layout, measure)

@@ -1,0 +1,236 @@
+"""Assemble the sentences of an answer about any quantity, by their priority."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+
+from analysis.answers.effect_words import EffectWords
+from analysis.answers.experiment import Experiment
+from analysis.answers.gap_words import words_for
+from analysis.answers.number_rows import Row
+from analysis.answers.other_outcomes import MAJOR_ATTACKS, SURVIVAL, VIOLENCE, OtherOutcomes, Step
+from analysis.answers.statements import Offer, Priority, Statement, is_short, offer, sentence
+from analysis.answers.survival_words import (
+    FrameworkWords,
+    baseline_sentence,
+    gain_predicate,
+    nearest_baseline,
+)
+from analysis.effects.factorial import Effect, Factorial, Place, one_for_each_factor
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.quantities import ATTACKS, HOLDS, LASTS
+
+OUTCOMES = {HOLDS: SURVIVAL, LASTS: SURVIVAL, ATTACKS: MAJOR_ATTACKS, "intensity": VIOLENCE}
+"""The quantities whose answers say when outcomes disagree, by key."""
+RISK_WORDS = 45
+"""The words and numbers of a single sentence on the risk of direct war, where there is no room for two."""
+
+
+class Paragraph:
+    """The statements on a quantity. Those on survival are accompanied by a baseline, violations and the risk of war.
+
+    `scope` follows the quantity in the first sentence: "under the plan".
+    """
+
+    def __init__(self, experiment: Experiment, factorial: Factorial, scope: str) -> None:
+        self._experiment, self._wording, self._factorial = experiment, experiment.wording, factorial
+        self._factors, self._measure, self._scope = factorial.layout.factors, factorial.measure, scope
+        self.words = words_for(factorial, scope)
+        is_whole = self._wording.study.kind == "ceasefire" and not (
+            experiment.same_days or factorial.layout.wanted
+        )
+        key, baseline, arm = self._measure.selection
+        self._outcome = OUTCOMES.get(key) if is_whole and not (arm or (baseline and self._factors)) else None
+        self._is_survival = self._outcome == SURVIVAL and not baseline
+
+    @cached_property
+    def frameworks(self) -> FrameworkWords | None:
+        """The ranking of the frameworks, if the quantity is survival and nothing else varies."""
+        is_comparison = [factor.key for factor in self._factors] == ["framework"] and self._factorial.stated
+        return FrameworkWords(self._wording, self._factorial) if self._is_survival and is_comparison else None
+
+    @cached_property
+    def _reported_place(self) -> Place | None:
+        """The design point of the plan as reported, if it lies on the only scale and is not one of its ends."""
+        if len(self._factors) != 1 or not (
+            self._factors[0].axis and self._is_survival and self._factorial.stated
+        ):
+            return None
+        effect, level = self._factorial.stated[0][0], self._factors[0].reported
+        return (
+            (level,)
+            if level is not None and level in effect.means.keys() - {effect.start, effect.end}
+            else None
+        )
+
+    @cached_property
+    def _starts_alone(self) -> bool:
+        """Whether a scale runs from Ukraine alone through the plan as reported, so that its effect is a gain."""
+        if self._reported_place is None:
+            return False
+        start = self._factorial.starting_point
+        return (
+            self._factorial.selecting(arm=UKRAINE_ALONE).estimate(start).value == self._factorial.known[start]
+        )
+
+    def _step(self, effect: Effect, is_stated: bool) -> Step:
+        """Return an effect with the words for it, which only refer back to one that `is_stated` already."""
+        factor, course = self._factors[effect.factor], self.words.course(effect)
+        if is_stated and factor.axis:
+            course = "over the same range"
+        elif is_stated and (effect.change.is_clear or len(effect.means) == 2):
+            course = "with this change"
+        varying = {k: level for k, level in effect.within.items() if len(self._factors[k].levels) > 1}
+        return Step(
+            ", ".join(filter(None, [self.words.case(effect._replace(within=varying)), course])), effect
+        )
+
+    def _steps(self) -> Iterator[Step]:
+        """Yield the pairs of cases that the answer compares, beginning with the one that it describes in full."""
+        if not self._factors:
+            baseline = self._measure.selection.baseline or nearest_baseline(
+                self._wording, self._factorial, ()
+            )
+            yield Step(f"compared with {baseline}", baseline=baseline)
+        elif self.frameworks:
+            effect = self.frameworks.effect
+            old, new = (self._subject(effect.points[level][0]) for level in (effect.start, effect.end))
+            yield Step(f"with {new} in place of {old}", effect)
+        elif self._starts_alone and self._reported_place:
+            yield Step(f"compared with {UKRAINE_ALONE}", place=self._reported_place, baseline=UKRAINE_ALONE)
+        elif self._factorial.stated:
+            effect = self.words.leading_effect
+            yield self._step(effect, is_stated=effect in self._factorial.stated[0])
+        for effects in self._factorial.stated:
+            yield self._step(max(effects, key=Effect.strength), is_stated=False)
+
+    def _subject(self, place: Place) -> str:
+        return self._wording.subject(self._factorial.layout.cells[place].point)
+
+    @cached_property
+    def others(self) -> OtherOutcomes:
+        """The other outcomes. They have no steps unless the quantity is one of `OUTCOMES`."""
+        return OtherOutcomes(
+            self._experiment, self._outcome or SURVIVAL, [*self._steps()] if self._outcome else []
+        )
+
+    def leading(self) -> list[Offer]:
+        """Return the first statement, and the one that says if other outcomes disagree with it."""
+        offers: list[Offer] = [(Priority.LEADING, self._first_statement())]
+        if self._starts_alone:
+            offers += offer(Priority.RISK, self._at_reported_value())
+        return offers + offer(Priority.CONTRARY, self.others.contrary_sentence)
+
+    def _first_statement(self) -> Statement:
+        opening = self._wording.opening
+        if self.frameworks:
+            return self.frameworks.leading()
+        if self._starts_alone:  # the gain in the next sentence has the interval
+            return [[sentence(opening, EffectWords(self._factorial).finding())]]
+        if self._factors or not self._is_survival:
+            return self.words.leading(opening)
+        subject = f"{self._measure.noun} {self._scope}".rstrip()
+        return [[sentence(opening, f"{subject} {gain_predicate(self._wording, self._factorial, ())}")]]
+
+    def _at_reported_value(self) -> str:
+        if not (place := self._reported_place):
+            return ""
+        value = self._factors[0].labels[place[0]]
+        return sentence(
+            f"at the default of {value}", f"survival {gain_predicate(self._wording, self._factorial, place)}"
+        )
+
+    def offers(self, further: Sequence[Factorial] = ()) -> list[Offer]:
+        """Return all statements in the order of reading, with those on any `further` quantities."""
+        offers = self.leading()
+        is_accompanied = self._is_survival and not further
+        if is_accompanied:
+            offers += offer(Priority.SUPPORTING, self.others.deterred_sentence)
+        offers += [
+            (Priority.ASKED, words_for(each, most_digits=0).leading()) for each in further if each.known
+        ]
+        is_alone = len(offers) == 1
+        comparisons = [self._comparison(effects, is_alone) for effects in self._comparisons()]
+        if len(self._factors) > 1 or further:
+            offers += comparisons + self.risk(
+                self.words.leading_course if is_alone and not comparisons else ""
+            )
+        else:
+            offers += (self._risk_in_first_step() or self.risk()) + comparisons
+        return offers + (self._baseline() if is_accompanied else [])
+
+    def _comparisons(self) -> Sequence[Sequence[Effect]]:
+        """Return the comparisons that may follow the leading one."""
+        factorial, options = self._factorial, self._wording.study.answer
+        if self.frameworks:
+            return []
+        if options and options.reference:
+            return [own for own in factorial.stated[1:] if own[0].factor in factorial.compared_factors]
+        if len(self._factors) > 1 and not factorial.compared_factors:
+            return one_for_each_factor(factorial.stated)[1:]
+        return factorial.stated[1:]
+
+    def _comparison(self, effects: Sequence[Effect], is_only_quantity: bool) -> Offer:
+        """Return a further comparison. Another factor was asked about, and so takes precedence over other outcomes."""
+        is_other_factor = effects[0].factor != self._factorial.stated[0][0].factor
+        is_asked = is_other_factor and (
+            not self._factorial.compared_factors or any(x.change.is_clear for x in effects)
+        )
+        return Priority.ASKED if is_asked else Priority.SPARE, self.words.further(effects, is_only_quantity)
+
+    def _baseline(self) -> list[Offer]:
+        """Return the statement on a baseline that the leading one has not named."""
+        if self._starts_alone or not self.others.steps:
+            return []
+        if self._reported_place:
+            return offer(Priority.SUPPORTING, self._at_reported_value())
+        places, baseline = [*self._factorial.known], UKRAINE_ALONE
+        if not self._factors:
+            if self.others.steps[0].baseline == MONITORING_ONLY:
+                return []
+            baseline = MONITORING_ONLY
+        elif len(self._factors) == 1 and not self.frameworks and (effect := self.others.steps[0].effect):
+            places = [*effect.points[effect.start], *effect.points[effect.end]]
+        return offer(Priority.SUPPORTING, baseline_sentence(self._factorial, places, baseline))
+
+    @cached_property
+    def war(self) -> Factorial | None:
+        """The risk of direct war, if it accompanies the quantity and is not always zero."""
+        if not self._measure.is_survival or self._measure.selection.arm:
+            return None
+        war = self._experiment.factorial("war_risk")
+        return war if any(war.known.values()) else None
+
+    def _risk_in_first_step(self) -> list[Offer]:
+        """Return the risk in the cases that the answer describes, unless it changes clearly only between others."""
+        if not (self.war and self._outcome and self.others.steps):
+            return []
+        if self.frameworks:
+            return offer(Priority.RISK, self.frameworks.risk_sentence)
+        is_clear_elsewhere = any(each.change.is_clear for own in self.war.stated for each in own)
+        if is_clear_elsewhere and not (self.others.risk.change.is_clear or self.others.steps[0].baseline):
+            return []
+        return offer(Priority.RISK, self.others.risk_sentence)
+
+    def risk(self, previous: str = "") -> list[Offer]:
+        """Return the leading effect on the risk of direct war. It does not repeat the course of a `previous` one."""
+        if not self.war:
+            return []
+        words = EffectWords(self.war, in_table=False)
+        is_repeated = words.leading_course == previous
+        forms, whole = words.leading(previous=previous), sentence(words.finding(with_interval=True))
+        return [
+            (
+                Priority.RISK,
+                [[whole]]
+                if len(forms[0]) > 1 and is_short(whole, RISK_WORDS) and not is_repeated
+                else forms[:2],
+            )
+        ]
+
+    def numbers(self) -> Iterator[Row]:
+        """Yield the numbers that only the sentences have."""
+        if self.frameworks:
+            yield from self.frameworks.numbers()
+        yield from self.others.numbers()

@@ -1,0 +1,219 @@
+"""The intervals that a study shows, and the notes on its runs, its settings and its assumptions."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from functools import cached_property
+from typing import Any
+
+from analysis.answers.caveats import study_caveats
+from analysis.answers.study_facts import StudyFacts
+from analysis.answers.without_effect import study_notes
+from analysis.estimation.estimate_table import (
+    OWN,
+)
+from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
+from analysis.estimation.quantities import BLOCK_COLUMN, UNMEANT, YEAR
+from analysis.estimation.residuals import has_residuals
+from analysis.wording.labels import (
+    RELIABILITY,
+    define_framework,
+)
+from analysis.wording.limits import failure_notes, survival_interval_notes
+from analysis.wording.notes import (
+    ADJUSTED,
+    GOOD_FAITH,
+    NO_FORECAST,
+    RELIABILITY_NOTE,
+    SCALED_RISKS,
+    Note,
+    Rank,
+    definitions,
+)
+from analysis.wording.phrases import MONTE_CARLO, OVER_SETS
+from environment.support.formatting import (
+    BARE,
+    between,
+    format_percent,
+    format_points,
+)
+from experiments.designs.study_model import HEADLINE_RUNS
+from experiments.settings.plain_names import expanded, without_calibrated
+from experiments.settings.ranges import ends_of
+from experiments.uncertainty.parameter_sets import COLUMN, KEEP_OTHERS
+
+
+class StudyNotes(StudyFacts):
+    """A study with the notes that its answers, charts and files share."""
+
+    @property
+    def shows_sets(self) -> bool:
+        """Whether the intervals that are shown are those over parameter sets."""
+        return self.calibrated and not self.table.why_withheld
+
+    def is_over_sets(self, row: Estimate, is_change: bool = False) -> bool:
+        """Return whether an estimate is shown with its 90% interval. A change between chosen cases never is."""
+        return self.shows_sets and not (is_change or row.is_withheld)
+
+    def interval(self, row: Estimate, is_change: bool = False) -> tuple[float, float]:
+        """Return the one interval that is shown: that over parameter sets, or else the Monte Carlo one."""
+        return row.bounds(self.is_over_sets(row, is_change))
+
+    def name_of_interval(self, row: Estimate, is_change: bool = False) -> str:
+        """Return the name of an estimate's `interval`."""
+        return self.interval_name if self.is_over_sets(row, is_change) else MONTE_CARLO
+
+    @property
+    def interval_name(self) -> str:
+        """The name of the interval that levels have."""
+        return OVER_SETS if self.shows_sets else MONTE_CARLO
+
+    def brackets(self, row: Estimate, digits: int = 0, named: bool = False, is_change: bool = False) -> str:
+        """Return any `interval` in brackets, in percentage points.
+
+        Among 90% intervals, a Monte Carlo interval has square brackets unless it is `named`.
+        """
+        low, high = self.interval(row, is_change)
+        if math.isnan(low) or low == high:
+            return ""
+        ends = between(low, high, digits, BARE, format_points)
+        if named:
+            return f" ({self.name_of_interval(row, is_change)} {ends})"
+        if self.shows_sets and not self.is_over_sets(row, is_change):
+            return f" {between(low, high, digits, style=format_points)}"
+        return f" ({ends})"
+
+    def yearly_risk(self, row: Estimate, point: int, with_interval: bool = True) -> str:
+        """Return a risk of direct war at a design point with its unit or, if it is zero, with the reason."""
+        if row.value == 0:
+            return "zero by assumption" if self.excludes_combat(point) else "zero in these runs"
+        return f"{format_percent(row.value, 1)} a year{self.brackets(row, 1) if with_interval else ''}"
+
+    def basis_note(self, marks: str = "Brackets") -> Note:
+        """Return a note on the kind and the number of runs, and on what the `marks` of the intervals mean."""
+        arms, size = [point.arms[OWN] for point in self.table.points.values()], self.size
+        if not self.calibrated:
+            return Note(f"{marks}: {MONTE_CARLO}s {self.basis_words} ({size}).", Rank.STANDING)
+        if reason := self.table.why_withheld:
+            return Note(f"{marks}: {MONTE_CARLO}s, which cover only simulation error ({size}). {reason}")
+        sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
+        if sets < FEWEST_SETS:
+            needed = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
+            return Note(
+                f"Too few runs for an interval over {self.sets} ({size}); it takes {needed}.", Rank.STANDING
+            )
+        has_ranges = self.ranges or any(map(ends_of, self._change.values()))
+        intervals = f"{OVER_SETS}s over {sets} {self.sets}{' and the given 90% ranges' if has_ranges else ''} ({size})."
+        if min(map(len, arms)) >= HEADLINE_RUNS:
+            return Note(f"{marks}: {intervals}", Rank.STANDING)
+        return Note(
+            f"{marks}: {intervals} Their ends are rough below {HEADLINE_RUNS:,} runs.",
+            Rank.STANDING,
+            brief=f"{marks}: rough {intervals}",
+        )
+
+    @property
+    def _change(self) -> Mapping[str, Any]:
+        """The settings of a what-if with a single change; otherwise none."""
+        return self.changes[0] if len(self.changes) == 1 else {}
+
+    @cached_property
+    def caveats(self) -> list[str]:
+        """The notes on failed runs, on the scenarios and on the frameworks, which every answer and chart repeats."""
+        return [*failure_notes(self.failed), *study_caveats(self.study, *self.changes)]
+
+    @property
+    def interval_limits(self) -> list[Note]:
+        """The notes for an answer that shows this study's intervals of survival."""
+        return survival_interval_notes(self._given_bad_faith) if self.shows_sets else []
+
+    @cached_property
+    def limit_notes(self) -> list[str]:
+        """The notes on settings that have no effect or touch a limit, and on a period without renunciations."""
+        return [*study_notes(self.study, self._change), *self._early_period_notes()]
+
+    def _early_period_notes(self) -> list[str]:
+        """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
+        for number, point in self.table.points.items():
+            values = {**(self.defaults or {}), **expanded(self.study.settings_at(self._grid[number])[1])}
+            if notes := early_period_notes(point.days, values):
+                return notes
+        return []
+
+    @property
+    def framework_definitions(self) -> list[Note]:
+        """The notes that explain the names of the study's frameworks."""
+        shown = {*map(self.subject, self.table.points)}
+        return definitions(
+            define_framework(name, self.study) for name, own in sorted(self._subjects.items()) if own in shown
+        )
+
+    @property
+    def factor_definitions(self) -> list[Note]:
+        """The notes that explain the names of the swept parameters."""
+        return [RELIABILITY_NOTE] if RELIABILITY in self.table.parameters else []
+
+    @property
+    def survival_notes(self) -> list[Note]:
+        """The notes for an answer that states survival."""
+        is_adjusted = any(has_residuals(point.arms[OWN].runs) for point in self.table.points.values())
+        return [ADJUSTED] if is_adjusted else []
+
+    @property
+    def risk_notes(self) -> list[Note]:
+        """The notes for an answer that states the risk of direct war."""
+        return [SCALED_RISKS] if any(point.days < YEAR for point in self.table.points.values()) else []
+
+    @property
+    def assumptions(self) -> list[Note]:
+        """The standing notes on what is assumed."""
+        chances = self._chances_of_bad_faith
+        if chances == {1}:
+            faith = Note("Russia signs in bad faith.", Rank.STANDING)
+        elif chances != {0}:
+            faith = Note("Russia may sign in bad faith.", Rank.STANDING)
+        elif self._incentive_moves_renunciations:
+            faith = Note("As calibrated, a Russia that attacks less renounces more.")
+        else:
+            faith = GOOD_FAITH
+        return [faith, NO_FORECAST]
+
+    def assumption_note(self) -> Note:
+        """Return the `assumptions` as one note."""
+        return Note(" ".join(note.brief for note in self.assumptions), Rank.STANDING)
+
+    @property
+    def _incentive_moves_renunciations(self) -> bool:
+        """Whether a given incentive shifts the other parameters and so can have a reversed effect, as in version 10."""
+        values = self.defaults or {}
+        is_set = any("violator" in without_calibrated(self.study.settings_at(row)[1]) for row in self._grid)
+        return (
+            is_set
+            and self.calibrated
+            and values.get("abrogation.war_value") == -1
+            and not values.get(KEEP_OTHERS)
+        )
+
+    @property
+    def _given_bad_faith(self) -> list[Any]:
+        """The chance of bad faith, or its range, at each design point and after a change."""
+        usual = (self.defaults or {}).get(UNMEANT, 0)
+        given = [expanded(self.study.settings_at(row)[1]).get(UNMEANT, usual) for row in self._grid]
+        return [*given, expanded(self._change).get(UNMEANT, given[0])]
+
+    @property
+    def _chances_of_bad_faith(self) -> set[float]:
+        return {float(end) for chance in self._given_bad_faith for end in ends_of(chance) or [chance]}
+
+
+def early_period_notes(last_day: float, values: Mapping[str, Any]) -> list[str]:
+    """Return a note that the model allows no renunciation in a period, in a list that is empty if it allows one.
+
+    `values` are the parameters of the runs, which last until `last_day`.
+    """
+    first_review, bad_faith = values.get("endings.review_days"), values.get(UNMEANT)
+    if not isinstance(first_review, int | float) or last_day > first_review or bad_faith not in (None, 0):
+        return []
+    return [f"The model rules out a renunciation until day {first_review:g}, so later periods look riskier."]

@@ -1,0 +1,206 @@
+"""Set survival beside its baselines, and rank frameworks by it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property, partial
+from statistics import fmean
+
+from analysis.answers.cases import Case, Cases
+from analysis.answers.number_rows import Row
+from analysis.answers.statements import Statement, sentence
+from analysis.answers.study_notes import StudyNotes
+from analysis.effects.factorial import Effect, Factorial, Place
+from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, UKRAINE_ALONE, WAR
+from analysis.estimation.reported import ONE_POINT, Estimate
+from analysis.wording import phrases
+from analysis.wording.rounding import SMALL, change_digits, gain_digits
+from environment.support.formatting import BARE, between, format_percent, format_points, listed, told_apart
+
+MOST_NAMED = 3
+"""The number of frameworks whose survival a sentence states."""
+
+
+def in_points(wording: StudyNotes, difference: Estimate, start: float, is_change: bool = False) -> str:
+    """Return a difference in survival from the level `start`, with its unit and its interval."""
+    digits = gain_digits(difference)
+    old, new, size = (round(100 * x, digits) for x in (start, start + difference.value, difference.value))
+    rounding = "" if round(new - old - size, digits) == 0 else " before rounding"
+    interval_digits = change_digits(difference, digits) if is_change else digits
+    interval = wording.brackets(difference, interval_digits, named=True, is_change=is_change)
+    return f"{format_points(difference.value, digits)} percentage points{rounding}{interval}"
+
+
+def nearest_baseline(wording: StudyNotes, survival: Factorial, place: Place) -> str:
+    """Return the baseline from which the gain at a design point is measured."""
+    cell = survival.layout.cells[place]
+    has_partners = (
+        wording.has_contribution(cell.point)
+        and survival.selecting(arm=UKRAINE_ALONE).estimate(place).is_known
+    )
+    return UKRAINE_ALONE if has_partners else MONITORING_ONLY
+
+
+def gain_predicate(wording: StudyNotes, survival: Factorial, place: Place) -> str:
+    """Return survival at a design point and in its nearest baseline, with the difference between them."""
+    baseline = nearest_baseline(wording, survival, place)
+    own, other = (survival.selecting(arm=arm).estimate(place) for arm in ("", baseline))
+    gain = survival.selecting(baseline=baseline).estimate(place)
+    if not gain.is_known:
+        return f"is {format_percent(own.value)}{wording.brackets(own, named=True)}"
+    new, old = (
+        format_percent(each.value, gain_digits(gain) if gain.is_clear else 0) for each in (own, other)
+    )
+    levels = f"is {new}, against {old} with {baseline}"
+    if not gain.is_clear:
+        return levels + phrases.qualifier(gain)
+    name = f"the {CONTRIBUTION}" if baseline == UKRAINE_ALONE else "the gain"
+    return f"{levels}, so {name} is {in_points(wording, gain, other.value)}"
+
+
+def baseline_sentence(survival: Factorial, places: Sequence[Place], baseline: str = UKRAINE_ALONE) -> str:
+    """Return a sentence on survival in a baseline of some design points; empty if one number or two cannot tell it."""
+    levels = [survival.selecting(arm=baseline).estimate(place) for place in places]
+    if not all(each.is_known for each in levels):
+        return ""
+    values = [each.value for each in levels]
+    low, high = format_percent(min(values)), format_percent(max(values))
+    if low == high:
+        predicate = f"is {low}"
+    elif max(values) - min(values) < SMALL:
+        predicate = f"is about {format_percent(min(max(fmean(values), ONE_POINT), 1 - ONE_POINT))}"
+    elif len(values) == 2:
+        predicate = f"goes from {format_percent(values[0])} to {format_percent(values[1])}"
+    else:
+        return ""  # the table has each case
+    return sentence("for comparison", f"survival with {baseline} {predicate}")
+
+
+class FrameworkWords:
+    """The sentences on survival in a design that varies only the framework. They rank the frameworks."""
+
+    def __init__(self, wording: StudyNotes, survival: Factorial) -> None:
+        self._wording, self._table, self._survival = wording, wording.table, survival
+        self._places = {
+            cell.point: place for place, cell in survival.layout.cells.items() if place in survival.known
+        }
+
+    @cached_property
+    def cases(self) -> Cases[int]:
+        """The design points, compared by survival."""
+        wording, table, key = self._wording, self._table, self._survival.measure.selection.key
+        cases = {
+            point: Case(
+                wording.subject(point),
+                table.row(key, point),
+                table.get(WAR, point),
+                phrase=self._under(point),
+            )
+            for point in sorted(self._places)
+        }
+        return Cases(cases, partial(table.between, key), partial(table.between, WAR))
+
+    def _under(self, point: int) -> str:
+        return f"under {self._wording.subject(point)}"
+
+    @cached_property
+    def _reference(self) -> int:
+        """The plan as reported or, if the design lacks it, the runner-up."""
+        reported = self._survival.layout.factors[0].reported
+        return next((k for k, place in self._places.items() if place == (reported,)), self.cases.ranked[1])
+
+    @property
+    def _named(self) -> list[int]:
+        """The leading frameworks and the `_reference`, in the order of their survival."""
+        others = [point for point in self.cases.ranked if point != self._reference][: MOST_NAMED - 1]
+        return [point for point in self.cases.ranked if point in (self._reference, *others)]
+
+    @property
+    def effect(self) -> Effect:
+        """The change from the `_reference` to the best of the other frameworks."""
+        other = next(point for point in self.cases.ranked if point != self._reference)
+        places = self._places[self._reference], self._places[other]
+        (start,), (end,) = places
+        means = {place[0]: self._survival.known[place] for place in places}
+        points = {place[0]: [place] for place in places}
+        return Effect(
+            0,
+            {},
+            means,
+            start,
+            end,
+            self.cases.lead(other, self._reference),
+            len(self._places) - 1,
+            points=points,
+        )
+
+    def _levels(self, points: Sequence[int], digits: int = 0) -> str:
+        levels = [
+            f"{format_percent(self.cases.cases[k].estimate.value, digits)} {self._under(k)}" for k in points
+        ]
+        return f"{self._survival.measure.noun} is {listed(levels)}"
+
+    def finding(self) -> str:
+        """Return the leading framework, or the tie for first place, as a clause."""
+        cases, count = self.cases, len(self._places)
+        first, second, *_ = cases.ranked
+        if count > 2 and cases.best is not None:
+            return f"{self._levels([first])}, the best of {count} frameworks"
+        pair = sorted(cases.riskiest_and_safest, key=cases.ranked.index)
+        if pair and not cases.leads(*pair):
+            own, other = (cases.cases[point].war_risk.value for point in pair)
+            both = listed([cases.cases[point].label for point in pair])
+            return (
+                f"{self._survival.measure.noun} {phrases.trend(cases.lead(*pair))} between {both}, "
+                f"but their yearly risks of direct war are {listed(told_apart(own, other, 1))}"
+            )
+        rival = cases.rivals[0] if cases.rivals else second
+        return self._levels([first, rival]) + phrases.qualifier(cases.lead(first, rival))
+
+    def leading(self) -> Statement:
+        """Return the levels of the leading frameworks, and which of them leads."""
+        cases, wording, count = self.cases, self._wording, len(self._places)
+        first, second = cases.ranked[0], cases.rivals[0] if cases.rivals else cases.ranked[1]
+        lead, leader, rival = cases.lead(first, second), wording.subject(first), wording.subject(second)
+        if cases.best is None:
+            tie = f"{phrases.NO_LEADER}: {phrases.tie(lead, leader, rival)}{_tie_interval(lead)}"
+            return [[sentence(wording.opening, self._levels(self._named)), sentence(tie)]]
+        levels = self._levels(self._named, gain_digits(lead))
+        margin = in_points(wording, lead, cases.cases[second].estimate.value, is_change=True)
+        if count == 2:
+            return [[sentence(wording.opening, levels, f"a difference of {margin}")]]
+        ranking = f"That makes {leader} the best of {count} frameworks, ahead of {rival} by {margin}."
+        return [[sentence(wording.opening, levels), ranking]]
+
+    def _risks(self, points: Sequence[int]) -> str:
+        risks = (
+            self._wording.yearly_risk(self.cases.cases[k].war_risk, k, with_interval=False) for k in points
+        )
+        return listed([f"{risk} {self._under(point)}" for risk, point in zip(risks, points, strict=True)])
+
+    @property
+    def risk_sentence(self) -> str:
+        """The sentence on the risk of direct war under the leading frameworks, which may decide a tie."""
+        if not (war := self.cases.war_clause()):
+            has_risk = any(self.cases.cases[point].war_risk.value > 0 for point in self._named)
+            return sentence(f"{self._wording.risk_name} is {self._risks(self._named)}") if has_risk else ""
+        others = [point for point in self._named if point not in self.cases.riskiest_and_safest]
+        rest = f"; it is {self._risks(others)}" if others else ""
+        return f"However,{self._wording.over_period} {war}{rest}."
+
+    def numbers(self) -> Iterator[Row]:
+        """Yield the lead of the first framework over each other one."""
+        first, *rivals = self.cases.ranked
+        case = self._survival.layout.cells[self._places[first]].columns
+        for rival in rivals:
+            yield Row.change(
+                case, self._survival.measure, self.cases.lead(first, rival), self._wording.label(rival)
+            )
+
+
+def _tie_interval(lead: Estimate) -> str:
+    """Return the interval of a lead that makes no leader, in brackets; empty if there is none."""
+    if lead.monte_carlo.is_clear and not lead.is_clear:
+        return f" ({phrases.FEW_DIFFER})"
+    ends = between(lead.low, lead.high, change_digits(lead, 1), BARE, format_points)
+    return f" ({phrases.MONTE_CARLO} of the difference: {ends} points)" if lead.low < lead.high else ""

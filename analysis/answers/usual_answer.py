@@ -1,0 +1,74 @@
+"""The answer of a study that names no quantity: the general answer about survival, with the main table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from analysis.answers.answer import Answer
+from analysis.answers.experiment import Experiment
+from analysis.answers.main_table import MainTable
+from analysis.answers.number_rows import Row, level_rows
+from analysis.answers.other_outcomes import DETERRED
+from analysis.answers.quantity_results import QuantityResults
+from analysis.answers.range_results import main_ranking
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.phrases import capital
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+OVERLAP = "Bars can overlap despite a clear gain, because all cases use the same random numbers."
+
+
+class UsualAnswer:
+    """The sentences and notes of ``about("survival")``, above a table that also has the outcomes that accompany it."""
+
+    def __init__(self, experiment: Experiment, table: MainTable) -> None:
+        self._experiment, self._table = experiment, table
+        self.general = QuantityResults(experiment, "survival")
+        self._factors = experiment.layout.factors
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the chart."""
+        return self.general.finding()
+
+    def answer(self) -> Answer:
+        """Return the answer. With several factors, its tables have only survival and the changes."""
+        table = self._table
+        if len(self._factors) > 1:
+            return replace(self.general.answer(), question=table.question, sentences=self.general.sentences())
+        heads, rows = table.tabulated(table.printed_columns)
+        notes = [*table.table_notes(table.printed_columns), *self.general.notes(states_rates=True)]
+        return replace(self.general.with_table(table.question, heads, rows, notes), numbers=self._numbers)
+
+    def _numbers(self) -> Iterator[Row]:
+        yield from self.general.numbers()
+        yield from table_numbers(self._table, self._experiment)
+        for outcome in DETERRED:
+            yield from level_rows(self._experiment.factorial(outcome.name))
+
+    def plot(self, ax: Axes | None) -> Axes:
+        """Plot survival against what was swept or, in a comparison, beside each framework's risk of direct war."""
+        from analysis.figures.case_chart import plot_cases  # printing needs no Matplotlib
+
+        table = self._table
+        if any(factor.key != "framework" for factor in self._factors):
+            axes: Axes = self.general.plot(ax)
+            return axes
+        has_bars = table.interval(table.table.row(table.table.survival, table.named))[0] >= 0
+        notes = [*assuming_briefly(table.settings), *table.framework_definitions, table.basis_note("Bars")]
+        notes += [OVERLAP if has_bars else "", *self.general.caveats(), *table.assumptions]
+        cases = [*map(table.case, table.lines)]
+        return plot_cases(ax, cases, self.finding(), table.survival_name, notes, [capital(table.war_head)])
+
+
+def table_numbers(table: MainTable, experiment: Experiment) -> Iterator[Row]:
+    """Yield the numbers in all columns of a main table, and those of any ranges."""
+    for _, quantity, baseline, _ in table.columns:
+        subtracted = baseline if baseline in (UKRAINE_ALONE, MONITORING_ONLY) else ""
+        yield from level_rows(experiment.factorial(quantity, subtracted))
+    if ranking := main_ranking(table):
+        yield from ranking.numbers()

@@ -1,0 +1,165 @@
+"""The answer of a what-if: the general answer about survival, with a table before and after the change."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from analysis.answers.answer import Answer
+from analysis.answers.experiment import Experiment
+from analysis.answers.main_table import Column
+from analysis.answers.number_rows import Row, level_rows
+from analysis.answers.quantity_results import QuantityResults
+from analysis.answers.study_facts import Line
+from analysis.answers.tidy import MAIN
+from analysis.estimation.estimate_table import (
+    MONITORING_ONLY,
+    UKRAINE_ALONE,
+)
+from analysis.figures.case_rows import Case
+from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.setting_words import (
+    what_if,
+)
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+
+from analysis.answers.change_estimates import AFTER, BEFORE, DIFFERENCE, ChangeEstimates
+from analysis.answers.effect_numbers import EffectNumbers
+from analysis.answers.main_table import SQUARE_BRACKETS
+from analysis.answers.other_outcomes import DETERRED, VIOLENCE
+from environment.support.formatting import MISSING, filled
+
+HEAD_LETTERS = 15
+
+
+class WhatIfAnswer:
+    """The sentences and notes of ``about("survival")`` for a single change, with the columns of the main table."""
+
+    def __init__(self, estimates: ChangeEstimates, experiment: Experiment) -> None:
+        self._estimates, self._experiment, self._wording = estimates, experiment, estimates.wording
+        self._tables = {BEFORE: estimates.wording, AFTER: replace(estimates.wording, table=estimates.after)}
+        self.general = QuantityResults(experiment, "survival")
+        self._places = {cell.point: place for place, cell in experiment.layout.cells.items() if place[-1]}
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the chart."""
+        return self.general.finding()
+
+    def basis_note(self, marks: str = "Brackets") -> str:
+        """Return a note on the runs, and on what the `marks` of the intervals mean."""
+        return self._wording.basis_note(marks)
+
+    @cached_property
+    def _columns(self) -> list[Column]:
+        key, wording = self._estimates.survival, self._wording
+        survival = Column(self.general.factorial.measure.noun, key)
+        return [survival, wording.gain_column._replace(quantity=key), *wording.outcome_columns]
+
+    def answer(self) -> Answer:
+        """Return the effect of the change on survival and on the outcomes that accompany it."""
+        rows = [*self._baseline_rows()]
+        for point in self._places:
+            for stage, table in self._tables.items():
+                rows.append(
+                    [self._label(point, stage), *(table.cell(Line("", point), x) for x in self._columns)]
+                )
+            rows.append([DIFFERENCE, *(self._difference(point, column) for column in self._columns)])
+        heads = [
+            "case",
+            *(filled(x.head, HEAD_LETTERS) if "\n" not in x.head else x.head for x in self._columns),
+        ]
+        (basis, *before), (_, *after) = (
+            x.interval_notes(self._columns, "Round brackets") for x in self._tables.values()
+        )
+        notes = [basis, SQUARE_BRACKETS, *before, *after, *self.general.notes(states_rates=True)]
+        answer = self.general.with_table(what_if(self._experiment.condition), heads, rows, notes)
+        return replace(answer, numbers=self._numbers)
+
+    def _label(self, point: int, stage: str) -> str:
+        if len(self._places) == 1:
+            return f"{stage} the change"
+        return f"{self._wording.title(Line('', point))}, {stage}"
+
+    def _baseline_rows(self) -> Iterator[list[str]]:
+        """Yield the baseline that the gain subtracts, with a row for each case in which it reads differently."""
+        arm = self._wording.subtracted
+        cells = {
+            (point, stage): tuple(table.cell(Line(arm, point, arm), column) for column in self._columns)
+            for point in self._places
+            for stage, table in self._tables.items()
+        }
+        if len({*cells.values()}) == 1:
+            labelled = dict.fromkeys([arm], next(iter(cells.values())))
+        elif len({(stage, own) for (_, stage), own in cells.items()}) == len(self._tables):
+            labelled = {f"{arm}, {stage}": own for (_, stage), own in cells.items()}
+        else:
+            labelled = {f"{arm} ({self._label(*case)})": own for case, own in cells.items()}
+        return ([label, *own] for label, own in labelled.items())
+
+    def _difference(self, point: int, column: Column) -> str:
+        factorial = self._experiment.factorial(column.quantity, column.baseline)
+        change = factorial.changes(len(factorial.layout.factors) - 1, 0)[self._places[point]]
+        if not change.is_known:
+            return MISSING
+        return EffectNumbers(factorial).change_in_row(
+            change, " points" if factorial.measure.unit == "%" else ""
+        )
+
+    def _numbers(self) -> Iterator[Row]:
+        """Yield the levels before and after the change, and their differences."""
+        estimates, others = self._estimates, self.general.other_outcomes
+        for name in (
+            *MAIN,
+            *(outcome.name for outcome in DETERRED),
+            *([VIOLENCE.name] if others.disagreement else []),
+        ):
+            factorial = self._experiment.factorial(name)
+            yield from level_rows(factorial)
+            for point, own in self._wording.table.points.items():
+                change = estimates.stages(factorial.measure.selection, point)[2]
+                if name in MAIN or change.is_known:
+                    yield Row.change(
+                        {"framework": own.framework, "case": DIFFERENCE}, factorial.measure, change, BEFORE
+                    )
+        if len(self._places) == 2:
+            yield from estimates.numbers([self._experiment.condition])
+
+    @property
+    def _chart_notes(self) -> list[str]:
+        return [*self._wording.framework_definitions, *self.general.caveats(), *self._wording.assumptions]
+
+    def plot(self, ax: Axes | None) -> Axes:
+        """Plot survival before and after the change, beside the risk of direct war."""
+        from analysis.figures.case_chart import WAR_HEAD, plot_cases  # printing needs no Matplotlib
+
+        cases = [self._case(point, stage) for point in self._places for stage in self._tables]
+        notes = [*assuming_briefly(self._experiment.settings), self.basis_note("Bars"), *self._chart_notes]
+        return plot_cases(ax, cases, self.finding(), self.general.factorial.measure.noun, notes, [WAR_HEAD])
+
+    def _case(self, point: int, stage: str) -> Case:
+        table = self._tables[stage]
+        baselines = {arm: table.survival_at(point, arm) for arm in (MONITORING_ONLY, UKRAINE_ALONE)}
+        case = table.case(Line("", point))
+        return replace(case, label=self._label(point, stage), baselines=baselines, hollow=stage == BEFORE)
+
+    def plot_survival(self, ax: Axes | None) -> Axes:
+        """Plot survival over time under each framework, before and after the change."""
+        from analysis.answers.survival_chart import MEAN_RISK, Curve, plot_curves
+
+        curves = []
+        for point in self._places:
+            for stage, table in self._tables.items():
+                label = self._label(point, stage)
+                curves.append(Curve(table, Line(label, point), label, label))
+        notes = [
+            *assuming_briefly(self._experiment.settings),
+            self.basis_note(),
+            MEAN_RISK,
+            *self._chart_notes,
+        ]
+        return plot_curves(ax, curves, self.finding(), notes)

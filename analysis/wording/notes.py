@@ -1,0 +1,101 @@
+"""The type of all notes, and the notes that most answers have."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from enum import IntEnum
+
+
+class Rank(IntEnum):
+    """Where an answer puts a note, from the most prominent place to the least."""
+
+    WARNING = 0
+    """It follows the sentences in brief, so that it is quoted with them."""
+    CAVEAT = 1
+    """It concerns this answer, and has a line of its own below the table."""
+    DEFINITION = 2
+    """It helps to read the table."""
+    STANDING = 3
+    """Most answers have it, so it comes last and in brief."""
+    DETAIL = 4
+    """Only ``--all``, files and memos have it."""
+
+
+class Note(str):
+    """A note in whole sentences. It is a string, so that programs and files can treat it as text.
+
+    Parameters
+    ----------
+    text
+        The full form.
+    rank
+        Where an answer puts it.
+    brief
+        The form for a paragraph, a chart or the standing notes. The default is the full form.
+    topic
+        A name that identifies a note whose text depends on the answer. Any other is identified by its declaration.
+    """
+
+    rank: Rank
+    brief: str
+    topic: str
+
+    def __new__(cls, text: str, rank: Rank = Rank.CAVEAT, *, brief: str = "", topic: str = "") -> Note:
+        """Create a note."""
+        note = super().__new__(cls, text)
+        note.rank, note.brief, note.topic = rank, brief or str(text), topic
+        return note
+
+    @classmethod
+    def of(cls, text: str) -> Note:
+        """Return a note as it is, and any other text as a caveat."""
+        return text if isinstance(text, cls) else cls(text)
+
+    def with_rank(self, rank: Rank) -> Note:
+        """Return the same note for another place."""
+        return Note(self, rank, brief=self.brief, topic=self.topic)
+
+
+def ranked(notes: Iterable[str]) -> list[Note]:
+    """Return notes in the order of their ranks. One that is given several times keeps its most prominent place.
+
+    >>> ranked([NO_FORECAST, "Two runs failed.", "", NO_FORECAST])
+    ['Two runs failed.', 'This is not a forecast.']
+    """
+    return [*dict.fromkeys(sorted(map(Note.of, filter(None, notes)), key=lambda note: note.rank))]
+
+
+def in_brief(notes: Iterable[str]) -> list[str]:
+    """Return the brief forms of all notes but the details, in the given order."""
+    return [note.brief for note in map(Note.of, filter(None, notes)) if note.rank < Rank.DETAIL]
+
+
+def definitions(texts: Iterable[str]) -> list[Note]:
+    """Return some texts as definitions. Those that are notes already keep their rank."""
+    return [text if isinstance(text, Note) else Note(text, Rank.DEFINITION) for text in texts if text]
+
+
+NO_FORECAST = Note("This is not a forecast.", Rank.STANDING)
+GOOD_FAITH = Note(
+    "Russia is assumed to sign in good faith, and not merely to gain a pause.",
+    Rank.STANDING,
+    brief="Russia is assumed to sign in good faith.",
+)
+ADJUSTED = Note(
+    "Survival is adjusted for simulation noise, so it can differ from the share of runs that lasted.",
+    Rank.STANDING,
+    brief="Survival is adjusted for simulation noise.",
+)
+PER_YEAR_IN_FORCE = Note(
+    "Rates are per year in force, and leave out any renewed war.",
+    Rank.STANDING,
+    brief="Rates are per year in force.",
+)
+ONLY_ERROR = Note("Monte Carlo intervals cover only simulation error.", Rank.STANDING)
+SCALED_RISKS = Note("Risks per year are scaled up from shorter runs.", Rank.DEFINITION)
+RELIABILITY_NOTE = Note("Reliability is the base chance that a partner responds.", Rank.DEFINITION)
+SURVIVORS = Note(
+    "Survival differs too, and a case that keeps violent cease-fires in force can have higher rates.",
+    brief="Rates leave out any renewed war, and cease-fires end sooner in some cases than in others.",
+)
+SAME_DAYS = Note("To allow for this, use same_days=True or `ceasefire effects --same-days`.")
