@@ -95,7 +95,7 @@ class StudyRuns(StudyTables):
             start = "" if name == "effect" else f"{name}_"
             return Estimate(row[name], row[f"{start}low"], row[f"{start}high"], math.nan)
         selected = selections.look_up("quantity", name, selections.SELECTIONS, self.name)
-        return selected.row(selections.table_of(self.results, violator), point).monte_carlo
+        return selected.row(selections.table_of(self.results, violator), point).bare
 
 
 def read_study(name: str, folder: Path, quantities: Sequence[str]) -> StudyRuns:

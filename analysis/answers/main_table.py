@@ -115,6 +115,10 @@ class MainTable(StudyNotes):
     def _survival_column(self) -> Column:
         return Column(filled(self.survival_name, len(MONITORING_ONLY)), self.table.survival)
 
+    @property
+    def _first_year_columns(self) -> list[Column]:
+        return [Column("one-year\nsurvival", HOLDS)] if self.table.survival == LASTS else []
+
     def _baseline_columns(self, *arms: str) -> list[Column]:
         """Return a column for survival in each of some baselines that has no line of its own."""
         varying = (arm for arm in dict.fromkeys(arms) if arm not in self.shared_baselines)
@@ -135,16 +139,23 @@ class MainTable(StudyNotes):
     @cached_property
     def columns(self) -> list[Column]:
         """All columns, for which only a report has room."""
-        first_year = [Column("one-year\nsurvival", HOLDS)] if self.table.survival == LASTS else []
         baselines = self._baseline_columns(MONITORING_ONLY, self.subtracted)
-        return [*first_year, self._survival_column, *baselines, self.gain_column, *self.outcome_columns]
+        return [
+            *self._first_year_columns,
+            self._survival_column,
+            *baselines,
+            self.gain_column,
+            *self.outcome_columns,
+        ]
 
     @cached_property
     def printed_columns(self) -> list[Column]:
         """The columns that are printed. A gain appears only beside both the levels that it subtracts."""
-        levels = [self._survival_column, *self._baseline_columns(self.subtracted)]
-        has_room = len(levels) + len(self.outcome_columns) < MOST_COLUMNS
-        return [*levels, *([self.gain_column] if has_room else []), *self.outcome_columns]
+        baseline = self._baseline_columns(self.subtracted)
+        *attacks, risk = self.outcome_columns
+        optional = [*attacks, self.gain_column] if baseline else [self.gain_column, *attacks]
+        wanted = [self._survival_column, risk, *baseline, *self._first_year_columns, *optional]
+        return [column for column in self.columns if column in wanted[:MOST_COLUMNS]]
 
     def tabulated(self, columns: Sequence[Column]) -> tuple[list[str], list[list[str]]]:
         """Return the headings and the rows of a table with some columns."""

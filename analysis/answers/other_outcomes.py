@@ -17,7 +17,10 @@ from analysis.wording import phrases
 from analysis.wording.notes import Note, Rank
 from environment.support.formatting import fixed, format_percent, listed, told_apart
 
-VIOLENCE_NOTE = Note("Violence during the cease-fire is the quantity fighting_intensity.", Rank.DETAIL)
+VIOLENCE_NOTE = Note(
+    "Violence during the cease-fire is all fighting while it lasts, large or small (the quantity fighting_intensity).",
+    Rank.DEFINITION,
+)
 
 
 class Outcome(NamedTuple):

@@ -14,7 +14,7 @@ from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, UKRAINE_ALONE, WAR
 from analysis.estimation.reported import ONE_POINT, Estimate
 from analysis.wording import phrases
-from analysis.wording.rounding import SMALL, change_digits, gain_digits
+from analysis.wording.rounding import SMALL, change_digits, gain_digits, retraceable_digits
 from environment.support.formatting import BARE, between, format_percent, format_points, listed, told_apart
 
 MOST_NAMED = 3
@@ -23,12 +23,10 @@ MOST_NAMED = 3
 
 def in_points(wording: StudyNotes, difference: Estimate, start: float, is_change: bool = False) -> str:
     """Return a difference in survival from the level `start`, with its unit and its interval."""
-    digits = gain_digits(difference)
-    old, new, size = (round(100 * x, digits) for x in (start, start + difference.value, difference.value))
-    rounding = "" if round(new - old - size, digits) == 0 else " before rounding"
-    interval_digits = change_digits(difference, digits) if is_change else digits
+    digits = retraceable_digits(start, difference)
+    interval_digits = change_digits(difference, digits) if is_change else gain_digits(difference)
     interval = wording.brackets(difference, interval_digits, named=True, is_change=is_change)
-    return f"{format_points(difference.value, digits)} percentage points{rounding}{interval}"
+    return f"{format_points(difference.value, digits)} percentage points{interval}"
 
 
 def nearest_baseline(wording: StudyNotes, survival: Factorial, place: Place) -> str:
@@ -49,7 +47,8 @@ def gain_predicate(wording: StudyNotes, survival: Factorial, place: Place) -> st
     if not gain.is_known:
         return f"is {format_percent(own.value)}{wording.brackets(own, named=True)}"
     new, old = (
-        format_percent(each.value, gain_digits(gain) if gain.is_clear else 0) for each in (own, other)
+        format_percent(each.value, retraceable_digits(other.value, gain) if gain.is_clear else 0)
+        for each in (own, other)
     )
     levels = f"is {new}, against {old} with {baseline}"
     if not gain.is_clear:
@@ -165,8 +164,9 @@ class FrameworkWords:
         if cases.best is None:
             tie = f"{phrases.NO_LEADER}: {phrases.tie(lead, leader, rival)}{_tie_interval(lead)}"
             return [[sentence(wording.opening, self._levels(self._named)), sentence(tie)]]
-        levels = self._levels(self._named, gain_digits(lead))
-        margin = in_points(wording, lead, cases.cases[second].estimate.value, is_change=True)
+        start = cases.cases[second].estimate.value
+        levels = self._levels(self._named, retraceable_digits(start, lead))
+        margin = in_points(wording, lead, start, is_change=True)
         if count == 2:
             return [[sentence(wording.opening, levels, f"a difference of {margin}")]]
         ranking = f"That makes {leader} the best of {count} frameworks, ahead of {rival} by {margin}."

@@ -71,7 +71,7 @@ class ThresholdAnswer(MainTable):
         columns, is_usual = self.printed_columns, self.quantity in MAIN and not self.study.baseline
         if not is_usual:
             subtracted = self._baseline_columns(*filter(None, [self.measure.selection.baseline]))
-            columns = [columns[0], *(subtracted if self.measure.is_survival else []), columns[-1]]
+            columns = [self._survival_column, *(subtracted if self.measure.is_survival else []), columns[-1]]
         heads, rows = self.tabulated(columns)
         notes = [*self.table_notes(columns), *self.method_notes, *self.shared_notes]
         if not is_usual:

@@ -279,7 +279,7 @@ def differences_view(
     for point, other in pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2):
         for key in LEVELS:
             between = difference(key, points[point].arms[OWN], points[other].arms[OWN])
-            found = between.monte_carlo
+            found = between.bare
             if between.is_known and not any(
                 QUANTITIES[key].amount(points[k].arms[OWN]).any() for k in (point, other)
             ):

@@ -95,7 +95,7 @@ ONLY_ERROR = Note("Monte Carlo intervals cover only simulation error.", Rank.STA
 SCALED_RISKS = Note("Risks per year are scaled up from shorter runs.", Rank.DEFINITION)
 RELIABILITY_NOTE = Note("Reliability is the base chance that a partner responds.", Rank.DEFINITION)
 SURVIVORS = Note(
-    "Survival differs too, and a case that keeps violent cease-fires in force can have higher rates.",
+    "Rates count only while a cease-fire lasts, so they can rise merely because violent cease-fires last longer.",
     brief="Rates leave out any renewed war, and cease-fires end sooner in some cases than in others.",
 )
 SAME_DAYS = Note("To allow for this, use same_days=True or `ceasefire effects --same-days`.")

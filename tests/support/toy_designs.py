@@ -8,6 +8,7 @@ import pandas as pd
 from analysis.estimation.quantities import QUANTITIES, columns_needed
 from analysis.results import Results
 from experiments.designs.study import parse_study
+from experiments.versioning.identity import SEMANTICS
 
 
 def toy_results(design, mean, runs=48, seed=0, noise=0.5, calibrated=False, survival=1.0, own=()):
@@ -43,3 +44,28 @@ def toy_results(design, mean, runs=48, seed=0, noise=0.5, calibrated=False, surv
     alone = case("ukraine-acts", 0, 15, {}).assign(points=" ".join(map(str, range(len(grid)))))
     table = pd.concat([case("observe-only", np.nan, 20, grid[0]), *cases], ignore_index=True)
     return Results.from_runs(study, table, alone, provenance={"own_outcomes": own} if own else None)
+
+
+def with_outcomes(design, outcomes, runs=400, seed=0):
+    """Return results in which ``outcomes(values)`` gives each case's survival, major attacks and violence."""
+    study = parse_study({"seed": 1, "runs": runs, "fixed_parameters": True} | design, "test")
+    generator, days = np.random.default_rng(seed), study.days or 365.0
+    shared = generator.random(runs)
+
+    def case(arm, point, values, survival, attacks, violence):
+        lasts = np.where(generator.random(runs) < 0.9, shared, generator.random(runs)) < survival
+        in_force = np.where(lasts, days, days / 2)
+        columns = dict.fromkeys(columns_needed(QUANTITIES), in_force / days) | {
+            "framework": "multi-tier", **values, "arm": arm, "point": point, "baseline": 0, "status": "done",
+            "replication": np.arange(runs), "ending": np.where(lasts, "survived", "collapse"),
+            "days_survived": in_force,
+            "violations_5": generator.poisson(attacks * in_force / 365), "war_risk": 0.004 * (arm == "full"),
+            "violence_before": violence * in_force * generator.uniform(0.9, 1.1, runs),
+        }  # fmt: skip
+        return pd.DataFrame(columns)
+
+    grid = study.grid()
+    cases = [case("full", point, values, *outcomes(values)) for point, values in enumerate(grid)]
+    alone = case("ukraine-acts", 0, {}, 0.55, 2, 0.05).assign(points=" ".join(map(str, range(len(grid)))))
+    table = pd.concat([case("observe-only", np.nan, grid[0], 0.45, 2.5, 0.05), *cases], ignore_index=True)
+    return Results.from_runs(study, table, alone, provenance={"versions": {}, "semantics": SEMANTICS})

@@ -158,7 +158,7 @@ def side(estimate: Estimate, mark: float) -> str:
 def widest(row: Estimate) -> Estimate:
     """Return an estimate whose interval covers both the Monte Carlo interval and the one over parameter sets."""
     if math.isnan(row.p05) or math.isnan(row.low):
-        return row.monte_carlo
+        return row.bare
     return Estimate(row.value, min(row.low, row.p05), max(row.high, row.p95), row.error)
 
 

@@ -153,7 +153,7 @@ class Selection:
     @property
     def estimates(self) -> dict[Key, Estimate]:
         """Every row as an estimate with its Monte Carlo interval."""
-        return {key: row.monte_carlo for key, row in self.rows.items()}
+        return {key: row.bare for key, row in self.rows.items()}
 
     def row(self, quantity: str, violator: str, case: str = AGREED) -> Estimate:
         """Return the estimate of a quantity for one incentive and case. All its fields are NaN if it is unavailable.
@@ -171,7 +171,7 @@ class Selection:
 
     def get(self, quantity: str, violator: str, case: str = AGREED) -> Estimate:
         """Return an estimate with its Monte Carlo interval."""
-        return self.row(quantity, violator, case).monte_carlo
+        return self.row(quantity, violator, case).bare
 
     def runs_of(self, violator: str) -> int:
         """Return the number of runs per case at one of Russia's incentives to attack."""
@@ -313,7 +313,7 @@ def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Select
     arms = {case: table.points[point].arms for case, point in points.items()}
     arms = {case: own for case, own in arms.items() if len(own[MONITORING_ONLY])}
     for case in arms:  # the curve and its crossing are shown with the same kind of interval
-        yield SPARED, case, table.get(SPARED, points[case], MONITORING_ONLY).monte_carlo
+        yield SPARED, case, table.get(SPARED, points[case], MONITORING_ONLY).bare
     if len(arms) < 2:
         return
     tested = [(RELIABLE[case], own[OWN].runs, own[MONITORING_ONLY].runs) for case, own in arms.items()]

@@ -31,7 +31,7 @@ def test_rounded_levels_give_the_rounded_change_and_a_clear_interval_excludes_ze
         levels, digits = agreeing(before, change, change_digits(change, 1))
         old, new = (round(100 * level, levels) for level in (before, before + change.value))
         size, low, high = (round(100 * x, digits) for x in (change.value, change.low, change.high))
-        assert abs(new - old - size) < 0.501 * 10 ** -min(levels, digits)
+        assert levels <= 1 and abs(new - old - size) < (0.151 if levels and digits else 0.501)
         assert (low > 0 or high < 0) == change.is_clear
 
 
