@@ -14,7 +14,7 @@ from environment.errors import BadInput
 ARGUMENTS = {"--set": "settings", "--change": "changes", "--from": "start", "--to": "end", "DIR": "folder"}
 """The arguments that are not named after their flags."""
 LEAST_SIMILARITY = 0.75
-"""Minimum similarity for suggesting an argument or a setting in place of an unknown keyword."""
+"""Minimum similarity for suggesting an argument in place of an unknown keyword."""
 UNKNOWN_KEY = "a parameter of"
 """How the message about an unknown setting describes the allowed keys."""
 FLAG = re.compile(r"(?<![\w/.-])--[a-z][a-z-]*")
@@ -50,19 +50,22 @@ def _unknown_keyword(
     is_unknown = fault.allowed.startswith(UNKNOWN_KEY) or fault.field.startswith("settings.")
     if not (is_unknown and named and name in keywords) or name in named:
         return None
+    from experiments.designs.study import Study
     from experiments.settings.keys import schema
+    from experiments.settings.search import nearest_key
     from experiments.settings.table import SETS, setting
 
     keys = [*SETS, *schema()]
     is_table = isinstance(keywords[name], Mapping) and any(key.startswith(f"{name}.") for key in keys)
     if is_table or setting(name):
         return None
-    close = difflib.get_close_matches(name, [*named, *SETS, "incentive"], n=1, cutoff=LEAST_SIMILARITY)
+    close = difflib.get_close_matches(name, named, n=1, cutoff=LEAST_SIMILARITY)
     close += [key for key in named if key.startswith(name) or name.startswith(key)]
-    close += [key for key in keys if key.replace(".", "_") == name or key.endswith(f".{name}")]
+    is_other_argument = name in Study.model_fields  # such as runs, which no setting can replace
+    guess = next(iter(close), None if is_other_argument else nearest_key(name))
     title = function.__qualname__.removesuffix(".__init__")
     allowed = f"an argument that help(ceasefire.{title}) lists, or a setting such as reliability"
-    return BadInput(name, keywords[name], allowed, nearest=next(iter(close), None))
+    return BadInput(name, keywords[name], allowed, nearest=guess)
 
 
 def _reworded(fault: BadInput) -> BadInput:

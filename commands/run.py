@@ -16,11 +16,10 @@ from environment.frameworks.framework import short_title
 from environment.log import write
 from environment.narration.sentences import story
 from environment.outcomes import Outcome
-from environment.parameters import schema
 from environment.support.formatting import aligned, for_terminal
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
-from experiments.settings.plain_names import plain_framework, plain_specs
+from experiments.settings.plain_names import plain_framework
 from experiments.settings.scenario import Scenario
 
 
@@ -91,13 +90,11 @@ def run_command(
 
 def _explained(wanted: str) -> str:
     """Return the ``--explain`` text: the description of a parameter, or the parameters that match a word."""
-    from environment.parameters import devices_last
-    from experiments.settings.explaining import clauses, explain_parameters, meanings_of
+    from experiments.settings.explaining import explain_parameters
     from experiments.settings.scenario import explain
-    from experiments.settings.what_ifs import PATTERNS
+    from experiments.settings.search import all_meanings
 
-    meanings = devices_last(meanings_of({**plain_specs(), **schema(), **PATTERNS}) | dict(clauses()))
-    return explain_parameters(wanted, meanings, explain, "ceasefire run --explain", possible_warnings)
+    return explain_parameters(wanted, all_meanings(), explain, "ceasefire run --explain", possible_warnings)
 
 
 def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]], chances: str) -> str:

@@ -76,8 +76,8 @@ export function drawForm(known, own, view, changed) {
 
 /** Return the search over all settings, frameworks and scenarios. It lists the period and what the controls do not show. */
 function settingFields(known, own, changed, redraw) {
-  const menu = (key, titles, isChanged) => ({ key, label: key, options: Object.values(titles).join(" "), main: true, isChanged });
-  const menus = [menu("frameworks", known.frameworks, () => !notches(own).response), menu("scenarios", known.scenarios, () => own.scenario !== "baseline")];
+  const menu = (key, isChanged) => ({ key, label: key, isChanged });
+  const menus = [menu("framework", () => !notches(own).response), menu("scenario", () => own.scenario !== "baseline")];
   const fieldOf = (spec) => (menus.includes(spec) ? frameworkFields(known, own, redraw)[menus.indexOf(spec)] : field(spec, own, { ...spec, changed }));
   const isListed = ({ key, isChanged }) => key === HORIZON || isChanged?.() || (key in own.settings && addedKeys(own).includes(key));
   const withoutField = addedKeys(own).filter((key) => !specs(known).some((spec) => spec.key === key));

@@ -3,9 +3,9 @@
 import { plainSetting } from "./assumptions.js";
 import { $, make } from "./dom.js";
 import { typedNumber, typedText } from "./numbers.js";
+import { ranked } from "./search.js";
 
 const MOST_SHOWN = 60;
-const FILLERS = ["a", "an", "the", "of", "to", "if", "is", "when", "comes"];
 
 export const specs = (known) => [...known.parameters, ...known.optional];
 const withoutClauses = (settings) => Object.fromEntries(Object.entries(settings).filter(([key]) => !key.startsWith("framework.")));
@@ -67,32 +67,16 @@ export function field(spec, choice, { changed, ranges = false, typedIn, hint, sc
   return item;
 }
 
-/** Return a text as lower-case words between spaces. "Step 3" and "tier_3" become one word, and "72h" two. */
-function searchable(text) {
-  const plain = text.toLowerCase().replace(/['’]s\b/g, "").replace(/\bu\.s\b|united states/g, "us")
-    .replace(/(first|second|third) (step|tier)/g, (_, place) => `tier ${["first", "second", "third"].indexOf(place) + 1}`)
-    .replace(/(?:step|tier)[ _]?(\d)\b/g, "tier$1").replace(/(\d) ?h\b/g, "$1 hours");
-  return ` ${(plain.match(/tier\d|\p{L}+|\d+(\.\d+)?/gu) ?? []).join(" ")} `;
-}
-
-/** Return whether a word of a `searchable` text starts with a term. Numbers and "US" must be whole words. */
-const hasTerm = (text, term) => text.includes(/^ (us|[\d.]+) $/.test(term) ? term : term.trimEnd());
-
 /** Return a search box and the fields that it finds `among()` some entries. Without a search, those for which `isListed` holds are shown. */
 export function search(known, label, fieldOf, isListed, { among = () => specs(known), examples = "France, drone" } = {}) {
   const box = make("input", { type: "search", ariaLabel: label, placeholder: `${label}: ${examples}, …` });
   const fields = make("div", { className: "fields" });
   box.onkeydown = ({ key }) => key !== "Enter"; // Enter would submit the form
   box.oninput = () => {
-    const words = searchable(box.value).split(" ").filter((word) => word && !FILLERS.includes(word))
-      .map((word) => [word, ...(Object.hasOwn(known.related, word) ? known.related[word] : [])].map(searchable));
-    const hasWords = (text) => words.every((terms) => terms.some((term) => hasTerm(text, term)));
-    const matches = ({ key, label: name, meaning = "", now = "", options = "" }) => hasWords(searchable(`${key} ${name} ${now} ${options} ${meaning}`));
-    // Labels and values count most. Then come the main settings, and then the terms of the framework.
-    const rank = ({ key, label: name, now = "", options = "", main }) => 4 * hasWords(searchable(`${name} ${now} ${options}`)) + 2 * Boolean(main) + key.startsWith("framework.");
-    const found = words.length ? among().filter(matches).sort((a, b) => rank(b) - rank(a)) : among().filter(isListed);
+    const query = box.value.trim();
+    const found = query ? ranked(query, among(), known.search) : among().filter(isListed);
     fields.replaceChildren(...found.slice(0, MOST_SHOWN).map(fieldOf));
-    if (words.length && !found.length) fields.append("Nothing matches this search.");
+    if (query && !found.length) fields.append("Nothing matches this search.");
     if (found.length > MOST_SHOWN) fields.append(`These are the first ${MOST_SHOWN} of ${found.length} matches. Add a word to narrow the search.`);
   };
   box.oninput();

@@ -16,7 +16,7 @@ from environment.data import tables
 from environment.frameworks import framework as frameworks
 from environment.parameters import Spec
 from experiments.designs.targets import MOST_VALUES
-from experiments.settings.explaining import RELATED
+from experiments.settings import search
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import ARRIVAL, UNDERLYING, expanded
 from experiments.settings.scenario import read_patch, shipped, title_and_summary
@@ -51,18 +51,6 @@ SURVIVAL_LABELS = {
 """Labels that hold for any period."""
 STEP_NAMES = {"ukraine": "Ukraine's step", "coalition": "the coalition's step", "europe": "Europe's step"}
 """What the web app calls a tier that asks only one group."""
-PAGE_WORDS = {
-    **dict.fromkeys(("europe", "european", "europeans", "eu"), ("europe", "coalition")),
-    **dict.fromkeys(("usa", "america", "american"), ("us",)),
-    **dict.fromkeys(("step", "steps"), ("tier",)),
-    **dict.fromkeys(
-        ("late", "later", "earlier", "sooner", "start", "timing"), ("activation", "arrival", "deadline")
-    ),
-    **dict.fromkeys(("reliable", "unreliable", "promise", "promises"), ("reliability",)),
-    **dict.fromkeys(("leave", "leaves"), ("withdrawal", "participation")),
-    "allies": ("partner", "coalition"),
-}
-"""Maps the web app's own words to the terms in labels and descriptions."""
 
 
 def settings() -> dict[str, Any]:
@@ -70,14 +58,17 @@ def settings() -> dict[str, Any]:
     rows = [row for row in all_settings() if _fits_a_form(row)]
     specs = {row.key: row.spec for row in rows if row.has_default}
     specs["scenario.days"] = replace(specs["scenario.days"], max=MOST_DAYS)
-    quantities = [key for keys in KEYS_BY_TOPIC.values() for key in keys if key not in (HOLDS, LASTS)]
+    quantities = [
+        _quantity(key) for keys in KEYS_BY_TOPIC.values() for key in keys if key not in (HOLDS, LASTS)
+    ]
     titles = {name: framework_title(name) for name in frameworks.shipped()}
+    scenarios = {name: title_and_summary(name)[0] for name in shipped()}
     return {
         "parameters": [_described(spec) for spec in specs.values()],
         "optional": [_without_default(row) for row in rows if not row.has_default],
-        "quantities": [*map(_quantity, quantities)],
+        "quantities": quantities,
         "states": _partners(),
-        "related": RELATED | PAGE_WORDS,
+        "search": _search(quantities, {"framework": titles, "scenario": scenarios}),
         "other_labels": {row.key: capital(row.label) for row in all_settings() if not _fits_a_form(row)},
         "most_values": MOST_VALUES,
         "clauses": {name: _clauses(name) for name in titles},
@@ -85,8 +76,24 @@ def settings() -> dict[str, Any]:
         "scenario_values": {name: _scenario_values(name) for name in shipped()},
         "frameworks": titles,
         "caveats": {name: frameworks.caveats([name]) for name in titles},
-        "scenarios": {name: title_and_summary(name)[0] for name in shipped()},
+        "scenarios": scenarios,
     }
+
+
+def _search(quantities: list[dict[str, Any]], menus: dict[str, dict[str, str]]) -> dict[str, Any]:
+    """Return what ``search.js`` needs to find settings, quantities, and menus by the titles of their options."""
+    index = search.index_of(search.all_meanings())
+    options = {key: " ".join(titles.values()) for key, titles in menus.items()}
+    index |= search.index_of(options, labels=dict.fromkeys(menus, ""))
+    labels = {each["key"]: each["label"] for each in quantities}
+    index |= search.index_of({each["key"]: each["meaning"] for each in quantities}, labels)
+    rules = {
+        "fillers": search.FILLERS,
+        "ending": search.ENDING,
+        "whole": search.WHOLE,
+        "begun": search.BEGINNING,
+    }
+    return {"index": index, **search.vocabulary(), **rules}
 
 
 def _clauses(framework: str) -> dict[str, Any]:

@@ -1,0 +1,104 @@
+"""The search for settings, and the refusals and ``--explain`` that use it."""
+
+from __future__ import annotations
+
+import doctest
+
+import pytest
+
+import ceasefire
+from environment.data import tables
+from environment.errors import BadInput
+from experiments.settings import search
+from experiments.settings.scenario import resolve
+from experiments.settings.search import all_meanings, index_of, nearest_key, ranked
+from tests.support.command_line import printed
+
+TERM = "entry.term_days"
+PARTNERS = {state.name: state.iso3 for state in tables.states() if state.group != "ukraine"}
+
+
+@pytest.fixture(scope="module")
+def index():
+    return index_of(all_meanings())
+
+
+def explained(query):
+    """Return the keys that ``--explain`` lists."""
+    return [line.split()[0] for line in printed("run", "--explain", query).split("\n\n")[0].splitlines()]
+
+
+def test_a_label_counts_more_than_a_key_and_a_key_more_than_a_description():
+    meanings = {"a.one": "a fence", "b.fence_height": "", "c.long": "", "d.short": "", "e.other": "a wall"}
+    labels = dict.fromkeys(meanings, "") | {"c.long": "long old fence", "d.short": "fence"}
+    assert ranked("fences", index_of(meanings, labels)) == ["d.short", "c.long", "b.fence_height", "a.one"]
+
+
+def test_every_word_must_match_and_a_number_as_a_whole():
+    made = index_of({"a.one": "after 24 hours", "b.two": "after 240 hours", "c.three": "24 sectors"})
+    assert ranked("24h", made) == ["a.one"]
+
+
+@pytest.mark.slow_cases(0)
+@pytest.mark.parametrize("step", [25, pytest.param(1, marks=pytest.mark.long)])
+def test_a_key_finds_its_setting_first_without_its_dots(index, step):
+    assert [key for key in [*index][::step] if ranked(key.replace(".", "_"), index)[:1] != [key]] == []
+
+
+def test_every_name_of_a_state_finds_its_settings_first(index):
+    of_states = {key: entry for key, entry in index.items() if "strength" in key}
+    codes = {code: code for code in PARTNERS.values()}
+    spellings = {"U.S.": "USA", "U.K.": "GBR", "Turkiye": "TUR", "the Republic of Poland": "POL", "NL": "NLD"}
+    for name, code in (PARTNERS | tables.OTHER_NAMES | codes | spellings).items():
+        assert ranked(name, of_states)[0] == f"state.{code}.strength", name
+
+
+def test_a_state_that_a_shared_description_mentions_finds_no_other_state():
+    assert {key.split(".")[-2] for key in explained("Germany")} == {"DEU"}
+
+
+def test_a_setting_of_every_state_is_listed_once():
+    assert explained("withdrawal") == ["state.STATE.withdrawal_day"]
+    assert [key for key in explained("") if "DEU" in key or "later" in key] == []
+
+
+def test_the_term_is_the_first_setting_of_a_guarantee():
+    assert explained("guarantee")[0] == TERM
+
+
+@pytest.mark.parametrize(
+    "call",
+    [
+        lambda: resolve(settings={"guarantee_years": 5}),
+        lambda: resolve(settings={"framework.guarantee_years": 5}),
+        lambda: ceasefire.compare(guarantee_years=5),
+        lambda: ceasefire.sweep({"guarantee_years": [5, 15]}),
+        lambda: ceasefire.threshold("guarantee_years", survival=0.8),
+    ],
+)
+def test_a_refusal_suggests_a_setting_by_its_meaning(call):
+    with pytest.raises(BadInput) as refusal:
+        call()
+    assert refusal.value.nearest == TERM
+
+
+@pytest.mark.parametrize(
+    ("typed", "meant"),
+    [
+        ("reponse.doubt", "response.doubt"),
+        ("horizn", "scenario.days"),
+        ("incentve", "incentive"),
+        ("states.UK.strength", "state.UK.strength"),
+        ("Frnace_strength", "state.FRA.strength"),
+        ("number_of_penguins", None),
+        ("сила", None),
+        ("", None),
+    ],
+)
+def test_a_misspelling_is_corrected_and_an_unrelated_name_gets_no_suggestion(typed, meant):
+    assert nearest_key(typed) == meant
+
+
+def test_docstring_examples_run():
+    failed, attempted = doctest.testmod(search)
+    assert attempted and not failed

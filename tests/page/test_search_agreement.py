@@ -1,0 +1,71 @@
+"""Refusals, ``--explain`` and the web app find the same settings in the same order."""
+
+import pytest
+
+from environment.data import tables
+from environment.errors import BadInput
+from experiments.settings import search
+from experiments.settings.scenario import resolve
+from experiments.settings.table import key_of
+from page.tools.setting_list import settings
+from tests.support.browsers import open_page
+from tests.support.command_line import printed
+
+QUERIES = [
+    *("guarantee", "guarantee years", "Turkey", "Türkiye", "Britain leaves", "UK", "US", "speed", "drones"),
+    *("step 3", "partners' reliability", "strength", "incentive to attack", "night", "IT"),
+]
+ODD_QUERIES = ["U.S.", "the", "24h", "0.5", "Germ", "constructor", "сила", "?", "ＵＫ", "third tier's lead"]
+
+
+@pytest.fixture(scope="module")
+def known():
+    return settings()
+
+
+@pytest.fixture
+def page(context, served):
+    return open_page(context.new_page(), f"{served.address}#ask")
+
+
+@pytest.mark.slow
+def test_settings_quantities_and_menus_have_separate_entries(known):
+    assert len(known["search"]["index"]) == len(search.all_meanings()) + len(known["quantities"]) + 2
+
+
+def test_the_browser_ranks_as_python_does(page, known):
+    specs = known["parameters"] + known["optional"]
+    everyday = [word for words in search.RELATED for word in words.split()]
+    queries = [*QUERIES, *ODD_QUERIES, *everyday, *tables.OTHER_NAMES, *(spec["key"] for spec in specs[::20])]
+    found = page.evaluate(
+        """async ([queries, specs, given]) => {
+          const { ranked } = await import("./search.js");
+          return queries.map((query) => ranked(query, specs, given).map(({ key }) => key));
+        }""",
+        [queries, specs, known["search"]],
+    )
+    index = search.index_of(search.all_meanings())
+    offered = {spec["key"] for spec in specs}
+    for query, keys in zip(queries, found, strict=True):
+        assert keys == [key for key in search.ranked(query, index) if key in offered], query
+
+
+def test_a_menu_is_found_by_its_name_and_by_its_options(page):
+    page.click("#more summary")
+    for query, menu in (("framework", "Framework"), ("snapback", "Framework"), ("scenario", "Scenario")):
+        page.get_by_label("Search all settings").fill(query)
+        assert page.locator("#more-settings .fields b").first.inner_text() == menu, query
+
+
+def test_the_three_routes_lead_to_the_same_setting(page, known):
+    page.click("#more summary")
+    labels = {spec["key"]: spec["label"] for spec in known["parameters"] + known["optional"]}
+    for query in QUERIES:
+        with pytest.raises(BadInput) as refusal:
+            resolve(settings={query.replace(" ", "_"): 1})
+        listed = printed("run", "--explain", query).split()[0]
+        assert key_of(refusal.value.nearest) == key_of(listed), query
+        page.get_by_label("Search all settings").fill(query)
+        first = page.locator("#more-settings .fields b").first.inner_text()
+        label = labels[key_of(listed.replace("STATE", "Albania"))]
+        assert first.lower().startswith(label.lower()), query
