@@ -128,7 +128,8 @@ def ranked(query: str, index: Mapping[str, Entry]) -> list[str]:
 def nearest_key(key: str, meanings: Mapping[str, str] | None = None) -> str | None:
     """Return the setting that an unknown key most likely means, among `meanings` or all settings of a cease-fire.
 
-    This is the first result of the search. If there is none, the key or its words are taken to be misspelt.
+    This is the first result of the search, unless the key has dots and is spelt almost like another result. If there
+    is no result, the key or its words are taken to be misspelt.
 
     >>> nearest_key("Turkey_strength"), nearest_key("reliabilty"), nearest_key("xyzzy")
     ('state.Turkey.strength', 'reliability', None)
@@ -138,8 +139,10 @@ def nearest_key(key: str, meanings: Mapping[str, str] | None = None) -> str | No
     found = ranked(key, index) or _respelt(key, [*index]) or ranked(_corrected(key, index), index)
     if not found:
         return None
+    closest = _respelt(key, found) if "." in key else []
+    best = [*closest, *found][0]
     as_typed = {tables.state_code(part): part for part in re.split("[._]", key)}
-    return ".".join(as_typed.get(part, part) for part in listed_names(found)[found[0]].split("."))
+    return ".".join(as_typed.get(part, part) for part in listed_names(found)[best].split("."))
 
 
 def listed_names(keys: list[str]) -> dict[str, str]:
@@ -226,6 +229,9 @@ def _respelt(typed: str, known: list[str]) -> list[str]:
 
 
 def _corrected(query: str, index: Mapping[str, Entry]) -> str:
-    """Return a query with each word replaced by the most similar word of the index, if there is one."""
-    known = [*{word for entry in index.values() for word in entry["weights"]}]
-    return " ".join(next(iter(_respelt(word, known)), word) for word in _plain(query).split())
+    """Return a query with each word replaced by a similar word of the index that has the same first letter."""
+    known = {word for entry in index.values() for word in entry["weights"]}
+    words = []
+    for word in _plain(query).split():
+        words += _respelt(word, [each for each in known if each[0] == word[0]]) or [word]
+    return " ".join(words)

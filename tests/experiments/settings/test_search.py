@@ -86,6 +86,8 @@ def test_a_refusal_suggests_a_setting_by_its_meaning(call):
     ("typed", "meant"),
     [
         ("reponse.doubt", "response.doubt"),
+        ("beliefs.waits", "beliefs.waits_hours"),
+        ("election", None),
         ("horizn", "scenario.days"),
         ("incentve", "incentive"),
         ("states.UK.strength", "state.UK.strength"),
