@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 from analysis.answers.change_estimates import ChangeEstimates
 from analysis.answers.survival_words import in_points
 from analysis.wording.notes import ONLY_ERROR, Note, Rank
-from analysis.wording.rounding import retraceable_digits
+from analysis.wording.rounding import gain_digits
 
 MOST_SHOWN = 5
 
@@ -80,7 +80,7 @@ class AssumptionRanking:
         (point, _), (other, baseline) = estimates.answer_arms
         own, subtracted = wording.survival_at(point), wording.survival_at(other, baseline)
         where = f"with {baseline}" if baseline else f"under {wording.subject(other)}"
-        digits = retraceable_digits(subtracted, estimates.before)
+        digits = gain_digits(estimates.before)
         first, second = format_percent(own, digits), format_percent(subtracted, digits)
         levels = f"{first} under {wording.subject(point)} and {second}"
         size = in_points(wording, estimates.before, subtracted, is_change=not baseline)

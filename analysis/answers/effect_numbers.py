@@ -4,17 +4,16 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from copy import copy
 from functools import cached_property
 from itertools import chain
 from statistics import fmean
-from typing import Self
 
 from analysis.effects.factorial import Effect, Factorial, extremes
 from analysis.estimation.quantities import WAR
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import POINTS
 from analysis.wording import phrases
+from analysis.wording.notes import BEFORE_ROUNDING
 from environment.support.formatting import MISSING, fixed, format_percent, positional
 
 MOST_DIGITS = 6
@@ -84,14 +83,6 @@ class EffectNumbers:
         digits = self._digits + int(is_blurred or 0 < largest * 10**self._digits < 3)
         is_noisy = self._measure.is_survival and any(x.error * self._measure.scale >= 0.1 for x in changes)
         return min(digits, 1) if is_noisy else digits
-
-    def retraceable(self, effect: Effect) -> Self:
-        """Return these numbers, with one decimal of survival if whole percentages would not give an effect."""
-        if not self._measure.is_survival or self._digits or self._gives_change(effect):
-            return self
-        finer = copy(self)
-        finer._digits = finer._change_digits = 1
-        return finer
 
     def _number(self, value: float) -> str:
         return self._measure.number(value, self._digits)
@@ -194,7 +185,7 @@ class EffectNumbers:
         agree = all(
             self._gives_change(x) or self._factorial.is_averaged(x) for x in effects if x.change.is_clear
         )
-        return [] if agree else ["Changes are calculated before rounding."]
+        return [] if agree else [BEFORE_ROUNDING]
 
     def _gives_change(self, effect: Effect) -> bool:
         """Return whether the rounded levels of an effect differ by its change, when that is rounded as they are."""

@@ -23,7 +23,7 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS, LASTS
 from analysis.estimation.withheld import WHY_WITHHELD
 from analysis.figures.case_rows import COLOURS, Case
-from analysis.wording.notes import Note, Rank
+from analysis.wording.notes import BEFORE_ROUNDING, Note, Rank
 from analysis.wording.phrases import MONTE_CARLO
 from analysis.wording.rounding import gain_digits
 from environment.support.formatting import (
@@ -203,12 +203,14 @@ class MainTable(StudyNotes):
         )
 
     def interval_notes(self, columns: Sequence[Column], marks: str = "Brackets") -> list[str]:
-        """Return the `basis_note` of a table with some columns, and then any notes on other kinds of interval."""
+        """Return the `basis_note` of a table with some columns, and then any other notes on their numbers."""
         rows = [self.estimate(line, column) for line in self.lines for column in columns]
         lacks_intervals = any(x.is_known and x.value != 0 and math.isnan(self.interval(x)[0]) for x in rows)
         notes: list[str] = [self.basis_note(f"{marks}, where runs suffice" if lacks_intervals else marks)]
         if self.shows_sets and any(row.is_withheld for row in rows):
             notes += [SQUARE_BRACKETS, WHY_WITHHELD]
+        if any(column.baseline for column in columns):
+            notes.append(BEFORE_ROUNDING)
         return notes
 
     def table_notes(self, columns: Sequence[Column]) -> list[str]:

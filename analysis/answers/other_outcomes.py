@@ -231,14 +231,9 @@ class OtherOutcomes:
         """The name of the first outcome that moves against violence; empty if none does."""
         return self.disagreement[0].outcome.name if self.disagreement else ""
 
-    @property
-    def states_rates(self) -> bool:
-        """Whether the sentences can state a rate, which counts only the time in force."""
-        return bool(self.deterred or self.disagreement)
-
-    def notes(self) -> list[Note]:
-        """Return what the stated outcomes mean."""
-        stated = [*self.deterred, *self.disagreement]
+    def notes(self, states_deterred: bool = False) -> list[Note]:
+        """Return what the outcomes in the `disagreement` mean, and those that are `deterred` if they are stated."""
+        stated = [*(self.deterred if states_deterred else []), *self.disagreement]
         notes = [note for each in stated if each.outcome != VIOLENCE for note in each.factorial.measure.notes]
         notes = [note.with_rank(Rank.DETAIL) if note.rank == Rank.DEFINITION else note for note in notes]
         return [*notes, VIOLENCE_NOTE] if self.disagreement else notes

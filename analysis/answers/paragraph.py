@@ -16,9 +16,10 @@ from analysis.answers.survival_words import (
     baseline_sentence,
     gain_predicate,
     nearest_baseline,
+    single_case,
 )
 from analysis.effects.factorial import Effect, Factorial, Place, one_for_each_factor
-from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import ATTACKS, HOLDS, LASTS
 
 OUTCOMES = {HOLDS: SURVIVAL, LASTS: SURVIVAL, ATTACKS: MAJOR_ATTACKS, "intensity": VIOLENCE}
@@ -65,7 +66,7 @@ class Paragraph:
         )
 
     @cached_property
-    def _starts_alone(self) -> bool:
+    def starts_alone(self) -> bool:
         """Whether a scale runs from Ukraine alone through the plan as reported, so that its effect is a gain."""
         if self._reported_place is None:
             return False
@@ -97,7 +98,7 @@ class Paragraph:
             effect = self.frameworks.effect
             old, new = (self._subject(effect.points[level][0]) for level in (effect.start, effect.end))
             yield Step(f"with {new} in place of {old}", effect)
-        elif self._starts_alone and self._reported_place:
+        elif self.starts_alone and self._reported_place:
             yield Step(f"compared with {UKRAINE_ALONE}", place=self._reported_place, baseline=UKRAINE_ALONE)
         elif self._factorial.stated:
             effect = self.words.leading_effect
@@ -118,20 +119,19 @@ class Paragraph:
     def leading(self) -> list[Offer]:
         """Return the first statement, and the one that says if other outcomes disagree with it."""
         offers: list[Offer] = [(Priority.LEADING, self._first_statement())]
-        if self._starts_alone:
-            offers += offer(Priority.RISK, self._at_reported_value())
+        if self.starts_alone:
+            offers += offer(Priority.ASKED, self._at_reported_value())
         return offers + offer(Priority.CONTRARY, self.others.contrary_sentence)
 
     def _first_statement(self) -> Statement:
         opening = self._wording.opening
         if self.frameworks:
             return self.frameworks.leading()
-        if self._starts_alone:  # the gain in the next sentence has the interval
+        if self.starts_alone:  # the gain in the next sentence has the interval
             return [[sentence(opening, EffectWords(self._factorial).finding())]]
         if self._factors or not self._is_survival:
             return self.words.leading(opening)
-        subject = f"{self._measure.noun} {self._scope}".rstrip()
-        return [[sentence(opening, f"{subject} {gain_predicate(self._wording, self._factorial, ())}")]]
+        return single_case(self._wording, self._factorial, self._scope)
 
     def _at_reported_value(self) -> str:
         if not (place := self._reported_place):
@@ -146,7 +146,7 @@ class Paragraph:
         offers = self.leading()
         is_accompanied = self._is_survival and not further
         if is_accompanied:
-            offers += offer(Priority.SUPPORTING, self.others.deterred_sentence)
+            offers += offer(Priority.VIOLATIONS, self.others.deterred_sentence)
         offers += [
             (Priority.ASKED, words_for(each, most_digits=0).leading()) for each in further if each.known
         ]
@@ -181,18 +181,14 @@ class Paragraph:
 
     def _baseline(self) -> list[Offer]:
         """Return the statement on a baseline that the leading one has not named."""
-        if self._starts_alone or not self.others.steps:
+        if self.starts_alone or self.frameworks or not self._factorial.stated:
             return []
         if self._reported_place:
-            return offer(Priority.SUPPORTING, self._at_reported_value())
-        places, baseline = [*self._factorial.known], UKRAINE_ALONE
-        if not self._factors:
-            if self.others.steps[0].baseline == MONITORING_ONLY:
-                return []
-            baseline = MONITORING_ONLY
-        elif len(self._factors) == 1 and not self.frameworks and (effect := self.others.steps[0].effect):
+            return offer(Priority.BASELINE, self._at_reported_value())
+        places = [*self._factorial.known]
+        if len(self._factors) == 1 and (effect := self.others.steps[0].effect):
             places = [*effect.points[effect.start], *effect.points[effect.end]]
-        return offer(Priority.SUPPORTING, baseline_sentence(self._factorial, places, baseline))
+        return offer(Priority.BASELINE, baseline_sentence(self._factorial, places))
 
     @cached_property
     def war(self) -> Factorial | None:

@@ -21,8 +21,9 @@ class Priority(IntEnum):
     CONTRARY = 1
     ASKED = 2
     RISK = 3
-    SUPPORTING = 4
-    SPARE = 5
+    VIOLATIONS = 4
+    BASELINE = 5
+    SPARE = 6
 
 
 type Offer = tuple[Priority, Statement]
@@ -44,25 +45,27 @@ def is_short(text: str, most: int = MOST_WORDS) -> bool:
     return len(text.split()) <= most
 
 
-def chosen_sentences(offers: Sequence[Offer], most: int = MOST_SENTENCES) -> list[str]:
-    """Return, in the given order, the statements that fit into `most` sentences by their priority.
-
-    Any further room goes to their fuller forms.
-    """
-    chosen: dict[int, Sequence[str]] = {}
-    room = most
+def fitting(offers: Sequence[Offer], most: int = MOST_SENTENCES) -> list[Offer]:
+    """Return, in the given order, the offers whose shortest forms fit into `most` sentences by their priority."""
+    taken, room = [], most
     for priority in Priority:
         for number, (own, forms) in enumerate(offers):
             if own != priority:
                 continue
             if len(forms[0]) > room and priority != Priority.LEADING:
                 break  # a statement may refer to the one before it
-            chosen[number], room = forms[0], room - len(forms[0])
-    included = {number: offers[number][1] for number in sorted(chosen)}
-    for step in range(
-        1, max(map(len, included.values()))
-    ):  # each statement grows once before any grows twice
-        for number, forms in included.items():
+            taken.append(number)
+            room -= len(forms[0])
+    return [offers[number] for number in sorted(taken)]
+
+
+def chosen_sentences(offers: Sequence[Offer], most: int = MOST_SENTENCES) -> list[str]:
+    """Return the sentences of the `fitting` offers, and use any further room for their fuller forms."""
+    included = [forms for _, forms in fitting(offers, most)]
+    chosen = [forms[0] for forms in included]
+    room = most - sum(map(len, chosen))
+    for step in range(1, max(map(len, included))):  # each statement grows once before any grows twice
+        for number, forms in enumerate(included):
             if step < len(forms) and (added := len(forms[step]) - len(chosen[number])) <= room:
                 chosen[number], room = forms[step], room - added
-    return [text for number in included for text in chosen[number]]
+    return [text for form in chosen for text in form]

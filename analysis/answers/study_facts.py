@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -88,6 +88,10 @@ class StudyFacts:
     sets: str = CALIBRATED_SETS
     failed: int = 0
     changes: Sequence[Mapping[str, Any]] = ()
+
+    def __setstate__(self, state: Mapping[str, Any]) -> None:
+        """Unpickle only the fields, because an earlier release cached other words."""
+        vars(self).update({each.name: state[each.name] for each in fields(self) if each.name in state})
 
     @property
     def question(self) -> str:

@@ -12,9 +12,11 @@ from analysis.answers.statements import Statement, sentence
 from analysis.answers.study_notes import StudyNotes
 from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, UKRAINE_ALONE, WAR
+from analysis.estimation.quantities import HOLDS, YEAR
 from analysis.estimation.reported import ONE_POINT, Estimate
+from analysis.estimation.vocabulary import BASELINES, describe_horizon
 from analysis.wording import phrases
-from analysis.wording.rounding import SMALL, change_digits, gain_digits, retraceable_digits
+from analysis.wording.rounding import SMALL, change_digits, gain_digits
 from environment.support.formatting import BARE, between, format_percent, format_points, listed, told_apart
 
 MOST_NAMED = 3
@@ -23,10 +25,12 @@ MOST_NAMED = 3
 
 def in_points(wording: StudyNotes, difference: Estimate, start: float, is_change: bool = False) -> str:
     """Return a difference in survival from the level `start`, with its unit and its interval."""
-    digits = retraceable_digits(start, difference)
-    interval_digits = change_digits(difference, digits) if is_change else gain_digits(difference)
+    digits = gain_digits(difference)
+    old, new, size = (round(100 * x, digits) for x in (start, start + difference.value, difference.value))
+    about = "about " if round(new - old - size, digits) else ""
+    interval_digits = change_digits(difference, digits) if is_change else digits
     interval = wording.brackets(difference, interval_digits, named=True, is_change=is_change)
-    return f"{format_points(difference.value, digits)} percentage points{interval}"
+    return f"{about}{format_points(difference.value, digits)} percentage points{interval}"
 
 
 def nearest_baseline(wording: StudyNotes, survival: Factorial, place: Place) -> str:
@@ -47,8 +51,7 @@ def gain_predicate(wording: StudyNotes, survival: Factorial, place: Place) -> st
     if not gain.is_known:
         return f"is {format_percent(own.value)}{wording.brackets(own, named=True)}"
     new, old = (
-        format_percent(each.value, retraceable_digits(other.value, gain) if gain.is_clear else 0)
-        for each in (own, other)
+        format_percent(each.value, gain_digits(gain) if gain.is_clear else 0) for each in (own, other)
     )
     levels = f"is {new}, against {old} with {baseline}"
     if not gain.is_clear:
@@ -57,9 +60,9 @@ def gain_predicate(wording: StudyNotes, survival: Factorial, place: Place) -> st
     return f"{levels}, so {name} is {in_points(wording, gain, other.value)}"
 
 
-def baseline_sentence(survival: Factorial, places: Sequence[Place], baseline: str = UKRAINE_ALONE) -> str:
-    """Return a sentence on survival in a baseline of some design points; empty if one number or two cannot tell it."""
-    levels = [survival.selecting(arm=baseline).estimate(place) for place in places]
+def baseline_sentence(survival: Factorial, places: Sequence[Place]) -> str:
+    """Return a sentence on survival with Ukraine alone at some design points; empty if it needs many numbers."""
+    levels = [survival.selecting(arm=UKRAINE_ALONE).estimate(place) for place in places]
     if not all(each.is_known for each in levels):
         return ""
     values = [each.value for each in levels]
@@ -72,7 +75,44 @@ def baseline_sentence(survival: Factorial, places: Sequence[Place], baseline: st
         predicate = f"goes from {format_percent(values[0])} to {format_percent(values[1])}"
     else:
         return ""  # the table has each case
-    return sentence("for comparison", f"survival with {baseline} {predicate}")
+    return sentence("for comparison", f"survival with {UKRAINE_ALONE} {predicate}")
+
+
+def _lasting(survival: Factorial, level: float, digits: int = 0) -> str:
+    """Return a level of survival as a clause: "74% of cease-fires last a year"."""
+    measure = survival.measure
+    horizons = [min(days, YEAR) if measure.selection.key == HOLDS else days for days in measure.horizons]
+    return f"{format_percent(level, digits)} of cease-fires last {describe_horizon(horizons)}"
+
+
+def _compared_with(survival: Factorial, arms: Sequence[str], digits: int = 0) -> str:
+    """Return the words that set survival beside that in those of some baselines that all design points share."""
+    levels = {arm: {*survival.selecting(arm=arm).known.values()} for arm in arms}
+    shared = [
+        f"{format_percent(own.pop(), digits)} with {arm}" for arm, own in levels.items() if len(own) == 1
+    ]
+    return f"compared with {listed(shared)}" if shared else ""
+
+
+def single_case(wording: StudyNotes, survival: Factorial, scope: str) -> Statement:
+    """Return the statement on a design without factors: survival beside both baselines, and then the gain."""
+    baseline = nearest_baseline(wording, survival, ())
+    gain, start = (
+        survival.selecting(baseline=baseline).estimate(()),
+        survival.selecting(arm=baseline).estimate(()),
+    )
+    digits = gain_digits(gain) if gain.is_clear else 0
+    level = f"{_lasting(survival, survival.known[()], digits)} {scope}".rstrip()
+    levels = sentence(wording.opening, level, _compared_with(survival, BASELINES, digits))
+    if not gain.is_known:
+        return [[levels]]
+    if not gain.is_clear:
+        subject = wording.subject(survival.layout.cells[()].point)
+        return [[levels, sentence(phrases.tie(gain, subject, baseline) + _tie_interval(gain))]]
+    name = f"the gain over {baseline}"
+    if baseline == UKRAINE_ALONE:
+        name = f"the {CONTRIBUTION}, which is {name},"
+    return [[levels, sentence(f"{name} is {in_points(wording, gain, start.value)}")]]
 
 
 class FrameworkWords:
@@ -134,10 +174,9 @@ class FrameworkWords:
         )
 
     def _levels(self, points: Sequence[int], digits: int = 0) -> str:
-        levels = [
-            f"{format_percent(self.cases.cases[k].estimate.value, digits)} {self._under(k)}" for k in points
-        ]
-        return f"{self._survival.measure.noun} is {listed(levels)}"
+        (first, level), *others = ((point, self.cases.cases[point].estimate.value) for point in points)
+        further = (f"{format_percent(own, digits)} {self._under(point)}" for point, own in others)
+        return listed([f"{_lasting(self._survival, level, digits)} {self._under(first)}", *further])
 
     def finding(self) -> str:
         """Return the leading framework, or the tie for first place, as a clause."""
@@ -161,16 +200,20 @@ class FrameworkWords:
         cases, wording, count = self.cases, self._wording, len(self._places)
         first, second = cases.ranked[0], cases.rivals[0] if cases.rivals else cases.ranked[1]
         lead, leader, rival = cases.lead(first, second), wording.subject(first), wording.subject(second)
+        digits = 0 if cases.best is None else gain_digits(lead)
+        baselines = _compared_with(
+            self._survival, BASELINES if count < MOST_NAMED else [UKRAINE_ALONE], digits
+        )
+        levels = sentence(wording.opening, self._levels(self._named, digits), baselines)
         if cases.best is None:
-            tie = f"{phrases.NO_LEADER}: {phrases.tie(lead, leader, rival)}{_tie_interval(lead)}"
-            return [[sentence(wording.opening, self._levels(self._named)), sentence(tie)]]
-        start = cases.cases[second].estimate.value
-        levels = self._levels(self._named, retraceable_digits(start, lead))
-        margin = in_points(wording, lead, start, is_change=True)
+            tie = phrases.tie(lead, leader, rival) + _tie_interval(lead)
+            return [[levels, sentence(f"{phrases.NO_LEADER}: {tie}")]]
+        margin = in_points(wording, lead, cases.cases[second].estimate.value, is_change=True)
         if count == 2:
-            return [[sentence(wording.opening, levels, f"a difference of {margin}")]]
-        ranking = f"That makes {leader} the best of {count} frameworks, ahead of {rival} by {margin}."
-        return [[sentence(wording.opening, levels), ranking]]
+            return [[levels, f"That puts {leader} ahead of {rival} by {margin}."]]
+        return [
+            [levels, f"That makes {leader} the best of {count} frameworks, ahead of {rival} by {margin}."]
+        ]
 
     def _risks(self, points: Sequence[int]) -> str:
         risks = (

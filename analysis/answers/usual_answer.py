@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING
 
 from analysis.answers.answer import Answer
 from analysis.answers.experiment import Experiment
-from analysis.answers.main_table import MainTable
+from analysis.answers.main_table import SQUARE_BRACKETS, MainTable
 from analysis.answers.number_rows import Row, level_rows
 from analysis.answers.other_outcomes import DETERRED
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.range_results import main_ranking
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.notes import ONLY_ERROR
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
@@ -42,6 +43,8 @@ class UsualAnswer:
             return replace(self.general.answer(), question=table.question, sentences=self.general.sentences())
         heads, rows = table.tabulated(table.printed_columns)
         notes = [*table.table_notes(table.printed_columns), *self.general.notes(states_rates=True)]
+        if self.general.states_gain and table.shows_sets and SQUARE_BRACKETS not in notes:
+            notes = [note for note in notes if note != ONLY_ERROR]  # no such interval is shown
         return replace(self.general.with_table(table.question, heads, rows, notes), numbers=self._numbers)
 
     def _numbers(self) -> Iterator[Row]:

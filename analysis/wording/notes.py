@@ -92,6 +92,7 @@ PER_YEAR_IN_FORCE = Note(
     brief="Rates are per year in force.",
 )
 ONLY_ERROR = Note("Monte Carlo intervals cover only simulation error.", Rank.STANDING)
+BEFORE_ROUNDING = Note("Differences are calculated before rounding.", Rank.DEFINITION)
 SCALED_RISKS = Note("Risks per year are scaled up from shorter runs.", Rank.DEFINITION)
 RELIABILITY_NOTE = Note("Reliability is the base chance that a partner responds.", Rank.DEFINITION)
 SURVIVORS = Note(
