@@ -18,23 +18,26 @@ from analysis.wording.notes import Note, Rank
 from environment.support.formatting import fixed, format_percent, listed, told_apart
 
 VIOLENCE_NOTE = Note(
-    "Violence during the cease-fire is all fighting while it lasts, large or small (the quantity fighting_intensity).",
-    Rank.DEFINITION,
+    "Violence during the cease-fire is the quantity fighting_intensity.",
+    Rank.DETAIL,
 )
 
 
 class Outcome(NamedTuple):
-    """A quantity that accompanies an answer: its name, and the short words for it."""
+    """A quantity that accompanies an answer: its name, the short words for it, and any remark that explains them."""
 
     name: str
     noun: str
     is_plural: bool = False
+    remark: str = ""
 
 
 SURVIVAL = Outcome("survival", "survival")
 MAJOR_ATTACKS = Outcome("major_attacks", "major attacks", is_plural=True)
 LESSER_VIOLATIONS = Outcome("lesser_violations", "lesser violations", is_plural=True)
-VIOLENCE = Outcome("fighting_intensity", "violence during the cease-fire")
+VIOLENCE = Outcome(
+    "fighting_intensity", "violence during the cease-fire", remark="which includes lesser violations"
+)
 RISK = Outcome("war_risk", "the risk of direct war")
 DETERRED = (MAJOR_ATTACKS, LESSER_VIOLATIONS)
 """The outcomes that accompany survival, besides the `RISK`."""
@@ -45,13 +48,14 @@ WEIGHED = (SURVIVAL, MAJOR_ATTACKS)
 class Step(NamedTuple):
     """The two cases of an `effect` or, without one, a `baseline` and the design point at some `place`.
 
-    `words` open a sentence on it: "over the same range".
+    `words` open a sentence on it. They either name it, or it `refers_back`: "over the same range".
     """
 
     words: str
     effect: Effect | None = None
     place: Place = ()
     baseline: str = ""
+    refers_back: bool = False
 
 
 class Movement(NamedTuple):
@@ -94,7 +98,8 @@ class Movement(NamedTuple):
         ending = "" if self.outcome.is_plural else "s"
         if not self.change.is_clear:
             return f"{self.outcome.noun} show{ending} no clear change"
-        return f"{self.outcome.noun} {'rise' if self.change.value > 0 else 'fall'}{ending} {self._size}"
+        subject = f"{self.outcome.noun}, {self.outcome.remark}," if self.outcome.remark else self.outcome.noun
+        return f"{subject} {'rise' if self.change.value > 0 else 'fall'}{ending} {self._size}"
 
     @property
     def _size(self) -> str:
@@ -196,6 +201,8 @@ class OtherOutcomes:
         if not self.deterred:
             return ""
         attacks, *lesser = self.deterred
+        if not (lesser or attacks.change.is_clear) and attacks.step.refers_back:
+            return sentence(attacks.clause)
         if lesser and not any(each.change.is_clear for each in self.deterred):
             clause = f"neither {MAJOR_ATTACKS.noun} nor {LESSER_VIOLATIONS.noun} show a clear change"
         else:
@@ -214,17 +221,27 @@ class OtherOutcomes:
         if not (before > 0 or after > 0):
             return ""
         if step.baseline:
-            level = wording.yearly_risk(
-                factorial.estimate(step.place), factorial.layout.cells[step.place].point
-            )
+            point = factorial.layout.cells[step.place].point
+            level = wording.yearly_risk(factorial.estimate(step.place), point)
             parties = "" if wording.over_period else " between Russia and the partners"
-            return sentence(f"{wording.risk_name}{parties} is {level}")
+            scope = "" if factorial.layout.factors else f"under {wording.subject(point)}"
+            return sentence(scope, f"{wording.risk_name}{parties} is {level}")
         if change.is_clear:
             old, new = told_apart(before, after, 1)
             return sentence(f"{wording.risk_name} {phrases.direction(change)} from {old} to {new} a year")
-        old, new = format_percent(before, 1), format_percent(after, 1)
-        levels = f"{new} a year in both cases" if old == new else f"{old} and {new} a year"
-        return sentence(f"{wording.risk_name} shows no clear change ({levels})")
+        level = f"about {format_percent((before + after) / 2, 1)} a year"
+        if self.are_unchanged:
+            return sentence(
+                f"neither {MAJOR_ATTACKS.noun} nor {wording.risk_name} ({level}) shows a clear change"
+            )
+        return sentence(f"{wording.risk_name} ({level}) shows no clear change")
+
+    @property
+    def are_unchanged(self) -> bool:
+        """Whether neither what is `deterred` nor the `risk` clearly changes, so that the risk's sentence says both."""
+        if len(self.deterred) != 1 or not self.steps[0].refers_back or not self.risk.after > 0:
+            return False
+        return not (self.deterred[0].change.is_clear or self.risk.change.is_clear)
 
     @property
     def to_explain(self) -> str:

@@ -78,14 +78,16 @@ class Paragraph:
     def _step(self, effect: Effect, is_stated: bool) -> Step:
         """Return an effect with the words for it, which only refer back to one that `is_stated` already."""
         factor, course = self._factors[effect.factor], self.words.course(effect)
-        if is_stated and factor.axis:
+        refers_back = bool(is_stated and (factor.axis or effect.change.is_clear or len(effect.means) == 2))
+        if refers_back and factor.axis:
             course = "over the same range"
-        elif is_stated and (effect.change.is_clear or len(effect.means) == 2):
-            course = "with this change"
+        elif refers_back:
+            course = (
+                "in the second case" if factor.has_clauses and effect.change.is_clear else "with this change"
+            )
         varying = {k: level for k, level in effect.within.items() if len(self._factors[k].levels) > 1}
-        return Step(
-            ", ".join(filter(None, [self.words.case(effect._replace(within=varying)), course])), effect
-        )
+        words = ", ".join(filter(None, [self.words.case(effect._replace(within=varying)), course]))
+        return Step(words, effect, refers_back=refers_back and not varying)
 
     def _steps(self) -> Iterator[Step]:
         """Yield the pairs of cases that the answer compares, beginning with the one that it describes in full."""
@@ -145,19 +147,25 @@ class Paragraph:
         """Return all statements in the order of reading, with those on any `further` quantities."""
         offers = self.leading()
         is_accompanied = self._is_survival and not further
-        if is_accompanied:
+        has_single_factor = len(self._factors) < 2 and not further
+        risk = self._risk_in_first_step() if has_single_factor else []
+        if is_accompanied and not (risk and self.others.are_unchanged):
             offers += offer(Priority.VIOLATIONS, self.others.deterred_sentence)
         offers += [
             (Priority.ASKED, words_for(each, most_digits=0).leading()) for each in further if each.known
         ]
         is_alone = len(offers) == 1
-        comparisons = [self._comparison(effects, is_alone) for effects in self._comparisons()]
-        if len(self._factors) > 1 or further:
+        comparisons = [
+            self._comparison(effects, is_alone)
+            for effects in self._comparisons()
+            if not self._is_told(effects)
+        ]
+        if has_single_factor:
+            offers += (risk or self.risk()) + comparisons
+        else:
             offers += comparisons + self.risk(
                 self.words.leading_course if is_alone and not comparisons else ""
             )
-        else:
-            offers += (self._risk_in_first_step() or self.risk()) + comparisons
         return offers + (self._baseline() if is_accompanied else [])
 
     def _comparisons(self) -> Sequence[Sequence[Effect]]:
@@ -170,6 +178,10 @@ class Paragraph:
         if len(self._factors) > 1 and not factorial.compared_factors:
             return one_for_each_factor(factorial.stated)[1:]
         return factorial.stated[1:]
+
+    def _is_told(self, effects: Sequence[Effect]) -> bool:
+        """Return whether the sentence on disagreeing outcomes states a further comparison already."""
+        return any(x.outcome == self._outcome and x.step.effect in effects for x in self.others.disagreement)
 
     def _comparison(self, effects: Sequence[Effect], is_only_quantity: bool) -> Offer:
         """Return a further comparison. Another factor was asked about, and so takes precedence over other outcomes."""

@@ -89,7 +89,7 @@ class StudyNotes(StudyFacts):
         """Return a risk of direct war at a design point with its unit or, if it is zero, with the reason."""
         if row.value == 0:
             return "zero by assumption" if self.excludes_combat(point) else "zero in these runs"
-        return f"{format_percent(row.value, 1)} a year{self.brackets(row, 1) if with_interval else ''}"
+        return f"{format_percent(row.value, 1)} a year{self.brackets(row, 1, named=True) if with_interval else ''}"
 
     def basis_note(self, marks: str = "Brackets") -> Note:
         """Return a note on the kind and the number of runs, and on what the `marks` of the intervals mean."""

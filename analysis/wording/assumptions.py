@@ -40,11 +40,11 @@ def long_list(settings: str) -> Sequence[str]:
 
 def assuming(settings: str) -> list[str]:
     """Return the sentence that states a user's settings, in a list that is empty if there are none."""
-    return [f"This assumes that {settings}."] if settings else []
+    return [f"These results assume that {settings}."] if settings else []
 
 
 def assuming_briefly(settings: str) -> list[str]:
     """Return the sentence of `assuming` for a chart, which has no room for a long list."""
     if items := long_list(settings):
-        return [f"This assumes {len(items)} settings, which are listed with the answer."]
+        return [f"These results assume {len(items)} settings, which are listed with the answer."]
     return assuming(settings)

@@ -97,6 +97,6 @@ SCALED_RISKS = Note("Risks per year are scaled up from shorter runs.", Rank.DEFI
 RELIABILITY_NOTE = Note("Reliability is the base chance that a partner responds.", Rank.DEFINITION)
 SURVIVORS = Note(
     "Rates count only while a cease-fire lasts, so they can rise merely because violent cease-fires last longer.",
-    brief="Rates leave out any renewed war, and cease-fires end sooner in some cases than in others.",
+    brief="These rates count only while a cease-fire lasts, so they can also reflect which cease-fires last.",
 )
 SAME_DAYS = Note("To allow for this, use same_days=True or `ceasefire effects --same-days`.")

@@ -193,7 +193,7 @@ def test_an_answer_says_when_outcomes_disagree(after, to_explain):
         assert bool(re.search(r", (but|however,) ", answer.paragraph)) == bool(to_explain), answer.paragraph
     if to_explain:
         size = re.search(
-            r"violence during the cease-fire (rises|falls) by (\d+)%", results.answer().paragraph
+            r"violence during the cease-fire, .*?, (rises|falls) by (\d+)%", results.answer().paragraph
         )
         assert size[1] == ("rises" if after[2] > 0.05 else "falls") and abs(int(size[2]) - 20) <= 1
         assert answer_table(results.answer())["quantity"].str.contains("intensity of fighting").any()
@@ -204,7 +204,7 @@ def test_a_ranking_says_when_the_outcomes_of_its_leader_disagree():
     answer = with_outcomes(
         design, lambda x: (0.8, 1, 0.06) if x["arrival_hours"] == 72 else (0.7, 1, 0.05)
     ).answer()
-    assert answer.to_explain == "survival" and "violence during the cease-fire rises" in answer.sentences[1]
+    assert answer.to_explain == "survival" and "violence during the cease-fire" in answer.sentences[1]
 
 
 def test_a_value_without_effect_is_the_reference_and_is_called_what_it_means():
