@@ -19,25 +19,26 @@ from environment.engine.agenda import EventKind
 from environment.engine.compiled_scenario import RUSSIA
 from environment.engine.live import LiveRun
 from environment.engine.registry import CAST
-from environment.events.endings import SURVIVED
 from environment.log import Event, Row
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY, HOUR
 from environment.support.formatting import format_percent, typeset
 from game.news import when
 from page.dashboard.model import fatal_violation, renunciation, rows_since
-from page.dashboard.peace_or_war import (
-    Weighing,
-    current_weighing,
-    reviews_by_built_in_rule,
-    weigh,
-)
+from page.dashboard.peace_or_war import Weighing, reviews_by_built_in_rule, weigh, weighing_at
 from page.replay.map import at
 
 OPTION_NAMES = {
     Event.OPPORTUNITY: ("Comply", *(phrase.removeprefix("a ").capitalize() for phrase in LEVEL_PHRASES[1:])),
     Event.REVIEW: ("Stop", "Continue", "Escalate"),
 }
+BAR_NOTES = (
+    "The bars are points of expected utility, and their scales differ. Better options are more likely to be taken (✓). "
+    "A recent truce can hold back minor fire.",
+    "Peace and war are valued for the day of Russia’s next review, with the forces and the experience that it has "
+    "today. Its gain from war is assumed, and grows as its forces recover. The response that it expects depends on "
+    "the partners’ promises, and on what it has seen them do.",
+)
 ONLY_BUILT_IN = "<p>The values of this decision are shown only for runs of the built-in agents.</p>"
 
 
@@ -120,8 +121,14 @@ def _russia_renounced(model: CeasefireModel) -> bool:
     return review is not None and review.actor == RUSSIA
 
 
+def _next_review(model: CeasefireModel) -> int | None:
+    """Return the time of Russia's next strategic review; None if the run ends before it."""
+    reviews = (entry.time for entry in model.agenda.waiting(EventKind.STRATEGIC) if entry.actor == RUSSIA)
+    return None if model.over else next(reviews, None)
+
+
 def shown_weighing(model: CeasefireModel) -> Weighing | None:
-    """Return how Russia weighs peace against war now, or did when it renounced the cease-fire; None if unknown.
+    """Return how Russia weighs peace against war at its next review, or did when it renounced; None if unknown.
 
     A renunciation is read from the replay, because Russia has since learned from the response to its war.
     """
@@ -130,7 +137,8 @@ def shown_weighing(model: CeasefireModel) -> Weighing | None:
     if _russia_renounced(model):
         recorder = _recorded(model)
         return recorder.weighing if recorder else None
-    return current_weighing(model) if not model.over or model.ending == SURVIVED else None
+    review = _next_review(model)
+    return None if review is None else weighing_at(model, review)
 
 
 def shown_decisions(model: CeasefireModel) -> list[Row]:
@@ -148,15 +156,11 @@ def shown_decisions(model: CeasefireModel) -> list[Row]:
 
 def russias_options(model: CeasefireModel) -> str:
     """Return HTML bar charts of Russia's values of peace and war, and of its options at its recent decisions."""
-    note = "Points of expected utility; scales differ. Better options are more likely to be taken (✓)."
     charts = _peace_or_war(model)
     if not _russia_renounced(model):
         decisions = "".join(_decision(row, option_values(model, row)) for row in shown_decisions(model))
         charts += decisions or "<h4>Opportunities for a violation</h4><p>Russia has had none yet.</p>"
-        note += " A recent truce can hold back minor fire."
-    return (
-        f'<div class="options russia"><h3>How Russia decides</h3>{charts}<p><small>{note}</small></p></div>'
-    )
+    return f'<div class="options russia"><h3>How Russia decides</h3>{charts}</div>'
 
 
 def _peace_or_war(model: CeasefireModel) -> str:
@@ -166,15 +170,13 @@ def _peace_or_war(model: CeasefireModel) -> str:
         if weighing is None:
             return f"{heading}<p>Russia chose war.</p>{ONLY_BUILT_IN}"
         return f"""{heading}{_bars(names, (weighing.peace, weighing.war), taken=1)}
-            <p>Its chance of renouncing was {format_percent(weighing.probability)}.</p>
-            <p><small>Its gain from war is assumed, and grows as its forces recover. The response that it expects
-            depends on the partners’ promises, and on what it has seen them do.</small></p>"""
-    if weighing is None:
+            <p>Its chance of renouncing was {format_percent(weighing.probability)}.</p>"""
+    if model.over or not reviews_by_built_in_rule(model, RUSSIA):
         return ""
-    reviews = [entry.time for entry in model.agenda.waiting(EventKind.STRATEGIC) if entry.actor == RUSSIA]
-    due = f"next choice on day {reviews[0] // DAY}" if reviews else "no further choice"
-    return f"""<h4>Peace or war<span>{due}</span></h4>{_bars(names, (weighing.peace, weighing.war))}
-        <p><small>Today’s values; they change until Russia chooses.</small></p>"""
+    if weighing is None or (review := _next_review(model)) is None:
+        return "<h4>Peace or war<span>no further choice</span></h4>"
+    heading = f"<h4>Peace or war<span>next choice on day {review // DAY}</span></h4>"
+    return heading + _bars(names, (weighing.peace, weighing.war))
 
 
 def _decision(decision: Row, values: list[float] | None) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -11,9 +12,9 @@ from environment.engine.compiled_scenario import RUSSIA, SIDES
 from environment.engine.registry import CAST
 from environment.model import CeasefireModel
 from environment.parties import Outlook
-from environment.rules.draws import HOUR
-from environment.state import days_left
-from page.dashboard.model import call_in_python
+from environment.rules.draws import DAY, HOUR
+from environment.rules.slow import lapsed
+from environment.rules.tiers import deployed_share
 
 
 class Weighing(NamedTuple):
@@ -60,17 +61,24 @@ def reviews_by_built_in_rule(model: CeasefireModel, side: int) -> bool:
     )
 
 
-def current_weighing(model: CeasefireModel) -> Weighing:
-    """Return what the built-in Russia would weigh if it reviewed the cease-fire now."""
-    state = model.live.state
+def weighing_at(model: CeasefireModel, time: int) -> Weighing:
+    """Return what the built-in Russia would weigh at a review at `time`, in milliseconds.
+
+    The peace consolidates, and the partners deploy, on a known timetable. Russia's readiness and what it has seen are
+    those of today, because they depend on fighting that is still to come.
+    """
+    state, world = model.live.state, model.live.world[0]
+    entry_day = state["entered"] / DAY if state["entered"] >= 0 else world["entry_day"]
+    elapsed, term = float(time / DAY - entry_day), float(world["entry_term_days"])
+    has_lapsed = elapsed >= 0 and lapsed(elapsed, term)
     outlook = Outlook(
-        hours=model.now / HOUR,
+        hours=time / HOUR,
         readiness=state["readiness"][RUSSIA],
         unanswered=0.0,
-        ramp=model.deployed,
-        in_force=model.in_force,
+        ramp=0.0 if has_lapsed else deployed_share(elapsed, float(world["half_life"])),
+        in_force=elapsed >= 0 and not has_lapsed,
         u=0.0,
         stance=model.patron,
-        left=call_in_python(days_left, model.live.world[0], state),
+        left=math.inf if has_lapsed else term - elapsed,
     )
     return weigh(state["leaders"][RUSSIA], np.array([tuple(outlook)], state["outlook"].dtype)[0])

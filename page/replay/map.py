@@ -66,8 +66,13 @@ def positions() -> dict[str, tuple[int, int]]:
     return sectors | {each.name: project(each.lat, each.lon) for each in tables.targets()}
 
 
-def map_figure(marks: str = "", events: str = "") -> str:
-    """Return the map as SVG with its caption, to be placed in a ``<figure>``.
+def map_figure() -> str:
+    """Return the map as SVG with its caption, to be placed in a ``<figure>``."""
+    return f'{map_svg()}<figcaption class="note">{CREDIT}</figcaption>'
+
+
+def map_svg(marks: str = "", events: str = "") -> str:
+    """Return the map as SVG. Whoever shows it must also show its `CREDIT`.
 
     Parameters
     ----------
@@ -100,7 +105,7 @@ def map_figure(marks: str = "", events: str = "") -> str:
 <g paint-order="stroke" stroke="var(--ualand)" stroke-width="9"><text x="832" y="787" font-size=".9em">Crimea</text>
 <text transform="translate(1055,545) rotate(-42)" font-size=".9em">Occupied</text>
 <g text-anchor="end"><rect x="{x - 6}" y="{y - 6}" width="12" height="12"/><text x="{x - 14}" y="{y + 9}">Kyiv</text>
-{_sector_labels()}</g></g></g><g class="map-marks">{marks}</g></svg><figcaption class="note">{CREDIT}</figcaption>"""
+{_sector_labels()}</g></g></g><g class="map-marks">{marks}</g></svg>"""
 
 
 def _sector_labels() -> str:

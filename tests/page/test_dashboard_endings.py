@@ -15,7 +15,7 @@ from page.dashboard import pictures
 from page.dashboard.decisions import russias_options, shown_weighing
 from page.dashboard.ending import explain_ending
 from page.dashboard.model import DashboardModel
-from page.dashboard.peace_or_war import current_weighing
+from page.dashboard.peace_or_war import weighing_at
 from page.dashboard.pictures import PICKED
 
 pytestmark = pytest.mark.slow
@@ -74,7 +74,7 @@ def test_the_bars_are_what_russia_weighed_before_it_saw_the_response_to_its_war(
     russia, advantages = spied.parties.leaderships[0], []
 
     def gives_up(outlook):
-        shown = current_weighing(spied)
+        shown = weighing_at(spied, spied.now)
         russia.weighs_war(outlook)
         advantages.append(float(russia.options[1]))
         assert shown.war - shown.peace == pytest.approx(advantages[-1])
@@ -89,6 +89,33 @@ def test_the_bars_are_what_russia_weighed_before_it_saw_the_response_to_its_war(
     weighing = shown_weighing(model)
     assert weighing.war - weighing.peace == pytest.approx(advantages[-1])
     assert re.findall(r">([\w ]+) ✓", russias_options(model)) == ["Renounce it"]
+
+
+def test_the_click_that_saves_the_opening_turns_the_bars_from_war_to_peace():
+    untouched, committed = (CeasefireModel(**PICKED) for _ in range(2))
+    committed.parties.responders[committed.world.usa].stance = "committed"
+    for model, favours_war, ending in ((untouched, True, "abrogation"), (committed, False, "survived")):
+        model.step()
+        weighing = shown_weighing(model)
+        assert (weighing.war > weighing.peace) == favours_war and model.run()["ending"] == ending
+
+
+@pytest.mark.parametrize("settings", [{}, {"entry.term_days": 30}, {"entry.term_days": 90}])
+def test_without_new_fighting_the_bars_are_what_russia_weighs_at_its_next_review(settings):
+    quiet = {"opportunities.russia_per_day": 0, "opportunities.ukraine_per_day": 0, "readiness.initial": 1}
+    model = CeasefireModel(**PICKED, **quiet, **settings)
+    russia, advantages = model.parties.leaderships[0], []
+    model.step()
+    shown = shown_weighing(model)
+
+    def gives_up(outlook):
+        russia.weighs_war(outlook)
+        advantages.append(float(russia.options[1]))
+        return True
+
+    russia.gives_up = gives_up
+    model.run()
+    assert advantages == [pytest.approx(shown.war - shown.peace)]
 
 
 def test_a_changed_reliability_moves_the_bars_at_the_next_step():
