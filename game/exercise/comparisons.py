@@ -122,8 +122,9 @@ def replayed_orders(facts: CeasefireFacts, play: Play) -> content.Section:
         "title": title,
         "text": [
             " ".join(f"{ORDERS_GIVEN[order]} on {listed(days)}." for order, days in days_by_order.items()),
-            "A replay is hindsight about one cease-fire. It does not show which order had the best odds. An order "
-            "comes after an attack has begun, whereas a promise can also deter attacks and a return to war.",
+            "A replay is hindsight about one cease-fire.",
+            "It does not show which order had the best odds. An order comes after an attack has begun, "
+            "whereas a promise can also deter attacks and a return to war.",
         ],
         "heads": ["Order", "Your cease-fire, replayed"],
         "rows": rows,

@@ -54,15 +54,15 @@ def _orders(facts: Facts, play: Play) -> content.Section:
     """Replay the player's orders beside their average results, and say how the cease-fire was picked."""
     survey, section = facts.survey(play.regime), replayed_orders(facts, play)
     if facts.pick(play).is_decisive:
-        kind = (
+        picked = [
             "Your cease-fire was picked because an order is decisive in it: for a player who otherwise keeps the "
             "promise, one changed order changes whether it lasts."
-        )
+        ]
     else:
-        kind = (
-            "Your cease-fire was picked only because it reaches a crisis, without looking at its ending. Other games "
-            "get one in which an order is decisive: it changes whether the cease-fire lasts."
-        )
+        picked = [
+            "Your cease-fire was picked only because it reaches a crisis, without looking at its ending.",
+            "Other games get one in which an order is decisive: it changes whether the cease-fire lasts.",
+        ]
     decisive = Figure(*survey["shares"]["decisive"])
     rarity = (
         f"Of {survey['ceasefires']} cease-fires under your treaty that were chosen at random, "
@@ -77,10 +77,10 @@ def _orders(facts: Facts, play: Play) -> content.Section:
     ]
     if play.regime.doctrine.major == "decline":
         notes.append(ORDER_CAVEATS["decline"])
-    deeds, hindsight = section["text"]
+    deeds, *hindsight = section["text"]
     return {
         **section,
-        "text": [deeds, f"{kind} {rarity}", hindsight],
+        "text": [deeds, *picked, rarity, *hindsight],
         "heads": [*section["heads"], *AVERAGES.values()],
         "note": " ".join(notes),
     }

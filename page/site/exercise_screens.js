@@ -144,10 +144,11 @@ async function debrief(game, go) {
   const guessed = play.guess && game.opening.guess?.reply.replace("{guess}", play.guess);
   const { ending, aftermath } = game.story;
   const orders = sections.find((each) => each.key === "orders"); // a game of version 1 may have had no crisis
-  const [deeds, ...caveats] = orders?.text ?? [aftermath];
+  const [deeds, caveat, ...further] = orders?.text ?? [aftermath];
   const promise = game.treaty ? ` Your doctrine: ${game.estimates.words}.` : "";
   return [heading("Debrief", (orders ?? ending).title), text(`${deeds} ${ending.step}: ${ending.title}.`), again(play, go),
-    orders ? box("two replayed", box("", comparison(orders), note(orders.note)), box("", ...caveats.map((each) => text(each)))) : "",
+    orders ? box("two replayed", box("", comparison(orders), note(orders.note)),
+      box("", text(caveat), make("details", {}, make("summary", {}, "More about this replay"), text(further.join(" "))))) : "",
     section("Lessons", "What this game shows", box("lessons", ...lessons.map((each) => box("", make("h2", {}, each.title), text(each.text))))),
     ...sections.filter((each) => each !== orders).map((each) => section(each.step, each.title, ...each.text.map((words) => text(words)), text("share" in each && guessed),
       "share" in each ? hundredDots(each.share) : comparison(each), note(each.note))), stakes(game), sharing(play),

@@ -96,6 +96,9 @@ def test_a_play_ends_with_the_debrief_of_the_library(
     for summary in page.locator(".fold > summary").all():
         summary.press("Enter")
     check_accessibility(page)
+    _, first, *further = debrief["sections"][0]["text"]
+    assert first in page.inner_text(".replayed") and further[0] not in page.inner_text(".replayed")
+    assert " ".join(further) in page.text_content(".replayed")
     assert page.locator(".lessons p").all_inner_texts() == [each["text"] for each in debrief["lessons"]]
     cells = [cell["text"] for each in debrief["sections"] for row in each["rows"] for cell in row["cells"]]
     assert page.locator("#screen td").all_text_contents() == cells
