@@ -58,11 +58,10 @@ def stored(folder: Path = DATA, pattern: str = "*") -> dict[str, Any]:
 
 
 @cache
-def served_page(dashboard: bool = False) -> str:
-    """Return the HTML that the server sends. With `dashboard`, it links to the Mesa dashboard one level up."""
-    return _render(
-        stored(pattern="answers") | stored(pattern="runs"), files=False, documents=True, dashboard=dashboard
-    )
+def served_page(dashboard: bool = False, has_folders: bool = False) -> str:
+    """Return the HTML that the server sends. Its menu may link to a dashboard one level up, and to results folders."""
+    data = stored(pattern="answers") | stored(pattern="runs")
+    return _render(data, dashboard, has_folders, files=False, documents=True)
 
 
 def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "") -> str:
@@ -122,7 +121,9 @@ def _assets(script: str, *sheets: str) -> dict[str, Any]:
     return {"modules": modules, "style": style}
 
 
-def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> str:
+def _render(
+    data: Mapping[str, Any], dashboard: bool = False, has_folders: bool = False, **values: Any
+) -> str:
     answers = data["answers"]
     position, versions = answers["grid"]["positions"][USUAL], answers["grid"]["versions"]
     scenes = {"position": USUAL, "headlines": [headline(position, day) for day in DAYS]}
@@ -150,6 +151,7 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
         left=explainer.LEFT,
         coalition=sum(state.group == "coalition" for state in tables.states()),
         dashboard=dashboard,
+        has_folders=has_folders,
         versions=sorted(versions, key=lambda each: (each["monitors"], each["plan"])),
         verdict=verdict(versions),
         tiers=frameworks.load(PLAN).tiers,

@@ -37,6 +37,7 @@ from page.document import (
 from page.server.gate import AccessRules, Gate
 from page.server.queues import Line, RequestRefused, Visitors
 from page.theme import style_sheet
+from page.tools import folder_list
 
 BODY_BYTES = 1 << 18
 """Size limit of a request body. It leaves room for the text of a framework file."""
@@ -117,7 +118,11 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "log": Endpoint(analysts.log),
         "framework": Endpoint(analysts.framework_text),
         "check": Endpoint(analysts.check_framework),
-        "folders": Endpoint(lambda data: folders.folders(root)),
+        "folders": Endpoint(lambda data: folder_list.folders(root)),
+        "folder-list": Endpoint(
+            lambda data: [(name, date.isoformat()) for name, date in folder_list.dated_folders(root).items()]
+        ),
+        "stored-question": Endpoint(lambda data: folders.stored_question(root, data), slow=True),
         "stored": Endpoint(lambda data: folders.stored(root, data), slow=True),
         "stored-run": Endpoint(lambda data: folders.stored_run(root, data), slow=True),
         "ask": Endpoint(ask_more.ask, slow=True),
@@ -183,7 +188,8 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             return JSONResponse({"error": "The request is malformed."}, 400)
 
     def index(request: Request) -> Response:
-        return _with_session(request, served_page(dashboard=bool(request.scope.get("root_path"))))
+        page = served_page(bool(request.scope.get("root_path")), folder_list.has_folders(root))
+        return _with_session(request, page)
 
     async def briefing(request: Request) -> Response:
         from page.tools.analysts import briefing as briefing_page
@@ -196,10 +202,8 @@ def application(results: Path, rules: AccessRules) -> Starlette:
         return HTMLResponse(text, headers={"content-security-policy": DOCUMENT})
 
     async def report(request: Request) -> Response:
-        from page.tools.folders import folder_of
-
         try:
-            folder = await run_in_threadpool(folder_of, root, request.path_params["folder"])
+            folder = await run_in_threadpool(folder_list.folder_of, root, request.path_params["folder"])
         except CeasefireError as fault:
             return PlainTextResponse(str(fault), 404)
         files = StaticFiles(directory=folder / "report", check_dir=False)

@@ -15,7 +15,7 @@ const [MODEL, UNVERSIONED, MODELS] = [document.documentElement.dataset.model, "9
 const RANGE = /^-?[\d.e-]+\.\.-?[\d.e-]+$/;
 /** The quantities that a target of release 0.6 names as its goal, and the bound that each stands for. */
 const FORMER_GOALS = { survival: "at_least", contribution: "at_least", war_risk: "at_most" };
-const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "" };
+const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "", folder: "", about: "" };
 
 /** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
@@ -27,6 +27,7 @@ function section(given) {
   const anchor = SECTIONS.find((id) => given.get(id) === "");
   if (given.has("questions")) return "ask"; // a section of release 0.5
   if (anchor || given.has("seat")) return anchor ?? "seat";
+  if (given.has("folder")) return "folders";
   if (given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key))) return "stage";
   return ["q", "own", "vary", "target", "quantity"].some((key) => given.has(key)) ? "ask" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
 }
@@ -125,8 +126,10 @@ export async function read(address) {
     square: within("square", given.get("square"), 0, null, null),
     hour: within("hour", given.get("hour"), 0, null, null),
     q: among("q", given.get("q"), [...Object.keys(PRESETS), "own"], PLAIN.q),
-    part: among("part", given.get("part"), ["", "sure", "talks", "compare", ...all("[data-part]").map((each) => each.dataset.part)], ""),
+    part: among("part", given.get("part"), ["", "sure", "talks", "compare", "results", ...all("[data-part]").map((each) => each.dataset.part)], ""),
     ...Object.fromEntries(["seat", "v", "game", "choices", "orders"].map((key) => [key, given.get(key) ?? ""])), // seat.js checks them
+    folder: given.get("folder") ?? "",
+    about: given.get("about") ?? "",
     design: kept("design", given.get("design"), encode(decode(given.get("design")))),
     talks: given.get("talks") ? Math.floor(within("talks", given.get("talks"), 0, 2 ** 32 - 1, 0)) : null,
     own: await choice("own"),
@@ -140,8 +143,9 @@ export async function read(address) {
   }
   if (view.part === "talks") Object.assign(view, { part: "", at: "talks", talks: given.has("run") ? Number(view.replication) : 0 }); // links of release 0.3
   if (view.part === "compare") Object.assign(view, { part: "", at: "ask", own: one(watched) }); // links of release 0.5
+  if (view.part === "results") Object.assign(view, { part: "", at: "folders" });
   if (given.has("beside")) mended.add("settings A, for which the defaults now stand");
-  if (view.part) view.at = { sure: "know", results: "folders" }[view.part] ?? "analysts";
+  if (view.part) view.at = view.part === "sure" ? "know" : "analysts";
   if (view.q === "own") view.own ??= one(watched);
   else if (view.q !== "plan") {
     const preset = { ...DEFAULTS, ...PRESETS[view.q].controls };

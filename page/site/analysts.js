@@ -1,14 +1,10 @@
-// Tools for analysts: a form with every setting, a framework editor, results folders and briefings.
+// Tools for analysts: a form with every setting, a framework editor, downloads and briefings.
 
 import { USUAL, one } from "./address.js";
 import { plainFramework, plainSetting } from "./assumptions.js";
-import { $, api, files, json, link, make, save, table, waiting } from "./dom.js";
-import { checkFields, field, frameworkFields, labelled, search, select } from "./settings.js";
+import { $, api, files, json, make, save, waiting } from "./dom.js";
+import { checkFields, field, frameworkFields, labelled, search } from "./settings.js";
 
-const BASES = {
-  calibrated: "These runs use the calibrated parameter sets.",
-  fixed: "These runs use fixed parameters, so their numbers cannot be compared with the calibrated ones on the rest of this page.",
-};
 const quoted = (text) => (/^[\w./:=,+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 const button = (textContent, onclick) => make("button", { type: "button", textContent, onclick });
 const row = (...inside) => make("div", { className: "row" }, ...inside);
@@ -87,30 +83,6 @@ export function analysts({ watch, ask, place }) {
     await check();
   }
 
-  async function results() {
-    const folders = await api("folders");
-    const box = make("div");
-    const open = (folder) => busy("results", async () => {
-      const found = await api("stored", { folder });
-      const replay = (point, more) => busy("results", async () => {
-        const answer = await api("stored-run", { folder, point, ...more });
-        if (answer.words) return answer.words;
-        return watch(answer);
-      });
-      const keys = Object.keys(found.heads);
-      const report = found.report ? [make("a", { href: `results/${encodeURIComponent(folder)}/report/report.html`, target: "_blank", textContent: "Open its report" })] : [];
-      box.replaceChildren(
-        make("h4", { textContent: found.title }), make("p", { textContent: `${found.question} ${found.runs.toLocaleString("en")} runs. ${found.settings} ${found.made} ${found.caveats.join(" ")} ${found.what_if}` }),
-        make("p", { textContent: `${BASES[found.basis]} Square brackets are 95% Monte Carlo intervals.` }),
-        table([found.varied, ...keys.map((key) => found.heads[key]), "Watch"], found.points.map((point) => [point.values, ...keys.map((key) => point[key] ?? "-"),
-          row(link("a run", () => replay(point.point, {})), link("one that ends early", () => replay(point.point, { ending: "lost" })))])),
-        ...report, make("pre", { tabIndex: 0, textContent: `ceasefire effects ${quoted(found.path)}\nceasefire report ${quoted(found.path)}` }));
-    }, "Reading");
-    const choice = select([["", "Choose a results folder"], ...folders.map((name) => [name, name])], "", (name) => name && open(name), "Results folder");
-    part("results").lastChild.replaceChildren(folders.length ? choice
-      : make("p", { textContent: "There is no results folder yet. `ceasefire sweep reliability` makes one; `ceasefire app --results DIR` looks elsewhere." }), box);
-  }
-
   function briefing() {
     const links = Object.entries(known.frameworks).map(([name, textContent]) => make("li", {}, "documents" in document.documentElement.dataset
       ? make("a", { href: `briefing/${name}.html`, target: "_blank", textContent }) : `${textContent}: ceasefire brief ${name}`));
@@ -130,7 +102,7 @@ export function analysts({ watch, ask, place }) {
       make("pre", { tabIndex: 0, textContent: "ceasefire app --panel FILE.py:NAME" }));
   }
 
-  const parts = { settings, framework, results, briefing, downloads };
+  const parts = { settings, framework, briefing, downloads };
   async function fill(name) {
     known ??= await json("data/settings.json");
     await busy(name, () => parts[name](), "Loading");

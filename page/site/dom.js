@@ -76,7 +76,7 @@ export async function api(name, data) {
   ready ??= prepared().catch((error) => { ready = undefined; throw error; });
   await ready;
   const answer = await post(name, data);
-  const isComplete = name !== "ask" || answer.answer?.chart; // "ask" also returns progress and provisional answers
+  const isComplete = name !== "ask" || answer.answer?.csv; // "ask" also returns progress and provisional answers
   if (name in latest && isComplete) latest[name] = { question: JSON.stringify(data), answer };
   return answer;
 }

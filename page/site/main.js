@@ -7,6 +7,7 @@ import { SURVIVAL } from "./assumptions.js";
 import { $, all, json, optional, sent } from "./dom.js";
 import { designer } from "./designer.js";
 import { explainer } from "./explainer.js";
+import { folders } from "./folders.js";
 import { more } from "./more.js";
 import { negotiation } from "./negotiation.js";
 import { typedNumber } from "./numbers.js";
@@ -31,7 +32,7 @@ function reveal(at) {
 /** Write the view into the address; `at` is the section that was used last, where a link opens. */
 function remember(way, at) {
   if (at) {
-    Object.assign(view, { at, part: "" });
+    Object.assign(view, { at, part: "" }, at === "folders" ? {} : { folder: "", about: "" });
     $("#notice").textContent = "";
     reveal(at);
   }
@@ -78,7 +79,7 @@ const tools = analysts({
   },
   place(part) { view.part = part; remember("replace"); },
 });
-const FIRST_TOOL = { analysts: "settings", folders: "results" };
+const ownResults = folders(view, { remember, watch });
 
 share(() => write(view), player.complete);
 
@@ -93,7 +94,8 @@ addEventListener("click", (event) => { // following a link within the page would
   if (target.matches("details")) target.open = true;
   scrollToSection(target.id);
   target.focus({ preventScroll: true });
-  if (FIRST_TOOL[target.id]) tools.show(FIRST_TOOL[target.id]);
+  if (target.id === "analysts") tools.show("settings");
+  if (target.id === "folders") ownResults.show();
 });
 $("#reveal").onclick = (event) => {
   const guess = typedNumber($("#guess input"), { min: 0, max: 100 });
@@ -117,10 +119,11 @@ async function begin(address, isNew) {
   if (isNew && address && address !== "guess") scrollToSection(view.at);
   ownQuestion.show();
   talks.show();
+  if (view.at === "folders") ownResults.show();
   await Promise.all([player.show(), game.show()]);
   remember("replace");
   if (view.part === "sure") $("#sure").scrollIntoView();
-  else if (FIRST_TOOL[view.at]) tools.show(view.part || FIRST_TOOL[view.at]);
+  else if (view.at === "analysts") tools.show(view.part || "settings");
 }
 addEventListener("popstate", ({ state }) => begin(location.hash.slice(1), !state));
 await begin(location.hash.slice(1) || (sent?.address ?? ""), true);

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import json
 from pathlib import Path
 
@@ -12,7 +13,7 @@ from matplotlib.figure import Figure
 
 from analysis.documents.printed_sweep import percent
 from analysis.effects.reach_text import reach_sentence
-from analysis.estimation.quantities import HEADLINE, QUANTITIES, format_quantity
+from analysis.estimation.quantities import HEADLINE
 from analysis.figures import sweep as drawing
 from analysis.results import Results
 from environment.support.formatting import format_percent
@@ -106,10 +107,7 @@ def test_the_figure_shows_the_same_effects(swept):
 
 
 def test_the_page_has_the_same_numbers(swept):
-    rows = json.dumps(stored(swept.folder.parent, {"folder": swept.folder.name}))
-    for point in POINTS:
-        row = swept.own.loc[point]
-        assert (
-            format_quantity(QUANTITIES["holds"], *(row[f"holds{end}"] for end in ("", "_low", "_high")))
-            in rows
-        )
+    shown = stored(swept.folder.parent, {"folder": swept.folder.name})
+    assert shown["rows"] == swept.results.answer().rows
+    survival = pd.read_csv(io.StringIO(shown["csv"])).query("quantity == 'survival'")
+    assert survival["estimate"].tolist() == pytest.approx(swept.own["holds"].tolist(), abs=1e-5)

@@ -46,7 +46,7 @@ RELEASED = {  # address: the section that it opens, and words there on a server 
     "q=minsk": ("ask", "As in Donbas", "As in Donbas"),
     "run=1-5&model=10&hour=720": ("stage", "model version 10 (seed 1, replication 5,", "replication 5,"),
     'run=1-357&model=10&cease-fire={"fixed_parameters":true}': ("stage", "357, fixed parameters", NO_SERVER),
-    "part=results": ("folders", "results folder", NO_SERVER),
+    "part=results": ("folders", "no results folder", NO_SERVER),
     "q=kept&at=questions": ("ask", "reliability of 90%", "reliability of 90%"),
 }
 PARTLY_SHOWN = ("tempted=strongly&partners=0.6&us=without&day=1825", "q=hawkish&partners=0.9")
@@ -101,6 +101,7 @@ def test_the_addresses_of_releases_0_5_and_0_6_still_work(context, request, wher
         is_partial = address in PARTLY_SHOWN or (where == "exported" and "model=10" in address)
         assert bool(page.inner_text("#notice")) == is_partial, address
         assert page.locator("#design-steps h3:visible").count() == (2 if section == "design" else 0)
+    assert not page.locator("nav a[href='#folders']").count()  # the menu offers only folders that exist
 
 
 @pytest.mark.long
@@ -190,7 +191,7 @@ def test_from_a_preset_every_control_changes_only_its_own_assumption(context, ex
 def test_an_export_says_that_it_cannot_answer_and_names_the_nearest_case(context, exported):
     page = open_page(context.new_page(), f"{exported}#q=us")
     page.check("[name=partners][value='0.9']")
-    assert "cannot answer" in page.inner_text("#more-status") and not page.is_visible("#resume")
+    assert "cannot answer" in page.inner_text("#more-status") and not page.is_visible("#simulate")
     page.locator("#nearest").get_by_role("button", name=PRESETS["us"].words).click()
     assert squares(page) == expected_squares("us") and notches(page) == "plan 0.41 18 other open 0"
 
@@ -227,13 +228,17 @@ def test_a_varied_setting_gives_the_librarys_answer_and_a_link(more, tmp_path, m
     more.check("#more [value=major_attacks]")
     more.get_by_label("the US step").check()
     more.get_by_label("Values, in hours").fill("72, 168")
-    more.click("#resume")
-    more.wait_for_selector("#more-answer img")
+    more.click("#simulate")
+    more.wait_for_selector("#more-answer .row")
     grid = {"framework.tier_3.opens_hours": [72, 168]}
     results = sweep(grid, quantity="major_attacks", days=14.6, runs=ask_more.RUNS, workers=1, figures=False)
     colleague = open_page(more.context.new_page(), more.url)
-    colleague.wait_for_selector("#more-answer img")
-    assert colleague.inner_text("#more-lead") == more.inner_text("#more-lead") == results.answer().lead
+    colleague.wait_for_selector("#more-answer .row")
+    assert (
+        colleague.inner_text("#more-answer .lead")
+        == more.inner_text("#more-answer .lead")
+        == results.answer().lead
+    )
 
 
 @pytest.mark.long
@@ -289,11 +294,11 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     assert "smaller number first" in more.inner_text("#more-status")
     more.get_by_label("Partners' reliability, in").fill("20–70 %")
     more.check("[name=arrival_hours][value='36']")
-    more.click("#resume")
+    more.click("#simulate")
     more.wait_for_selector("#more-answer:has-text('Provisional. This rests on only 100 runs')")
     more.wait_for_selector("#more-status:has-text('2,000 runs')")
     assert notches(more) == "plan other 36 agreed open 0" and not more.is_visible("#ask-finding")
-    lead = more.inner_text("#more-lead")
+    lead = more.inner_text("#more-answer .lead")
     assert all(words in lead for words in ("Germany stays out", "between 20% and 70%", "36 hours"))
     memo = Document(io.BytesIO(downloaded(more, "Memo (Word)")))
     assert memo.paragraphs[0].text == more.inner_text("#more-answer h3")
@@ -301,13 +306,13 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     assert b"'reliability': '0.2..0.7'" in downloaded(more, "Python code")
     colleague = open_page(more.context.new_page(), more.url)
     colleague.wait_for_selector("#more-answer img")
-    assert colleague.inner_text("#more-lead") == lead
+    assert colleague.inner_text("#more-answer .lead") == lead
 
 
 def test_a_preset_says_when_it_replaces_earlier_choices(more):
     more.click("#reset")
     more.click("[data-q=europe]")
-    assert not more.is_visible("#ask-restarted")
+    assert not more.is_visible("#ask-restarted") and not more.is_visible("#ask p[data-source]")
     more.click("[data-q=kept]")
     assert more.is_visible("#ask-restarted")
     assert more.inner_text("#ask-finding").endswith("if partners keep their promises")
@@ -322,7 +327,8 @@ def test_a_question_that_is_not_yet_simulated_keeps_its_button_in_view(more):
     more.check("#more [value=outages]")
     more.locator("#is-varied").scroll_into_view_if_needed()
     assert more.locator("#ask-title").bounding_box()["y"] < -200
-    assert more.locator("#resume").bounding_box()["y"] >= 0
+    [button] = more.get_by_role("button", name="Simulate").all()
+    assert 0 <= button.bounding_box()["y"] < more.viewport_size["height"] - button.bounding_box()["height"]
 
 
 def test_a_target_is_sent_in_the_librarys_units_and_can_be_stopped(more):
@@ -340,6 +346,7 @@ def test_a_target_is_sent_in_the_librarys_units_and_can_be_stopped(more):
     more.wait_for_selector("#more-answer:has-text('12 percentage points')")
     more.click("#stop")
     assert "Stopped" in more.inner_text("#more-status") and "Provisional" in more.inner_text("#more-answer")
+    assert more.is_visible("#more-answer img") and "Download" not in more.inner_text("#more-answer")
 
 
 @pytest.mark.long
@@ -357,7 +364,7 @@ def test_eight_questions_within_a_second_end_with_the_last_answer(more):
       }
     }""")
     more.wait_for_selector("#more-answer img")
-    assert "48 hours" in more.inner_text("#more-lead") and set(responses) == {200}
+    assert "48 hours" in more.inner_text("#more-answer .lead") and set(responses) == {200}
 
 
 def test_the_search_finds_settings_by_everyday_words(more):

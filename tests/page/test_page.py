@@ -277,7 +277,7 @@ def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_p
     download.value.save_as(tmp_path / "index.html")
     with hosted(tmp_path) as address:
         friend = open_page(opened.context.new_page(), address)
-    for part in ("#answer-title", "#more-lead", "#which"):
+    for part in ("#answer-title", "#more-answer .lead", "#which"):
         assert friend.inner_text(part) == opened.inner_text(part)
     question = friend.inner_text("#more-answer h3")
     assert "60%" in question and "incentive to attack is high" in question

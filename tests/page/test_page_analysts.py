@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
-from analysis.results import Results
 from api.in_memory import results_in_memory
 from api.running import configured
 from api.single import run
-from api.sweeps import compare, comparison, sweep
+from api.sweeps import comparison
 from environment.errors import BadInput
 from experiments.settings.scenario import resolve, without_response
 from experiments.uncertainty.parameter_sets import ordered_draws, set_index
 from page.request import CeasefireRequest, alone, explanation, next_replication, playback
-from page.tools import analysts, folders
+from page.tools import analysts
 
 
 def test_the_monitoring_only_request_resolves_to_the_baseline_scenario() -> None:
@@ -51,25 +48,6 @@ def test_a_framework_of_ones_own_is_checked_and_compared() -> None:
     assert analysts.compare({"b": own, "runs": 10})["runs"] == 10
 
 
-@pytest.mark.slow
-def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
-    root, name = stored_sweep.parent, stored_sweep.name
-    assert name in folders.folders(root)
-    found = folders.stored(root, {"folder": name})
-    assert found["points"] and found["runs"]
-    asked = folders.stored_run(root, {"folder": name, "point": 0})
-    assert "words" not in asked and CeasefireRequest.parse(asked).resolved
-    with pytest.raises(BadInput, match="one of the list"):
-        folders.stored(root, {"folder": "../" + name})
-
-
-@pytest.mark.usefixtures("unrendered")
-@pytest.mark.long
-def test_a_stored_what_if_says_that_its_table_shows_the_unchanged_plan(tmp_path: Path) -> None:
-    compare("plan", changes={"reliability": 0.9}, out=tmp_path / "own", runs=4, days=20, workers=1)
-    assert "what-if" in folders.stored(tmp_path, {"folder": "own"})["what_if"]
-
-
 def test_the_type_of_violator_is_among_the_settings() -> None:
     spec = next(each for each in analysts.settings()["parameters"] if each["key"] == "violator")
     asked = [CeasefireRequest.parse({"settings": {"violator": kind}}) for kind in spec["choices"]]
@@ -78,33 +56,6 @@ def test_the_type_of_violator_is_among_the_settings() -> None:
         len({*digests.values()}) == 3
         and digests[spec["value"]] == CeasefireRequest.parse({}).undrawn.digest()
     )
-
-
-@pytest.mark.slow_cases(1)
-@pytest.mark.usefixtures("unrendered")
-@pytest.mark.slow
-@pytest.mark.parametrize("fixed", [False, True])
-def test_a_stored_row_replays_with_its_folders_kind_of_run(tmp_path: Path, fixed: bool) -> None:
-    results = sweep(
-        {"reliability": [0.1]},
-        tmp_path / "own",
-        runs=12,
-        seed=3,
-        violator="strongly",
-        fixed_parameters=fixed,
-        workers=1,
-    )
-    assert isinstance(results, Results)
-    found = folders.stored(tmp_path, {"folder": "own"})
-    assert found["basis"] == ("fixed" if fixed else "calibrated")
-    assert "incentive to attack is high" in found["settings"] and not found["what_if"]
-    assert found["points"][0]["holds"].startswith(f"{100 * results.table.row('holds', 0).value:.0f}%")
-    story = playback(
-        CeasefireRequest.parse(folders.stored_run(tmp_path, {"folder": "own", "ending": "lost"}))
-    )
-    row = results.runs.query(f"arm == 'full' and replication == {story['replication']}").iloc[0]
-    assert story["days"] == round(row["days_survived"], 2) < 365
-    assert story["parameter_set"] == row.get("parameter_set")
 
 
 @pytest.mark.slow

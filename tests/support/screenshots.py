@@ -8,6 +8,7 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, expect
 
+from api.sweeps import sweep
 from game.exercise.precomputed import stakes
 from page.document import exercise_page, single_file, stored
 from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
@@ -30,7 +31,7 @@ def smaller(path: Path) -> None:
 def dashboard(browser: Browser, path: Path) -> None:
     """Save a screenshot of the Mesa dashboard when tier 3 is asked to halt the opening run's major attack."""
     with tempfile.TemporaryDirectory() as own, running(Path(own), "--dashboard") as server:
-        page = browser.new_page(viewport={"width": 1280, "height": 896})
+        page = browser.new_page(viewport={"width": 1280, "height": 800})
         page.set_default_timeout(PATIENCE)
         page.goto(server.address)
         latest = page.locator(".latest")
@@ -70,11 +71,23 @@ def ask(browser: Browser, path: Path) -> None:
     smaller(path)
 
 
+def results_folder(browser: Browser, path: Path) -> None:
+    """Save a screenshot of a small sweep of cost in the web app."""
+    with tempfile.TemporaryDirectory() as own, running(Path(own)) as server:
+        grid, out = {"reliability": [0.2, 0.5, 0.8]}, Path(own, "results", "cost")
+        sweep(grid, out, quantity="cost", runs=200, workers=1, figures=False)
+        page = browser.new_page(viewport={"width": 1280, "height": 900}, color_scheme="light")
+        open_page(page, f"{server.address}#folders").wait_for_selector("[data-named]", state="attached")
+        page.screenshot(path=path)
+    smaller(path)
+
+
 def main(folder: Path = FOLDER) -> None:
-    """Save screenshots of the screen Ask, the exercise and the Mesa dashboard."""
+    """Save screenshots of the screen Ask, a results folder, the exercise and the Mesa dashboard."""
     folder.mkdir(parents=True, exist_ok=True)
     with launched() as browser:
         ask(browser, folder / "ask.png")
+        results_folder(browser, folder / "folder.png")
         exercise(browser, folder / "exercise.png")
         dashboard(browser, folder / "dashboard.png")
 

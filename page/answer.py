@@ -1,0 +1,45 @@
+"""Turn any result of the library into what the browser shows and downloads. *Ask* and results folders share this."""
+
+from __future__ import annotations
+
+import base64
+import tempfile
+from pathlib import Path
+from typing import Any
+
+from analysis.answers.quantity_results import SAME_DAYS
+from analysis.answers.result import Result
+from analysis.figures.frame import words_in
+from analysis.formats.table_files import signed_csv
+from analysis.wording.assumptions import long_list
+
+
+def answer_words(result: Result) -> dict[str, Any]:
+    """Return the question, the sentences, the tables and the notes of a result."""
+    answer = result.answer()
+    return {
+        "question": answer.question,
+        "lead": answer.lead,
+        "settings": long_list(answer.settings),
+        "heads": answer.heads,
+        "rows": answer.rows,
+        "effects": answer.effects,
+        "notes": [note.replace(f" {SAME_DAYS}", "") for note in answer.notes],  # a visitor has no such option
+    }
+
+
+def answer_chart(result: Result) -> dict[str, str]:
+    """Return the ``chart`` of a result as SVG, and its ``title``."""
+    [chart] = result.figure_files(kinds=["svg"]).values()
+    return {"chart": chart.decode(), "title": words_in(chart)[0]}
+
+
+def answer_csv(result: Result) -> str:
+    """Return the tidy table of a result as CSV."""
+    return signed_csv(result.tidy()).decode()
+
+
+def answer_memo(result: Result) -> str:
+    """Return the Word memo of a result in Base64."""
+    with tempfile.TemporaryDirectory() as folder:
+        return base64.b64encode(result.memo(Path(folder, "memo.docx")).read_bytes()).decode()
