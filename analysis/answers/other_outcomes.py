@@ -224,7 +224,7 @@ class OtherOutcomes:
             point = factorial.layout.cells[step.place].point
             level = wording.yearly_risk(factorial.estimate(step.place), point)
             parties = "" if wording.over_period else " between Russia and the partners"
-            scope = "" if factorial.layout.factors else f"under {wording.subject(point)}"
+            scope = "at the default" if factorial.layout.factors else f"under {wording.subject(point)}"
             return sentence(scope, f"{wording.risk_name}{parties} is {level}")
         if change.is_clear:
             old, new = told_apart(before, after, 1)

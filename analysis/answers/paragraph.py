@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
-from analysis.answers.effect_words import EffectWords
+from analysis.answers.effect_words import MOST_STATED, EffectWords
 from analysis.answers.experiment import Experiment
 from analysis.answers.gap_words import words_for
 from analysis.answers.number_rows import Row
@@ -21,6 +21,7 @@ from analysis.answers.survival_words import (
 from analysis.effects.factorial import Effect, Factorial, Place, one_for_each_factor
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import ATTACKS, HOLDS, LASTS
+from environment.support.formatting import listed
 
 OUTCOMES = {HOLDS: SURVIVAL, LASTS: SURVIVAL, ATTACKS: MAJOR_ATTACKS, "intensity": VIOLENCE}
 """The quantities whose answers say when outcomes disagree, by key."""
@@ -81,10 +82,8 @@ class Paragraph:
         refers_back = bool(is_stated and (factor.axis or effect.change.is_clear or len(effect.means) == 2))
         if refers_back and factor.axis:
             course = "over the same range"
-        elif refers_back:
-            course = (
-                "in the second case" if factor.has_clauses and effect.change.is_clear else "with this change"
-            )
+        elif refers_back and not factor.has_clauses:
+            course = "with this change"
         varying = {k: level for k, level in effect.within.items() if len(self._factors[k].levels) > 1}
         words = ", ".join(filter(None, [self.words.case(effect._replace(within=varying)), course]))
         return Step(words, effect, refers_back=refers_back and not varying)
@@ -130,7 +129,7 @@ class Paragraph:
         if self.frameworks:
             return self.frameworks.leading()
         if self.starts_alone:  # the gain in the next sentence has the interval
-            return [[sentence(opening, EffectWords(self._factorial).finding())]]
+            return [[sentence(opening, self.words.finding())]]
         if self._factors or not self._is_survival:
             return self.words.leading(opening)
         return single_case(self._wording, self._factorial, self._scope)
@@ -200,7 +199,18 @@ class Paragraph:
         places = [*self._factorial.known]
         if len(self._factors) == 1 and (effect := self.others.steps[0].effect):
             places = [*effect.points[effect.start], *effect.points[effect.end]]
-        return offer(Priority.BASELINE, baseline_sentence(self._factorial, places))
+        return offer(
+            Priority.BASELINE, self._in_other_cases(places) or baseline_sentence(self._factorial, places)
+        )
+
+    def _in_other_cases(self, stated: Sequence[Place]) -> str:
+        """Return a sentence on a few cases besides the `stated` ones, if no scale lets a reader infer them."""
+        factor, known = self._factors[0], self._factorial.known
+        others = [place for place in known if place not in stated]
+        if factor.axis or not 0 < len(others) < MOST_STATED:
+            return ""
+        levels = [f"{self.words.level(known[place])} {factor.condition(place[0])}" for place in others]
+        return sentence(f"survival is {listed(levels)}")
 
     @cached_property
     def war(self) -> Factorial | None:
