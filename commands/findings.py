@@ -204,7 +204,7 @@ def _page_files(paper: Paper, estimates: CommittedEstimates, command: str, page:
     paths = {name: name if name in (FIGURE, PAPER) else f"{_subfolder(page)}/{name}" for name in files}
     links = {name: quote(path) for name, path in paths.items()}
     images = {name: links[f"{name}.png"] for name in figures}
-    text = findings_page(paper, command, images, [downloads_section(paper, links)])
+    text = findings_page(paper, command, images, [downloads_section(links)])
     return {paths[name]: data for name, data in files.items()} | {page.name: text.encode()}
 
 

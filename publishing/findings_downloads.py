@@ -91,18 +91,13 @@ def downloads(paper: Paper, estimates: CommittedEstimates) -> dict[str, bytes]:
     return files | {name: csv_text(table.round(DECIMALS)).encode() for name, table in summaries.items()}
 
 
-def downloads_section(paper: Paper, links: Mapping[str, str]) -> str:
+def downloads_section(links: Mapping[str, str]) -> str:
     """Return the Markdown section that links to the CSV files. `links` gives each file's URL, by name."""
     tables = {name: f"[{name}]({link})" for name, link in sorted(links.items()) if name.endswith(".csv")}
     numbers, withdrawn = tables.pop("numbers.csv"), tables.pop("sensitivity.csv", "")
     parts = ["## Tables", TEXTS["tables"].format(numbers=numbers, others=", ".join(tables.values()))]
     if withdrawn:
         parts.append(TEXTS["withdrawn"].format(file=withdrawn))
-    if "response.png" in links:
-        parts.append(TEXTS["map"].format(link=links["response.png"]))
-    for check in TEXTS["checks"].values():
-        if summary := paper.text(*check["claims"]):
-            parts += [f"### {check['title']}", f"{summary} See [validation](validation.md)."]
     return "\n\n".join(parts)
 
 

@@ -56,7 +56,7 @@ Ukraine to retaliate.
 The evidence says little about Russia's incentive to attack. We scale payoffs so that an hour of major attack gains one unit at a typical opportunity. Its cost is calibrated,
 with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. Attacks can still pay, because some opportunities are much better than the typical one.
 They seldom pay at a cost of #data.violators.hardly (_low incentive_) and often pay at #data.violators.strongly (_high incentive_). The other calibrated
-parameters then keep their values. No finding relies on the low incentive. Within a parameter set, the incentive is the same in every cease-fire. A _spread of motives_, which is zero by default, multiplies Russia's gains by a random factor in each.
+parameters then keep their values. No finding relies on the low incentive. Within a parameter set, the incentive is the same in every cease-fire, a simplification that favours the plan.
 
 == Whether to renounce
 

@@ -2,7 +2,7 @@
 
 = Sensitivity to assumptions <sec-robustness>
 
-@sec-deterred tested the fall in major attacks under other assumptions. This section does the same for the first finding: the partners' contribution to one-year survival.
+This section tests the first finding, the partners' contribution to one-year survival, under other assumptions.
 
 *One assumption at a time.* @fig-assumptions moves selected assumptions to the ends of their ranges. #claim("assumptions")
 
@@ -21,7 +21,7 @@
     The range of the value of peace covers nine tenths of the calibrated sets.]) <tab-drivers>
 ]
 
-#if there("all-assumptions") [*All assumptions together.* #claim("whole-lead") #claim("whole") #claim("whole-change")]
+#if there("all-assumptions") [*All assumptions together.* #claim("whole-lead") #claim("whole") #claim("deterrence-varied") #claim("whole-change")]
 
 #if there("learning") [*A Russia that learns.* #claim("learning") #claim("learning-change")]
 

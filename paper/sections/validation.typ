@@ -2,13 +2,15 @@
 
 = Validation <sec-validation>
 
-We calibrated #count("fitted") of the model's #count("parameters") parameters to cease-fires without an agreed response. The targets are the rate of violations, how fast truces fade, and survival at three months and a year. We emulate
-these outputs with Gaussian processes, sample the posterior with an ensemble sampler @goodman2010, and check the procedure by simulation-based calibration @talts2018. Most of these parameters remain poorly identified, and none describes the partners.
+We calibrated #count("fitted") of the model's #count("parameters") parameters to cease-fires without an agreed response. The rate of violations and the speed at which truces fade come from the OSCE's monitors in Donbas, mostly as reported in the press @lb2018, and from
+#cite(<acled2020>, form: "prose"). Fire in the first days comes from the Ukrainian military's own daily figures during three short truces of the present war. Survival at three months and a year comes from truces in civil wars without a settlement or peacekeepers,
+in Fortna's data as distributed by #cite(<gelman2020>, form: "prose"). The repository lists each target in #raw("analysis/evidence/patterns.toml"). We emulate
+the model's values of these targets with Gaussian processes, sample the posterior with an ensemble sampler @goodman2010, and check the procedure by simulation-based calibration @talts2018. Most of these parameters remain poorly identified, and none describes the partners.
 
 #if there("validation") [
   *Held-out patterns.* #claim("patterns") @tab-patterns lists the held-out patterns. The test is not blind. An earlier version of the model
   did not match the historical effect of armed peacekeepers, and we then added mechanisms that we knew would change that result. We also consulted the
-  patterns on survival before making Russia's value of a new war a hidden trait. The partners in the model are faster and use force more often than past allies, none of whom had agreed a response in advance.
+  patterns on survival before making Russia's value of a new war a hidden trait. The partners in the model are faster and use force more often than past allies, none of whom had agreed a response in advance. #claim("deadlines-force")
 
   #figure(
     {

@@ -77,11 +77,15 @@ type Seen = Iterator[str]
 
 def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[str, bytes]:
     """Render the paper's figures for the given studies, and return their SVG, PNG and PDF files by name."""
-    files = (figure.render(studies[figure.study]) for figure in FIGURES if figure.study in studies)
+    files = (
+        figure.render(studies[figure.study], *map(studies.get, figure.further))
+        for figure in FIGURES
+        if figure.study in studies
+    )
     return {name: content for each in files for name, content in each.items()}
 
 
-def deterrence_picture(stored: Results) -> bytes:
+def deterrence_picture(stored: Results, mechanisms: Results | None = None) -> bytes:
     """Return the figure of the fall in major attacks as a PNG, with its finding as the title."""
     hours = MAIN_CASE["arrival_hours"]
     fast, slow = (
@@ -98,7 +102,7 @@ def deterrence_picture(stored: Results) -> bytes:
     )
     with house_style():
         figure = Figure(figsize=(8.0, 4.4), layout="constrained")
-        seen = "; ".join(_deterrence([figure.subplots()], stored))
+        seen = "; ".join(_deterrence([figure.subplots()], stored, mechanisms))
         caption_below(figure, caption)
         return rendered(figure, "deterrence", headline(figure, title), seen, ["png"])["deterrence.png"]
 
@@ -108,7 +112,7 @@ def _change_in_attacks(stored: Results, **settings: float) -> Estimate:
     return SELECTIONS["attacks-relative"].row(stored.table, point_at(stored, MAIN_CASE | settings, "figure"))
 
 
-def _deterrence(panels: Sequence[Axes], stored: Results) -> Seen:
+def _deterrence(panels: Sequence[Axes], stored: Results, mechanisms: Results | None = None) -> Seen:
     """Plot the fall in major attacks against the partners' arrival time, with a line for each reliability."""
     (axes,) = panels
     hours, reliabilities = ([*map(float, stored.study.parameters[key])] for key in MAIN_CASE)
@@ -126,12 +130,34 @@ def _deterrence(panels: Sequence[Axes], stored: Results) -> Seen:
     main_result = (MAIN_CASE["arrival_hours"], -_change_in_attacks(stored).value)
     axes.plot(*main_result, "o", color=BLACK, ms=8, mfc="none", mew=0.8)
     axes.annotate("main result", main_result, (5, 5), textcoords="offset points", size=8)
+    if mechanisms is not None:
+        yield from _other_waits(axes, mechanisms)
     axes.axhline(0, color=GREY, lw=0.8)
     axes.set_xticks(hours, [f"{each:g} hours" if each % 24 else f"{each / 24:g} days" for each in hours])
     axes.set_xlim(left=-11)
     axes.set_xlabel("partners' mean time from decision to arrival")
     axes.set_ylabel(f"fall in major attacks,\ncompared with {UKRAINE_ALONE}")
     in_percent(axes.yaxis)
+
+
+def _other_waits(axes: Axes, mechanisms: Results) -> Seen:
+    """Mark the fall in major attacks at one arrival time if Russia waits less long, or longer, for a force."""
+    points = []
+    for case, marker, offset in (("short-wait", "v", (-7, 0)), ("long-wait", "^", (7, 0))):
+        settings = mechanisms.study.named["case"][case]
+        row = SELECTIONS["attacks-relative"].row(
+            mechanisms.table, point_at(mechanisms, {"case": case}, "figure")
+        )
+        point = (settings["arrival_hours"], -row.value)
+        label = f"if Russia waits {settings['beliefs.waits_hours']:g} hours"
+        axes.plot(*point, marker, color=Colour.PLAN, mfc="white", ms=6, zorder=3)
+        side = "left" if offset[0] > 0 else "right"
+        axes.annotate(
+            label, point, offset, textcoords="offset points", color=Colour.PLAN, ha=side, va="center", size=8
+        )
+        points.append(point)
+        yield f"{label}: {point[1]:.0%} at {point[0]:g} hours"
+    axes.plot(*zip(*points, strict=True), ":", color=Colour.PLAN, lw=1)
 
 
 def parts_picture(stored: Results) -> bytes:
@@ -253,24 +279,27 @@ class PaperFigure:
         An x-axis label shared by all panels.
     one_legend
         Whether to show only the first panel's legend, above the whole figure.
+    further
+        Other studies that `draw` takes after the first. It gets None for one that has not been run.
     """
 
     name: str
     study: str
     title: str
-    draw: Callable[[Sequence[Axes], Any], Seen]
+    draw: Callable[..., Seen]
     panels: int
     height: float = 2.9
     below: str = ""
     same_y: bool = False
     one_legend: bool = True
+    further: tuple[str, ...] = ()
 
-    def render(self, data: Results | pd.DataFrame) -> dict[str, bytes]:
+    def render(self, data: Results | pd.DataFrame, *further: Results | None) -> dict[str, bytes]:
         """Draw the figure and return its SVG, PNG and PDF files by name."""
         with house_style():
             figure = Figure(figsize=(7.0, self.height), layout="constrained")
             grid: list[Any] = list(figure.subplots(1, self.panels, squeeze=False, sharey=self.same_y).flat)
-            seen = "; ".join(self.draw(grid, data))
+            seen = "; ".join(self.draw(grid, data, *further))
             layout: dict[str, Any] = {"frameon": False, "columnspacing": 1.2, "handlelength": 2.0}
             if self.one_legend:
                 lines, labels = grid[0].get_legend_handles_labels()
@@ -287,7 +316,14 @@ class PaperFigure:
 
 FIGURES = (
     PaperFigure(
-        "deterrence", "deterrence", "The fall in major attacks", _deterrence, 1, 2.5, one_legend=False
+        "deterrence",
+        "deterrence",
+        "The fall in major attacks",
+        _deterrence,
+        1,
+        2.8,
+        one_legend=False,
+        further=("mechanisms",),
     ),
     PaperFigure(
         "parts",

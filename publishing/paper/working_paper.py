@@ -42,6 +42,7 @@ from publishing.paper.claims import (
 from publishing.paper.committed_study import CommittedStudy
 from publishing.paper.exhibits import claims_table, paper_tables
 from publishing.paper.figures import draw_figures
+from publishing.paper.finding_tables import TEXTS
 from publishing.paper.model_inputs import coalition, frameworks, parameters
 from publishing.paper.paper_numbers import paper_numbers
 from publishing.paper.plan import OTHERS, SOURCES, PaperResults, with_wording_of
@@ -131,6 +132,7 @@ def build_paper(results: PaperResults, sources: Path = SOURCES, draft: bool = Fa
         "counts": {name: f"{count:,}" for name, count in coalition().items()},
         "violators": {name: f"{loss:g}" for name, loss in VIOLATORS.items()},
         "there": studies_of(numbers),
+        "nested": TEXTS["nested"],
         "closed": theory.sentence,
         "reduced": reduced,
         "unsupported": [each.name for each in verdicts.values() if each.verdict == UNSUPPORTED],

@@ -140,7 +140,7 @@ def test_a_wrong_command_in_a_guide_would_fail(line: str, reader_folder) -> None
 
 
 def test_the_readme_is_short() -> None:
-    assert len(text("README.md").split()) <= 1000
+    assert len(text("README.md").split()) <= 800
 
 
 RUN_ELSEWHERE = [
@@ -148,7 +148,7 @@ RUN_ELSEWHERE = [
     "pytest",
     "ceasefire app --dashboard",
     "ceasefire app",
-    "ceasefire talks",
+    "ceasefire sweep --vary talks.pressure=0,0.5,1",
 ]
 """The README's commands that `.ci/run` or the tests of the web app and the talks run."""
 

@@ -56,7 +56,13 @@ def page(*studies: str, **figures: str) -> str:
 
 def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
     head, reading, *_ = page().split("\n## ")
-    order = ("> **In the model, the partners raise", "90% interval", "good faith", "three days", "direct war")
+    order = (
+        "> **In the model, the partners raise",
+        "90% interval",
+        "good faith",
+        "| Assumption",
+        "direct war",
+    )
     assert sorted(order, key=head.index) == [*order]
     assert "`ceasefire findings --runs 4 --seed 7` with model version" in reading
     assert "add `runs=4, seed=7` to the code" in reading
@@ -71,9 +77,10 @@ def test_the_page_has_the_papers_six_findings_and_then_shorter_ones():
     assert len(main + further) == len(TEXTS["findings"])
     for part in main + further:
         assert re.match(r".+\?\n\n\*\*.+\.\*\*\n", part), part
-        assert re.search(r"```python\n(.+\n){1,6}```\n", part) and len(part.split()) < 350, part
+        assert re.search(r"```python\n(.+\n){1,7}```\n", part) and len(part.split()) < 350, part
     for part in main:
-        assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == 1, part
+        exhibits = 2 if part.startswith("What is deterred?") else 1
+        assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == exhibits, part
         assert re.search(r"```\n\n\*\*What would change it\.\*\* .+\n$", part), part
 
 
@@ -101,8 +108,9 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "**In the model" in text and "numerical assumptions vary" not in text
     assert "numerical assumptions vary" in page()
     quoted = [re.search(r"(?m)^> .*", each)[0] for each in (page(*STUDIES), page())]
-    omitted = made_paper("helps").text("quote-speed", "quote-varied")
-    assert quoted[0] == quoted[1].replace(f"{omitted} ", ""), "the default command lacks only these studies"
+    assert quoted[0] == quoted[1], "the default command gives the whole passage to quote"
+    assert "only to gain a pause |" in re.sub(" +", " ", page(*STUDIES))
+    assert "Partners take a week" not in page(*STUDIES)
     assert "![" not in page() and "](findings/headline.png)" in page(headline="findings/headline.png")
 
 
@@ -132,9 +140,8 @@ def test_the_answer_replaces_the_text_between_the_marks():
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model, the partners raise")
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
-    assert (
-        re.search(r"direct war .* default assumptions, .* all assumptions varied", found) and "|" not in found
-    )
+    assert re.search(r"direct war .* nearly all assumptions vary", found) and "| The plan" not in found
+    assert found.count("\n| ") == 1 + 4, "the table of assumptions that lower the gain"
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
@@ -142,7 +149,7 @@ def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
     old = f"{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nbetween\n{DETAILS_BEGIN}\nold\n{DETAILS_END}\nafter\n"
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     first, second = found.split("\nbetween\n")
-    assert "within about a day" in first and "three days" in first and "|" not in first
+    assert "within about a day" in first and "| Assumption" in first and "| The plan" not in first
     assert re.search(r"\| The plan +\| 65% \(60 to 70\) +\| 65% \(60 to 70\)", second)
     assert second.count("\n| ") == 1 + 3
     assert (

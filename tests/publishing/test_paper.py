@@ -534,11 +534,9 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "reliability.png",
         "page/states.png",
         "page/levers.png",
-        "page/response.png",
     ]
-    assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "paper.pdf"))
+    assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "page/response.png", "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
-    assert "### The model against the evidence" in page and "### Predictions of theory" in page
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
     assert answer.startswith("> **In the model, ") and answer in page
 

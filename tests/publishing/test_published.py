@@ -110,8 +110,8 @@ def test_the_current_release_has_a_record_of_what_it_published():
 
 def test_the_passage_to_quote_and_the_findings_stay_short():
     page = (ROOT / "docs/findings.md").read_text("utf-8")
-    assert len(re.search(r"(?m)^> (.*)", page)[1].split()) <= 120
-    assert len(page.split()) <= 4800
+    assert len(re.search(r"(?m)^> (.*)", page)[1].split()) <= 55
+    assert len(page.split()) <= 4550
 
 
 @pytest.mark.slow
@@ -120,18 +120,21 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
     [
         ("quote-deterred", "frameworks.attacks.marginally.multi-tier", 0.2),
         ("quote-deterred", "frameworks.lesser.marginally.multi-tier", 10),
-        ("quote-half", "doubts.posterior.added.war-unanswered", 0.03),
-        ("quote-speed", "deterrence.attacks-relative.72.0.41", -0.05),
-        ("quote-varied", "all-assumptions.same-days", -0.1),
+        ("quote-lower", "doubts.posterior.added.bad-faith", 0.05),
+        ("quote-speed", "deterrence.attacks-relative.72.0.41", -0.2),
+        ("abstract-history", "history.contribution.both.as-assumed", 0.03),
         ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
         ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
-        ("deterrence-denial", "mechanisms.attacks-relative.punishment", -0.1),
-        ("deterrence-decided", "fast-partners-same-motives.attacks-change", 0.15),
+        ("deterrence-varied", "fast-partners.attacks-change", 0.15),
         ("violations-lead", "violations.incursions-added.defaults", -2),
         ("violations-lead", "violations.strikes-added.defaults", -10),
         ("deadlines-lead", "deadlines.on-time-reliable.2", -0.2),
         ("argument", "parts.renounced-added.on-time.almost-none", -0.03),
-        ("violations-incursions", "violations.incursions-added.no-attacks", -0.2),
+        (
+            "monitoring-survival",
+            "monitoring.attacks.marginally.a-joint-commission-that-delays.no-wear-or-growth",
+            0.15,
+        ),
         ("parts-lead", "parts.contribution.on-time.almost-none", 0.03),
         ("firmness-lead", "help-in-war.versus.holds.without.reliable", 0.04),
         ("monitoring-lead", "monitoring.versus.holds.no-monitors.defaults", 0.05),
@@ -366,6 +369,26 @@ def test_the_chart_of_deterrence_labels_its_lines_with_the_setting():
     list(chart.draw([axes], PUBLISHED.open("deterrence")))
     labels = [text.get_text() for text in axes.texts]
     assert labels == ["22% reliability", "41% reliability", "75% reliability", "main result"]
+
+
+@pytest.mark.slow
+def test_the_chart_of_deterrence_marks_the_stored_estimates_for_other_waits(paper):
+    (chart,) = (each for each in FIGURES if each.name == "deterrence")
+    axes = Figure().subplots()
+    list(chart.draw([axes], *map(PUBLISHED.open, (chart.study, *chart.further))))
+    marks = {text.get_text(): text.xy for text in axes.texts if "waits" in text.get_text()}
+    short, long = (
+        -paper.numbers[f"mechanisms.attacks-relative.{case}-wait"].value for case in ("short", "long")
+    )
+    assert marks == {"if Russia waits 24 hours": (72, short), "if Russia waits 96 hours": (72, long)}
+
+
+@pytest.mark.slow
+def test_the_abstract_has_at_most_six_numbers():
+    pypdf = pytest.importorskip("pypdf")
+    first_page = pypdf.PdfReader(ROOT / "docs/paper.pdf").pages[0].extract_text()
+    abstract = re.search(r"(?s)Abstract(.+)Keywords", first_page)[1]
+    assert 0 < len(re.findall(r"\d[\d.,]*", abstract)) <= 6
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/findings.md", "page/templates/index.html.j2"])

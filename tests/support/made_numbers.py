@@ -44,10 +44,11 @@ CLAIMS = load_claims(SOURCES)
 
 
 def made_numbers(kind: str) -> dict[str, NamedEstimate]:
-    """Every number that a claim or the main table asks for, as it might be."""
+    """Every number that a claim or a table of the main result asks for, as it might be."""
     low, value, high = KINDS[kind]
     found = {}
-    tabled = NUMBERS.findall(" ".join(map(" ".join, table_rows(TEXTS["main"]["table"]))))
+    rows = [*table_rows(TEXTS["main"]["table"]), *table_rows(TEXTS["main"]["lower"])]
+    tabled = NUMBERS.findall(" ".join(map(" ".join, rows)))
     for name in (*tabled, *(name for claim in CLAIMS.values() for name in claim.numbers())):
         parts = name.split(".")
         ends = (low, value, high)
