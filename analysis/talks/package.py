@@ -62,6 +62,13 @@ class PackageResults(Result):
         The chances that the cease-fire lasts a year, and of direct war within that year, if the package is signed.
     changed : str
         The settings that differ from the defaults, in words.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> result = ceasefire.evaluate_package("line=zone, deployment=rear, sequence=comprehensive", runs=8)
+    >>> result.package["line"]
+    'zone'
     """
 
     file_stem = "package"

@@ -51,7 +51,15 @@ class DesignResult(Result):
 
     See Also
     --------
-    ceasefire.design : Runs the search, with an example.
+    ceasefire.design : Runs the search.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> small = dict(budget=2, draws=0, simulated=True, runs=2, days=30, workers=1)
+    >>> result = ceasefire.design(tiers=2, objectives=["violence", "cost"], **small)
+    >>> len(result.proposed.tiers)
+    2
     """
 
     file_stem = "objectives"
