@@ -223,8 +223,7 @@ def compared(rows: Sequence[Mapping[str, str]]) -> str:
         "have small counts and wide ranges, and the model was calibrated to monitors' counts from the same years. "
         "Both Minsk agreements followed major battles, whereas the model's pre-truce period has no open war, so a "
         "larger fall than in the model is to be expected.",
-        "The verdicts are based on the following [measures](events.md#measures).",
-        tabulate([[row[column] for column in COLUMNS] for row in rows], COLUMNS, "github"),
+        "The command also prints the observed value and the model's range for each [measure](events.md#measures).",
         "Data: Georeferenced Event Dataset, [Uppsala Conflict Data Program](https://ucdp.uu.se), Uppsala University, "
         "CC BY 4.0.",
     ]
@@ -256,7 +255,8 @@ def benchmark(
     print(report(found))
     if export:
         section = compared(found["truces"])
-        print(f"\n{section}")
+        measures = [[row[column] for column in COLUMNS] for row in found["truces"]]
+        print(f"\n{section}\n\n{tabulate(measures, COLUMNS, 'github')}")
         if write:
             PAGE.write_text(published(PAGE.read_text("utf-8"), HEADING, section), "utf-8")
     return finish(found)
@@ -268,7 +268,7 @@ def benchmark(
 @click.option("--runs", default=500, help="Simulated cease-fires that they are compared with.")
 @click.option("--after", default=28, help="Days since the beginning that are known of them.")
 @click.option("--events", default=1_000_000, help="Events of the large export.")
-@click.option("--write", is_flag=True, help="Write the tables on the real truces into docs/validation.md.")
+@click.option("--write", is_flag=True, help="Write the verdicts on the real truces into docs/validation.md.")
 @click.option("--read", hidden=True)
 def main(read: str | None, **options: Any) -> None:
     """Check the comparison with event data."""

@@ -530,7 +530,7 @@ def test_publishing_replaces_only_the_named_section():
     assert published(page, "Another", "new") == f"{page}\n## Another\n\nnew\n"
 
 
-def test_a_truce_has_one_verdict_before_its_measures():
+def test_the_page_gives_one_verdict_for_a_truce():
     same = {
         "truce": "a truce",
         "measure": "longest quiet",
@@ -539,5 +539,5 @@ def test_a_truce_has_one_verdict_before_its_measures():
     }
     spans = {"5 to 28 days": INSIDE, "1 to 2 days": OUTSIDE, "": f"{NO}: too few"}
     text = compared([same | {"model": span, "verdict": verdict} for span, verdict in spans.items()])
-    assert text.count("It lies outside") == 1 and text.count("| a truce") == 1 + len(spans)
-    assert text.index("It lies outside") < text.index("longest quiet") and "1 of 2" not in text
+    assert text.count("It lies outside") == 1 and text.count("| a truce") == 1
+    assert "longest quiet" not in text and "1 of 2" not in text
