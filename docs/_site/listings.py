@@ -153,7 +153,7 @@ def quantities() -> Iterator[str]:
     """Yield a table of the quantities of each topic."""
     yield "Where a quantity has two names, both work. `Results.estimates` and reports use the second."
     for topic, keys in (KEYS_BY_TOPIC | {TOPIC: [*TALKS_QUANTITIES]}).items():
-        yield f"### {topic}"
+        yield f"## {topic}"
         rows = ((ticked([name_of(key), key]), *_quantity_cells(key)) for key in keys)
         yield table(["Quantity", "Meaning", "Printed in"], rows)
 
@@ -193,12 +193,18 @@ def links(headings: list[str], pages: Iterable[Subpage]) -> Iterator[str]:
 LISTINGS: dict[str, Callable[[], Iterable[str]]] = {
     "commands": lambda: links(["Command", "Purpose"], command_pages()),
     "parameters": lambda: links(["Topic", "Keys"], parameter_pages()),
-    "framework keys": framework_keys,
-    "studies": studies,
-    "quantities": quantities,
-    "events": events,
-    "mechanisms": switches,
 }
 """The listing that follows each ``<!-- generated: NAME -->`` comment."""
-SUBPAGES = {"commands": command_pages, "parameters": parameter_pages, "frameworks": framework_pages}
+SUBPAGES: dict[str, Callable[[], Iterable[Subpage]]] = {
+    "commands": command_pages,
+    "parameters": parameter_pages,
+    "frameworks": framework_pages,
+    "studies": lambda: [Subpage("studies", "Built-in studies and scenarios", studies())],
+    "mechanisms": lambda: [Subpage("mechanisms", "List of mechanisms", switches())],
+    "events": lambda: [Subpage("events", "List of events", events())],
+    "files": lambda: [
+        Subpage("keys-of-frameworks", "Keys of a framework file", framework_keys()),
+        Subpage("quantities", "List of quantities", quantities()),
+    ],
+}
 """The generated pages below each page of the reference."""

@@ -125,10 +125,10 @@ def test_the_generated_lists_are_current() -> None:
 def test_an_edited_missing_or_obsolete_list_is_noticed_in_any_terminal(tmp_path, monkeypatch) -> None:
     monkeypatch.setenv("COLUMNS", "50")
     reference = shutil.copytree(ROOT / "docs/reference", tmp_path / "reference")
-    edited, missing = reference / "studies.md", reference / "generated/command-run.md"
+    edited, missing = reference / "parameters.md", reference / "generated/command-run.md"
     obsolete = reference / "generated/command-walk.md"
     originals = {path: path.read_text("utf-8") for path in (edited, missing)}
-    edited.write_text(originals[edited].replace("| `levers` |", "| `lever` |"), "utf-8")
+    edited.write_text(originals[edited].replace("| [Partners](", "| [Partner]("), "utf-8")
     missing.rename(obsolete)
     assert outdated_pages(reference) == originals | {obsolete: None}
 
@@ -176,6 +176,12 @@ def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> Non
     gallery = [page.read_text("utf-8") for page in pages if page.parent.name == "gallery"]
     assert len(gallery) == 9 and all("\n![" in each for each in gallery)
     assert text("docs/gallery/index.md").count("[![") == 13  # other pages answer the other four
+
+
+def test_the_manual_has_fewer_than_50_000_words() -> None:
+    names = [*DOCUMENTS, "benchmarks/README.md", "paper/README.md", ".github/ISSUE_TEMPLATE/bug_report.md"]
+    pages = (name for name in names if not name.startswith(("ODD.md", "docs/reference/generated/")))
+    assert sum(len(text(name).split()) for name in pages) < 50_000
 
 
 def anchors(name: str) -> set[str]:
