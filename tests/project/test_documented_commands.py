@@ -59,6 +59,8 @@ def run_small(words: list[str]) -> None:
     options = SMALL.get(words[0], "").split()
     if "--package" in words:
         options = ["--runs", "4"]
+    if words[0] == "sweep" and any(word.startswith("talks.") for word in words):
+        options = ["--days", "60", "--runs", "2", "--workers", "1"]
     if words[0] == "validate" and "--signs" not in words:
         options += ["--draws", "1"]
     done = ceasefire(*words, *options)
@@ -148,9 +150,8 @@ RUN_ELSEWHERE = [
     "pytest",
     "ceasefire app --dashboard",
     "ceasefire app",
-    "ceasefire sweep --vary talks.pressure=0,0.5,1",
 ]
-"""The README's commands that `.ci/run` or the tests of the web app and the talks run."""
+"""The README's commands that `.ci/run` or the tests of the web app run."""
 
 
 @pytest.mark.slow
