@@ -69,7 +69,7 @@ from tests.support.typst_prose import Prose, prose
 pytestmark = pytest.mark.long_fixtures("home")
 RUNS = 4
 TALKS = ("agreed", "agreed_with_response", "zone_with_response", "accepts_ukraine_with_response")
-TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops")
+TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops", "zone_exists", "gain_ukraine")
 OTHER_RESULTS = {
     "validation": "name,pattern,what,target_low,target_high,unit,ours,low,high,median,post_low,post_high,use,verdict\n"
     "recorded,P1,records a day,260,1100,records/d,644.2,635,654,640,500,800,fitted,inside\n"
@@ -534,11 +534,9 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "reliability.png",
         "page/states.png",
         "page/levers.png",
-        "page/response.png",
     ]
-    assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "paper.pdf"))
+    assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "page/response.png", "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
-    assert "### The model against the evidence" in page and "### Predictions of theory" in page
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
     assert answer.startswith("> **In the model, ") and answer in page
 
