@@ -7,9 +7,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.asking.chosen_cases import with_cases
+from analysis.answers.asking.leading_effect import LeadingEffect, Side
 from analysis.answers.changes import ChangeResults
-from analysis.answers.chosen_cases import with_cases
-from analysis.answers.leading_effect import LeadingEffect, Side
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.why_results import WhyResults, label_of_switch

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.call import records_call
+from analysis.answers.exports.call import records_call
 from analysis.answers.without_effect import announce_unused_settings
 from analysis.documents.briefing import shipped
 from analysis.documents.briefing.annexes import annex_studies

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
-from analysis.answers.call import records_call
+from analysis.answers.exports.call import records_call
 from analysis.talks.results import Negotiation
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from analysis.answers import experiment
+from analysis.answers.asking import experiment
 
 INTERVAL_LIMITS = 7
 """The position of a field that an experiment no longer has."""
 
 
 class Experiment:
-    """Creates `analysis.answers.experiment.Experiment` from the fields that it had."""
+    """Creates `analysis.answers.asking.experiment.Experiment` from the fields that it had."""
 
     def __new__(cls, *fields: Any) -> Any:
         """Return the experiment."""

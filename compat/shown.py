@@ -1,4 +1,4 @@
-"""The number formats and sentences of release 0.3.0; see `analysis.answers.main_table`."""
+"""The number formats and sentences of release 0.3.0; see `analysis.answers.words.main_table`."""
 
 from __future__ import annotations
 

@@ -7,9 +7,9 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from analysis.answers.answer import Answer
+from analysis.answers.asking.experiment import Experiment
 from analysis.answers.cases import Cases
-from analysis.answers.experiment import Experiment
-from analysis.answers.number_rows import Row, level_rows
+from analysis.answers.exports.number_rows import Row, level_rows
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import linear_combination
 from analysis.estimation.quantities import Arm
@@ -31,8 +31,8 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 
-from analysis.answers.change_estimates import ChangeEstimates
-from analysis.answers.survival_words import in_points
+from analysis.answers.asking.change_estimates import ChangeEstimates
+from analysis.answers.words.survival_words import in_points
 from analysis.wording.notes import ONLY_ERROR, Note, Rank
 from analysis.wording.rounding import gain_digits
 

@@ -11,11 +11,11 @@ import pandas as pd
 
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Cases
-from analysis.answers.number_rows import Row
+from analysis.answers.exports.number_rows import Row
+from analysis.answers.exports.tidy import MAIN, factors, selections
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes
-from analysis.answers.tidy import MAIN, factors, selections
 from analysis.answers.without_effect import as_simulated
 from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate

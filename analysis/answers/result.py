@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
 
-    from analysis.answers.call import RecordedCall
+    from analysis.answers.exports.call import RecordedCall
     from analysis.answers.reproduction import Reproduction
     from analysis.estimation.estimates import Estimate
     from analysis.formats.tables import Table
@@ -76,7 +76,7 @@ class Result(ABC):
         pandas.DataFrame
             The values of `tidy`, without their uncertainty.
         """
-        from analysis.answers.tidy import wide_frame
+        from analysis.answers.exports.tidy import wide_frame
 
         return wide_frame(self.estimate_rows())
 
@@ -116,13 +116,13 @@ class Result(ABC):
         >>> len(table), table.columns.tolist()
         (2, ['framework', 'quantity', 'estimate', 'p05', 'p95', 'mc_error'])
         """
-        from analysis.answers.tidy import tidy_frame
+        from analysis.answers.exports.tidy import tidy_frame
 
         return tidy_frame(self.selected(*quantities), self.has_bounds)
 
     def selected(self, *quantities: str) -> Iterable[EstimateRow]:
         """Return the rows of `tidy`. A result that offers more quantities than its `estimate_rows` overrides this."""
-        from analysis.answers.tidy import chosen_quantities
+        from analysis.answers.exports.tidy import chosen_quantities
 
         rows = [*self.estimate_rows()]
         chosen = chosen_quantities(quantities, dict.fromkeys(row.quantity for row in rows))
@@ -152,13 +152,13 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).memo("plan.docx").name
         'plan.docx'
         """
-        from analysis.answers.memo import write_memo
+        from analysis.answers.exports.memo import write_memo
 
         return write_memo(path, self._memo_answer(), self.plot, self._reproduction(), self.limits)
 
     def memo_content(self) -> bytes:
         """Return the Word file that `memo` writes."""
-        from analysis.answers.memo import memo_content
+        from analysis.answers.exports.memo import memo_content
 
         return memo_content(self._memo_answer(), self.plot, self._reproduction(), self.limits)
 

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.old_values import reported_value
+from analysis.answers.asking.old_values import reported_value
 from analysis.answers.without_effect import as_simulated
 from analysis.estimation.estimate_table import (
     CALIBRATED,

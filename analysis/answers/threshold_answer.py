@@ -11,13 +11,13 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.experiment import Experiment
-from analysis.answers.main_table import Column, MainTable
-from analysis.answers.number_rows import PERCENT, Row, compared_rows, level_rows
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exports.number_rows import PERCENT, Row, compared_rows, level_rows
+from analysis.answers.exports.tidy import MAIN
 from analysis.answers.study_facts import Line
-from analysis.answers.tidy import MAIN
 from analysis.answers.usual_answer import table_numbers
 from analysis.answers.without_effect import why_unused
+from analysis.answers.words.main_table import Column, MainTable
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import NORMAL_95, Estimate

@@ -7,12 +7,12 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from analysis.answers.answer import Answer
-from analysis.answers.experiment import Experiment
-from analysis.answers.main_table import SQUARE_BRACKETS, MainTable
-from analysis.answers.number_rows import Row, level_rows
-from analysis.answers.other_outcomes import DETERRED
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exports.number_rows import Row, level_rows
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.range_results import main_ranking
+from analysis.answers.words.main_table import SQUARE_BRACKETS, MainTable
+from analysis.answers.words.other_outcomes import DETERRED
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.notes import ONLY_ERROR

@@ -8,12 +8,12 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from analysis.answers.answer import Answer
-from analysis.answers.experiment import Experiment
-from analysis.answers.main_table import Column
-from analysis.answers.number_rows import Row, level_rows
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exports.number_rows import Row, level_rows
+from analysis.answers.exports.tidy import MAIN
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.study_facts import Line
-from analysis.answers.tidy import MAIN
+from analysis.answers.words.main_table import Column
 from analysis.estimation.estimate_table import (
     MONITORING_ONLY,
     UKRAINE_ALONE,
@@ -28,10 +28,10 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 
-from analysis.answers.change_estimates import AFTER, BEFORE, DIFFERENCE, ChangeEstimates
-from analysis.answers.effect_numbers import EffectNumbers
-from analysis.answers.main_table import SQUARE_BRACKETS
-from analysis.answers.other_outcomes import DETERRED, VIOLENCE
+from analysis.answers.asking.change_estimates import AFTER, BEFORE, DIFFERENCE, ChangeEstimates
+from analysis.answers.words.effect_numbers import EffectNumbers
+from analysis.answers.words.main_table import SQUARE_BRACKETS
+from analysis.answers.words.other_outcomes import DETERRED, VIOLENCE
 from environment.support.formatting import MISSING, filled
 
 HEAD_LETTERS = 15
@@ -149,7 +149,7 @@ class WhatIfAnswer:
 
     def plot_survival(self, ax: Axes | None) -> Axes:
         """Plot survival over time under each framework, before and after the change."""
-        from analysis.answers.survival_chart import MEAN_RISK, Curve, plot_curves
+        from analysis.answers.charts.survival_chart import MEAN_RISK, Curve, plot_curves
 
         curves = []
         for point in self._places:

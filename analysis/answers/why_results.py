@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from analysis.answers.answer import Answer
-from analysis.answers.effect_words import MONTE_CARLO
-from analysis.answers.number_rows import PERCENT, Row
+from analysis.answers.exports.number_rows import PERCENT, Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
+from analysis.answers.words.effect_words import MONTE_CARLO
 from analysis.effects.mechanisms import (
     DETERRENCE,
     MORE_RUNS,

@@ -11,7 +11,7 @@ import pandas as pd
 
 from analysis.answers.caveats import study_caveats
 from analysis.answers.range_results import main_ranking, ranges_table
-from analysis.answers.totals import outcome_note
+from analysis.answers.words.totals import outcome_note
 from analysis.effects.deterrence import effect_file, replications_text
 from analysis.effects.panel import build_panel
 from analysis.effects.robustness import compare_alternatives, named_pair

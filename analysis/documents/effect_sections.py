@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.totals import outcome_note
+from analysis.answers.words.totals import outcome_note
 from analysis.documents.printed_sweep import (
     headline_note,
 )

@@ -13,7 +13,7 @@ from analysis.answers.answer import Answer
 from analysis.answers.cases import Cases
 from analysis.answers.caveats import study_caveats
 from analysis.answers.study_facts import Line
-from analysis.answers.totals import explain_total, format_rate, yearly_rate
+from analysis.answers.words.totals import explain_total, format_rate, yearly_rate
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.panel import paired_estimates

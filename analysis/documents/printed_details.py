@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from analysis.answers.main_table import MainTable
 from analysis.answers.study_facts import Line
+from analysis.answers.words.main_table import MainTable
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
 from analysis.formats.tables import text_table

@@ -12,7 +12,7 @@ import pandas as pd
 
 from analysis.answers.answer import Answer
 from analysis.answers.caveats import study_caveats
-from analysis.answers.number_rows import Row
+from analysis.answers.exports.number_rows import Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.without_effect import as_simulated, study_notes

@@ -17,7 +17,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer
-from analysis.answers.number_rows import PERCENT, POINTS, Row
+from analysis.answers.exports.number_rows import PERCENT, POINTS, Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from analysis.answers.experiment import Experiment
+from analysis.answers.asking.experiment import Experiment
 from analysis.answers.several_quantities import answer_about
 from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import study_notes

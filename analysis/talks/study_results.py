@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING, Any, NoReturn
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.experiment import Experiment
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.question import Asked, Question
+from analysis.answers.asking.replayed import Sources
 from analysis.answers.experiment_results import ExperimentResults
-from analysis.answers.number_rows import PERCENT, POINTS, Row
-from analysis.answers.question import Asked, Question
-from analysis.answers.replayed import Sources
+from analysis.answers.exports.number_rows import PERCENT, POINTS, Row
+from analysis.answers.exports.tidy import unpacked
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow
-from analysis.answers.tidy import unpacked
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.event_counts import Count, Ratio

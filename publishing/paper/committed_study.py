@@ -14,9 +14,9 @@ from typing import Any, NamedTuple, Self
 import numpy as np
 import pandas as pd
 
+from analysis.answers.exports.tidy import MAIN
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow
-from analysis.answers.tidy import MAIN
 from analysis.closed_forms import ClosedForms
 from analysis.estimation.estimate_table import (
     ATTACKS,

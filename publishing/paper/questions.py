@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 import pandas as pd
 
+from analysis.answers.asking.question import Asked
 from analysis.answers.experiment_results import ExperimentResults
-from analysis.answers.question import Asked
 from analysis.estimation.event_counts import count
 from analysis.formats.named_numbers import NamedEstimate, name_of, number
 from analysis.formats.table_files import csv_text

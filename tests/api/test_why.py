@@ -11,8 +11,8 @@ import pytest
 
 import ceasefire
 from analysis import why as explaining
-from analysis.answers.statements import MOST_WORDS
 from analysis.answers.why_results import OF_THE_MODEL, WhyResults
+from analysis.answers.words.statements import MOST_WORDS
 from analysis.effects.mechanisms import Attribution, Change, mechanisms
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure

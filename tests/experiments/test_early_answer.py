@@ -49,7 +49,7 @@ def pool(monkeypatch):
         "analysis.figures.sweep.draw", lambda table, *_, **__: {"effect.svg": table.to_csv().encode()}
     )
     monkeypatch.setattr(
-        "analysis.answers.estimates_chart.draw_estimates",
+        "analysis.answers.charts.estimates_chart.draw_estimates",
         lambda table, words: {"estimates.svg": f"{words}{table.tabulated(table.columns)}".encode()},
     )
     return pool

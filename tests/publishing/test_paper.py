@@ -19,7 +19,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
-from analysis.answers.estimates_chart import draw_estimates
+from analysis.answers.charts.estimates_chart import draw_estimates
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables

@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 
-from analysis.answers.survival_words import FrameworkWords
+from analysis.answers.words.survival_words import FrameworkWords
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
 from analysis.estimation.quantities import HOLDS, Arm
 from analysis.estimation.range_effects import range_effects

@@ -64,7 +64,7 @@ def _conclude(folder: Path) -> None:
 
     with (
         patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}),
-        patch("analysis.answers.estimates_chart.draw_estimates", return_value={}),
+        patch("analysis.answers.charts.estimates_chart.draw_estimates", return_value={}),
     ):
         write_outputs(folder)
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from analysis.answers.estimates_chart import NAME
+from analysis.answers.charts.estimates_chart import NAME
 from analysis.answers.range_results import main_ranking
 from analysis.answers.ranking import Ranking
-from analysis.answers.totals import outcome_note
+from analysis.answers.words.totals import outcome_note
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
 from analysis.effects.spread import notable_runs

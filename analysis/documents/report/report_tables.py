@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
-from analysis.answers.totals import outcome_note
+from analysis.answers.words.totals import outcome_note
 from analysis.documents.report.measured_numbers import (
     BEFORE,
     DECLARED,

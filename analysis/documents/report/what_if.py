@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from analysis.answers.change_estimates import CHANGE, DIFFERENCE
+from analysis.answers.asking.change_estimates import CHANGE, DIFFERENCE
 from analysis.answers.changes import ChangeResults
-from analysis.answers.tidy import MAIN
+from analysis.answers.exports.tidy import MAIN
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.content import Content
 from analysis.documents.report.measured_numbers import OWN

@@ -8,8 +8,8 @@ from types import SimpleNamespace
 import pytest
 from matplotlib.figure import Figure
 
-from analysis.answers.call import records_call
 from analysis.answers.cases import Cases
+from analysis.answers.exports.call import records_call
 from analysis.estimation.estimates import Estimate
 from analysis.figures.axes import title_of
 from analysis.figures.case_chart import plot_cases

@@ -9,7 +9,7 @@ from docx import Document
 from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer
-from analysis.answers.memo import ANNEX, AUTHORS, TITLE, write_memo
+from analysis.answers.exports.memo import ANNEX, AUTHORS, TITLE, write_memo
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.estimates import Estimate
 from analysis.figures.case_chart import WIDTH, add_heading, plot_cases

@@ -15,7 +15,8 @@ import pytest
 
 import ceasefire
 from agents.russia import Russia
-from analysis.answers import breakdown, event_frame
+from analysis.answers import breakdown
+from analysis.answers.asking import event_frame
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.storage import replays

@@ -13,7 +13,7 @@ from matplotlib.collections import PolyCollection
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.answers.memo import write_memo
+from analysis.answers.exports.memo import write_memo
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import vocabulary

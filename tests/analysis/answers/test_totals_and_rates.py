@@ -6,7 +6,7 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.changes import ChangeResults
-from analysis.answers.totals import format_rate, yearly_rate
+from analysis.answers.words.totals import format_rate, yearly_rate
 from analysis.documents.effect_sections import build_sections
 from analysis.documents.effect_summary import summary_lines
 from analysis.estimation.quantities import QUANTITIES

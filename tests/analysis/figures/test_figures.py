@@ -142,7 +142,7 @@ def test_the_map_of_a_sweep_plots_survival(stored_grid):
 @pytest.mark.usefixtures("svg_only")
 def test_a_sweep_of_two_numeric_parameters_stores_a_survival_map(stored_grid, monkeypatch):
     monkeypatch.setattr("analysis.figures.sweep.draw", lambda *_, **__: {})
-    monkeypatch.setattr("analysis.answers.estimates_chart.draw_estimates", lambda *_: {})
+    monkeypatch.setattr("analysis.answers.charts.estimates_chart.draw_estimates", lambda *_: {})
     title, seen = words_in(Draft(stored_grid).files["figures/map.svg"])
     assert title.startswith("Of 100 cease-fires") and "with Ukraine alone" in seen
 

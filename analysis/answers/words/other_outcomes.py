@@ -7,10 +7,10 @@ from functools import cached_property
 from statistics import fmean
 from typing import NamedTuple
 
-from analysis.answers.effect_words import SLIGHT
-from analysis.answers.experiment import Experiment
-from analysis.answers.number_rows import Row, compared_rows, effect_rows, level_rows
-from analysis.answers.statements import sentence
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exports.number_rows import Row, compared_rows, effect_rows, level_rows
+from analysis.answers.words.effect_words import SLIGHT
+from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.reported import Estimate
 from analysis.wording import phrases

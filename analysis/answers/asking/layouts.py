@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from analysis.answers.exports.tidy import factors as tidy_columns
 from analysis.answers.study_facts import Line, StudyFacts
-from analysis.answers.tidy import factors as tidy_columns
 from analysis.answers.without_effect import unused_change, unused_factors
 from analysis.effects.factorial import Cell, Factor, Layout
 from analysis.estimation.estimate_table import EstimateTable

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from analysis.answers.main_table import MainTable
-from analysis.answers.number_rows import POINTS, Row
-from analysis.answers.tidy import Selection
+from analysis.answers.exports.number_rows import POINTS, Row
+from analysis.answers.exports.tidy import Selection
+from analysis.answers.words.main_table import MainTable
 from analysis.estimation.estimate_table import (
     CONTRIBUTION,
     OWN,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from analysis.answers.effect_words import EffectWords
+from analysis.answers.words.effect_words import EffectWords
 from analysis.effects.factorial import Effect, Factorial, Place, extremes, one_for_each_factor
 from analysis.estimation.quantities import RELATIVE_QUANTITIES
 from analysis.estimation.reported import NOTHING, Estimate

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
-from analysis.answers.effect_words import MOST_STATED, EffectWords
-from analysis.answers.experiment import Experiment
-from analysis.answers.gap_words import words_for
-from analysis.answers.number_rows import Row
-from analysis.answers.other_outcomes import MAJOR_ATTACKS, SURVIVAL, VIOLENCE, OtherOutcomes, Step
-from analysis.answers.statements import Offer, Priority, Statement, is_short, offer, sentence
-from analysis.answers.survival_words import (
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exports.number_rows import Row
+from analysis.answers.words.effect_words import MOST_STATED, EffectWords
+from analysis.answers.words.gap_words import words_for
+from analysis.answers.words.other_outcomes import MAJOR_ATTACKS, SURVIVAL, VIOLENCE, OtherOutcomes, Step
+from analysis.answers.words.statements import Offer, Priority, Statement, is_short, offer, sentence
+from analysis.answers.words.survival_words import (
     FrameworkWords,
     baseline_sentence,
     gain_predicate,

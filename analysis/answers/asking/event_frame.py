@@ -8,8 +8,8 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.answers.experiment import Experiment
-from analysis.answers.replayed import Arms, Sources, arms_of
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.replayed import Arms, Sources, arms_of
 from analysis.estimation.estimate_table import OWN, Case, EstimateTable
 from analysis.estimation.event_counts import Count
 from analysis.estimation.event_rows import labelled

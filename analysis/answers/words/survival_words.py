@@ -7,9 +7,9 @@ from functools import cached_property, partial
 from statistics import fmean
 
 from analysis.answers.cases import Case, Cases
-from analysis.answers.number_rows import Row
-from analysis.answers.statements import Statement, sentence
+from analysis.answers.exports.number_rows import Row
 from analysis.answers.study_notes import StudyNotes
+from analysis.answers.words.statements import Statement, sentence
 from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, UKRAINE_ALONE, WAR
 from analysis.estimation.quantities import HOLDS, YEAR

@@ -11,8 +11,8 @@ from dataclasses import replace
 
 import numpy as np
 
-from analysis.answers.experiment import Experiment
-from analysis.answers.replayed import Arms, without_outcomes
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.replayed import Arms, without_outcomes
 from analysis.estimation.estimate_table import Case, EstimateTable
 from analysis.estimation.quantities import Arm, common_replications
 from environment.errors import BadInput

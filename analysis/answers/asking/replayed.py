@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pandas as pd
 
-from analysis.answers.experiment import Experiment
+from analysis.answers.asking.experiment import Experiment
 from analysis.estimation.estimate_table import SPLIT, Case, EstimateTable
 from analysis.estimation.event_counts import COUNTED_COLUMNS, Count, check_choice
 from analysis.estimation.own_quantity import OwnQuantity, Term

@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from analysis.answers.effect_numbers import MOST_DIGITS, EffectNumbers, number_range
-from analysis.answers.statements import MOST_WORDS, Statement, is_short, sentence
+from analysis.answers.words.effect_numbers import MOST_DIGITS, EffectNumbers, number_range
+from analysis.answers.words.statements import MOST_WORDS, Statement, is_short, sentence
 from analysis.effects.factorial import Effect, Factorial, extremes
 from analysis.estimation.reported import ONE_POINT, Estimate
 from analysis.estimation.vocabulary import POINTS

@@ -10,8 +10,15 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from analysis.answers.experiment import Experiment
-from analysis.answers.replayed import Arms, Sources, events_behind, with_counts, with_totals, without_outcomes
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.replayed import (
+    Arms,
+    Sources,
+    events_behind,
+    with_counts,
+    with_totals,
+    without_outcomes,
+)
 from analysis.effects.factorial import Cell, Factor, Layout, Place
 from analysis.estimation.event_counts import Count, check_choice
 from analysis.estimation.event_kinds import LABELS, PARTNERS, PERIODS

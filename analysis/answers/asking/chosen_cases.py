@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
-from analysis.answers.experiment import Experiment
+from analysis.answers.asking.experiment import Experiment
 from analysis.effects.factorial import Cell, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
 from analysis.wording.assumptions import with_clauses

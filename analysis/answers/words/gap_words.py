@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
 
-from analysis.answers.effect_numbers import MOST_DIGITS, number_range
-from analysis.answers.effect_words import EffectWords
-from analysis.answers.statements import Statement, is_short, sentence
+from analysis.answers.words.effect_numbers import MOST_DIGITS, number_range
+from analysis.answers.words.effect_words import EffectWords
+from analysis.answers.words.statements import Statement, is_short, sentence
 from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.estimate_table import CHANGES
 from analysis.estimation.quantities import RELATIVE_QUANTITIES

@@ -6,13 +6,19 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from analysis.answers.asking.chosen_cases import with_cases
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.parts import with_parts
+from analysis.answers.asking.replayed import (
+    Sources,
+    arms_of,
+    offering_same_days,
+    with_all_columns,
+    with_quantities,
+)
+from analysis.answers.asking.same_days import on_same_days
 from analysis.answers.breakdown import Breakdown
-from analysis.answers.chosen_cases import with_cases
-from analysis.answers.experiment import Experiment
-from analysis.answers.parts import with_parts
 from analysis.answers.quantity_results import QuantityResults
-from analysis.answers.replayed import Sources, arms_of, offering_same_days, with_all_columns, with_quantities
-from analysis.answers.same_days import on_same_days
 from analysis.answers.several_quantities import answer_about
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.event_counts import COUNTED_COLUMNS, Count, Ratio

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from analysis.answers.layouts import study_layout
+from analysis.answers.asking.layouts import study_layout
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.study_notes import StudyNotes
 from analysis.effects.factorial import Factorial, Layout

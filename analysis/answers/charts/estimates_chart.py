@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from matplotlib.figure import Figure
 
-from analysis.answers.experiment import Experiment
-from analysis.answers.main_table import MainTable
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.charts.threshold_chart import plot_threshold
 from analysis.answers.ranking import Ranking
 from analysis.answers.threshold_answer import ThresholdAnswer
-from analysis.answers.threshold_chart import plot_threshold
 from analysis.answers.usual_answer import UsualAnswer
+from analysis.answers.words.main_table import MainTable
 from analysis.figures.axes import RESIZABLE, title_of
 from analysis.figures.case_chart import plot_cases
 from analysis.figures.frame import house_style, rendered

@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
-from analysis.answers.effect_words import SLIGHT, EffectWords
-from analysis.answers.experiment import Experiment
-from analysis.answers.statements import is_short, sentence
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.words.effect_words import SLIGHT, EffectWords
+from analysis.answers.words.statements import is_short, sentence
 from analysis.effects.factorial import Factorial
 from analysis.effects.mechanisms import Change, estimate_effect
 from analysis.estimation.estimate_table import MONITORING_ONLY, SPLIT, UKRAINE_ALONE, EstimateTable

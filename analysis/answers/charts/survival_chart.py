@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, NamedTuple
 import numpy as np
 from matplotlib.ticker import MaxNLocator
 
-from analysis.answers.main_table import MainTable
 from analysis.answers.study_facts import Line
+from analysis.answers.words.main_table import MainTable
 from analysis.estimation.quantities import WAR, YEAR
 from analysis.figures.axes import axes_or_new
 from analysis.figures.case_chart import WIDTH, add_heading, heading_height, heading_lines, label_axis

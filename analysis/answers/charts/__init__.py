@@ -1,0 +1,1 @@
+"""The charts that belong to one kind of answer. `analysis.figures` draws them."""

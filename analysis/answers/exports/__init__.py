@@ -1,0 +1,1 @@
+"""An answer's numbers as tidy tables and rows, and its memo."""
