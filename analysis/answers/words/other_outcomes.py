@@ -226,9 +226,10 @@ class OtherOutcomes:
             parties = "" if wording.over_period else " between Russia and the partners"
             scope = "at the default" if factorial.layout.factors else f"under {wording.subject(point)}"
             return sentence(scope, f"{wording.risk_name}{parties} is {level}")
-        if change.is_clear:
+        if change.is_clear or self._peak:
             old, new = told_apart(before, after, 1)
-            return sentence(f"{wording.risk_name} {phrases.direction(change)} from {old} to {new} a year")
+            verb = phrases.direction(change) if change.is_clear else "goes"
+            return sentence(f"{wording.risk_name} {verb} from {old} to {new} a year", self._peak)
         level = f"about {format_percent((before + after) / 2, 1)} a year"
         if self.are_unchanged:
             return sentence(
@@ -237,11 +238,22 @@ class OtherOutcomes:
         return sentence(f"{wording.risk_name} ({level}) shows no clear change")
 
     @property
+    def _peak(self) -> str:
+        """The words for a risk within a scale that reads higher than at both its ends; otherwise nothing."""
+        _, factorial, step, before, after, _ = self.risk
+        if not (step.effect and (factor := factorial.layout.factors[step.effect.factor]).axis):
+            return ""
+        (level,), highest = max(factorial.known.items(), key=lambda item: item[1])
+        if round(highest, 3) <= round(max(before, after), 3):
+            return ""
+        return f"but is highest ({format_percent(highest, 1)}) at {factor.labels[level]}"
+
+    @property
     def are_unchanged(self) -> bool:
         """Whether neither what is `deterred` nor the `risk` clearly changes, so that the risk's sentence says both."""
         if len(self.deterred) != 1 or not self.steps[0].refers_back or not self.risk.after > 0:
             return False
-        return not (self.deterred[0].change.is_clear or self.risk.change.is_clear)
+        return not (self.deterred[0].change.is_clear or self.risk.change.is_clear or self._peak)
 
     @property
     def to_explain(self) -> str:
@@ -257,6 +269,6 @@ class OtherOutcomes:
 
     def numbers(self) -> Iterator[Row]:
         """Yield the numbers behind the sentences."""
-        has_risk = self._stated == SURVIVAL and self.steps and self.steps[0].effect and self.risk_sentence
+        has_risk = self._stated == SURVIVAL and self.steps and self.steps[0].effect and self.risk.after > 0
         for each in (*self.deterred, *self.disagreement, *([self.risk] if has_risk else [])):
             yield from each.numbers()

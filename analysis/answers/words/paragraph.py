@@ -148,7 +148,10 @@ class Paragraph:
         is_accompanied = self._is_survival and not further
         has_single_factor = len(self._factors) < 2 and not further
         risk = self._risk_in_first_step() if has_single_factor else []
-        if is_accompanied and not (risk and self.others.are_unchanged):
+        has_room = (
+            has_single_factor or self._factorial.compared_factors
+        )  # a grid needs it for its other factors
+        if is_accompanied and has_room and not (risk and self.others.are_unchanged):
             offers += offer(Priority.VIOLATIONS, self.others.deterred_sentence)
         offers += [
             (Priority.ASKED, words_for(each, most_digits=0).leading()) for each in further if each.known

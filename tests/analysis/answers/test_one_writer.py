@@ -20,7 +20,7 @@ from analysis.estimation.reported import Estimate
 from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, MONITORING_LIMIT, POSTPONED_WAR
 from analysis.wording.notes import ADJUSTED, NO_FORECAST, SURVIVORS, Note, Rank
 from experiments.designs.study import load_study
-from tests.support.invented_results import simulated
+from tests.support.invented_results import invented, simulated
 from tests.support.toy_designs import with_outcomes
 
 FACTORS = {
@@ -233,6 +233,12 @@ def test_changes_are_listed_from_the_plan_as_reported():
         {"frameworks": ["snapback", "multi-tier"]}, lambda x: (0.7, len(x["framework"]) / 3, 0.05)
     )
     assert "with snapback in place of the plan" in rivals.about("major_attacks").answer().sentences[0]
+
+
+def test_a_risk_that_peaks_within_a_scale_is_not_called_a_steady_rise():
+    design = {"parameters": {"reliability": [0.1, 0.5, 0.9]}}
+    answer = invented(design, (0, 0, 0.001), (200, 0, 0.005), (400, 0, 0.003)).answer()
+    assert "from 0.1% to 0.3% a year, but is highest (0.5%) at 50%" in answer.paragraph
 
 
 def test_long_periods_are_named_in_years_but_keep_their_stored_labels():
