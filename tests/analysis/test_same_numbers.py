@@ -82,8 +82,10 @@ def test_printed_tables_show_the_main_incentive_to_attack(swept):
     summary = table_in(printed("effects", str(swept.folder)), "partners' reliability").values()
     for point, in_sweep, in_effects in zip(POINTS, first, summary, strict=True):
         holds, low, high = swept.own.loc[point, ["holds", "holds_low", "holds_high"]]
-        assert in_sweep["lasts 150 days"] == format_percent(holds)
-        assert in_effects["lasts 150 days"] == f"{format_percent(holds)} [{100 * low:.0f}, {100 * high:.0f}]"
+        assert in_sweep["150-day survival"] == format_percent(holds)
+        assert (
+            in_effects["150-day survival"] == f"{format_percent(holds)} [{100 * low:.0f}, {100 * high:.0f}]"
+        )
         assert in_effects["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
 
 

@@ -47,7 +47,7 @@ def test_effects_prints_each_number_under_its_heading(stored_sweep, stored):
     table = table_in(printed("effects", str(stored_sweep)), "partners' reliability")
     assert [*table] == ["0%", "41%", "100%"]
     for point, row in zip(plan.index, table.values(), strict=True):
-        assert is_shown(row["lasts 60 days"], *ends(plan.loc[point], "holds"))
+        assert is_shown(row["60-day survival"], *ends(plan.loc[point], "holds"))
         assert is_shown(row["risk of direct war per year"], *ends(plan.loc[point], "war"))
         assert is_shown(row["violence prevented"], *100 * effect.loc[point, ["effect", "low", "high"]])
 
@@ -55,11 +55,11 @@ def test_effects_prints_each_number_under_its_heading(stored_sweep, stored):
 def test_a_sweep_prints_each_number_under_its_heading(stored_sweep, stored):
     alone, plan, _ = stored
     table = table_in((stored_sweep.parent / "printed.txt").read_text("utf-8"), "partners' reliability")
-    assert is_shown(table.pop("monitoring only")["lasts 60 days"], 100 * alone["holds"])
-    assert is_shown(table.pop("Ukraine alone")["lasts 60 days"], 100 * plan["holds_ukraine_acts"].iloc[0])
+    assert is_shown(table.pop("monitoring only")["60-day survival"], 100 * alone["holds"])
+    assert is_shown(table.pop("Ukraine alone")["60-day survival"], 100 * plan["holds_ukraine_acts"].iloc[0])
     assert [*table] == ["0%", "41%", "100%"]
     for (_, own), row in zip(plan.iterrows(), table.values(), strict=True):
-        assert is_shown(row["lasts 60 days"], 100 * own["holds"])
+        assert is_shown(row["60-day survival"], 100 * own["holds"])
         assert is_shown(row["partners' contribution, percentage points"], 100 * own["holds_added"])
         assert is_shown(row["risk of direct war per year"], 100 * own["war"])
 

@@ -15,6 +15,7 @@ from analysis.answers.words.survival_words import (
     FrameworkWords,
     baseline_sentence,
     gain_predicate,
+    lasting,
     nearest_baseline,
     single_case,
 )
@@ -116,6 +117,15 @@ class Paragraph:
         return OtherOutcomes(
             self._experiment, self._outcome or SURVIVAL, [*self._steps()] if self._outcome else []
         )
+
+    def on_frameworks(self) -> str:
+        """Return the main finding of a comparison of one or more frameworks by survival; otherwise nothing."""
+        if self.frameworks:
+            return self.frameworks.finding()
+        (place, level), *others = self._factorial.known.items()
+        if others or not self._is_survival or any(factor.key != "framework" for factor in self._factors):
+            return ""
+        return f"{lasting(self._factorial, level)} {self._scope or f'under {self._subject(place)}'}"
 
     def leading(self) -> list[Offer]:
         """Return the first statement, and the one that says if other outcomes disagree with it."""

@@ -78,7 +78,7 @@ def baseline_sentence(survival: Factorial, places: Sequence[Place]) -> str:
     return sentence("for comparison", f"survival with {UKRAINE_ALONE} {predicate}")
 
 
-def _lasting(survival: Factorial, level: float, digits: int = 0) -> str:
+def lasting(survival: Factorial, level: float, digits: int = 0) -> str:
     """Return a level of survival as a clause: "74% of cease-fires last a year"."""
     measure = survival.measure
     horizons = [min(days, YEAR) if measure.selection.key == HOLDS else days for days in measure.horizons]
@@ -102,7 +102,7 @@ def single_case(wording: StudyNotes, survival: Factorial, scope: str) -> Stateme
         survival.selecting(arm=baseline).estimate(()),
     )
     digits = gain_digits(gain) if gain.is_clear else 0
-    level = f"{_lasting(survival, survival.known[()], digits)} {scope}".rstrip()
+    level = f"{lasting(survival, survival.known[()], digits)} {scope}".rstrip()
     levels = sentence(wording.opening, level, _compared_with(survival, BASELINES, digits))
     if not gain.is_known:
         return [[levels]]
@@ -176,7 +176,7 @@ class FrameworkWords:
     def _levels(self, points: Sequence[int], digits: int = 0) -> str:
         (first, level), *others = ((point, self.cases.cases[point].estimate.value) for point in points)
         further = (f"{format_percent(own, digits)} {self._under(point)}" for point, own in others)
-        return listed([f"{_lasting(self._survival, level, digits)} {self._under(first)}", *further])
+        return listed([f"{lasting(self._survival, level, digits)} {self._under(first)}", *further])
 
     def finding(self) -> str:
         """Return the leading framework, or the tie for first place, as a clause."""
