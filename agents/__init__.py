@@ -6,10 +6,11 @@ Read in this order:
 2. `ukraine`: the same questions, with its own reasons to renounce, and whether to retaliate.
 3. `leadership`: the decision process that both share. Its calculations are in `reasoning`.
 4. `coalition`: whether a state that is asked to respond declines, gives support or uses force.
-5. `united_states`: how the United States differs from the other states.
+5. `united_states`: how the United States differs from the other states. Its calculations are in `us_backing`.
 
-`party` has the base classes, `cast` lists the parties of every run, and `doing` describes an agent's activity in words.
-`talks` has the negotiators of a treaty. `environment.events` decides when each party is asked.
+`party` has the base classes, `records` sets up each party's data, and `cast` lists the parties of every run. `doing`
+describes an agent's activity in words. `talks` has the negotiators of a treaty. `environment.events` decides when each
+party is asked.
 """
 
 from packaging_support.names import FormerNames, install

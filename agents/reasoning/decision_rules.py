@@ -10,6 +10,8 @@ from typing import NamedTuple
 
 TYPES = ("cautious", "hawkish")
 """The two decision rules between which a leadership is sampled if its rule is set to ``types``."""
+SCRIPTED, TYPED = "persist", "types"
+"""Special names of decision rules: a leadership that follows a fixed script, and one whose type is sampled."""
 
 
 class DecisionRule(NamedTuple):

@@ -8,9 +8,9 @@ from __future__ import annotations
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.coalition import base_leaning, may_be_told_to_fight
 from agents.reasoning.ladder import ATTACK
 from agents.reasoning.reliability import TierProbabilities, foreseen_risk, initial_leaning, log_odds_shift
+from agents.records.coalition import base_leaning, may_be_told_to_fight
 from environment.engine.compiled_scenario import AUTOMATIC, LEAD, MAX_TIERS, RUSSIA, UNBOUND, World
 from environment.parties import DECLINE, FORCE
 from environment.rules.tiers import commitment_probability, fighting_probability

@@ -10,7 +10,6 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.coalition import base_leaning, reference_departures
 from agents.reasoning.ladder import ATTACK
 from agents.reasoning.strength import (
     each_reaches,
@@ -18,7 +17,8 @@ from agents.reasoning.strength import (
     strength_in_step,
     strength_that_comes,
 )
-from agents.united_states import initial_backing, initial_stance_effect, needs_engaged_us, reference_backing
+from agents.records.coalition import base_leaning, reference_departures
+from agents.us_backing import initial_backing, initial_stance_effect, needs_engaged_us, reference_backing
 from environment.engine.compiled_scenario import AUTOMATIC, LEAD, QUORUM, RUSSIA, UNBOUND, World
 from environment.engine.what_ifs import periods
 from environment.parties import AT_START, DECLINE, LESSER, MAJOR
@@ -88,6 +88,10 @@ class TierProbabilities(NamedTuple):
         step = min(int(ramp * RAMP_STEPS), RAMP_STEPS - 1)
         below, above = self.steps(tier, stance)[step : step + 2]
         return below + (above - below) * (ramp * RAMP_STEPS - step)
+
+
+type Promised = tuple[TierProbabilities, TierProbabilities]
+"""The tiers' delivery probabilities against Russia and against Ukraine."""
 
 
 def in_time(world: World, tier: int, state: int) -> float:

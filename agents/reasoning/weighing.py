@@ -41,7 +41,7 @@ from agents.reasoning.ladder import (
     ladder_values,
     solve_plan,
 )
-from agents.united_states import CONDITIONAL
+from agents.us_backing import CONDITIONAL
 from environment.engine.compiled_scenario import RUSSIA, UKRAINE
 from environment.engine.compiler.kernel import compiled
 from environment.engine.record_types import LeaderRecord, PlanRecord, StageRecord

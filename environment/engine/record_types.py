@@ -551,7 +551,7 @@ class StateRecord(Protocol):
 
 
 class LeaderRecord(Protocol):
-    """A leadership's payoffs and beliefs (`agents.leadership.leadership_fields`)."""
+    """A leadership's payoffs and beliefs (`agents.records.leadership.leadership_fields`)."""
 
     side: int
     tiers: int
@@ -696,7 +696,7 @@ class LeaderTypeRecord(Protocol):
 
 
 class MemberRecord(Protocol):
-    """A responding state's traits (`agents.coalition.state_fields`)."""
+    """A responding state's traits (`agents.records.coalition.state_fields`)."""
 
     is_us: int
     never_tires: int

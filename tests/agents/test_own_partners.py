@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 
 import ceasefire
-from agents.coalition import OwnForces, State, UnitedStates
+from agents.coalition import OwnForces, State
 from agents.russia import Russia
+from agents.united_states import UnitedStates
 from ceasefire import BadInput, CeasefireError, CeasefireModel
 from environment.log import FIRST_STATE, Event
 from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners

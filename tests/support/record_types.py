@@ -57,9 +57,9 @@ def source() -> str:
     described = [
         ("World", records.world.dtype, "The constants of a scenario (`environment.engine.compiled_scenario.World`)."),
         ("State", state, "The variables of a run (`environment.state`, `environment.outcomes.Totals`)."),
-        ("Leader", leader, "A leadership's payoffs and beliefs (`agents.leadership.leadership_fields`)."),
+        ("Leader", leader, "A leadership's payoffs and beliefs (`agents.records.leadership.leadership_fields`)."),
         ("LeaderType", leader["kinds"].base, "The choice parameters and plan of one type of leadership."),
-        ("Member", records.members.dtype, "A responding state's traits (`agents.coalition.state_fields`)."),
+        ("Member", records.members.dtype, "A responding state's traits (`agents.records.coalition.state_fields`)."),
         ("Plan", PLAN, "The inputs and results of backward induction (`agents.reasoning.ladder`)."),
         ("Stage", STAGE, "A planning stage's chances of a halt and of confirmation (`agents.reasoning.ladder`)."),
         ("Entry", ENTRY, "An event in the queue (`environment.engine.layout.ENTRY`)."),

@@ -1,0 +1,286 @@
+"""Build a leadership's record from a scenario, reset it for each run, and revise it after a scheduled change (R21)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from agents.reasoning.adjustment import no_adjustment
+from agents.reasoning.beliefs import (
+    AS_PROMISED,
+    ATTACKS,
+    ATTACKS_UNPROMISED,
+    OWN,
+    OWN_UNPROMISED,
+    PARTNERS,
+    ROWS,
+    UNPROMISED,
+    initial_counts,
+    prior,
+)
+from agents.reasoning.choice import belief_after, quantal_share, reply_advantage
+from agents.reasoning.decision_rules import SCRIPTED, TYPED, TYPES, DecisionRule, decision_rules, known_rule
+from agents.reasoning.decision_tables import Floats, Tables, _record_tables, response_to_war
+from agents.reasoning.doctrine import doctrine_fields, forget_responses
+from agents.reasoning.expected_response import expected_defence, promised_delays
+from agents.reasoning.ladder import ATTACK, STAGE
+from agents.reasoning.reliability import RAMP_STEPS, Promised, TierProbabilities
+from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
+from environment.engine.compiler.kernel import compiled
+from environment.engine.layout import records
+from environment.engine.record_types import LeaderRecord
+from environment.engine.reuse import reused
+from environment.parameters import schema
+from environment.parties import AT_START
+from environment.rules.draws import HOUR
+
+
+def leadership_fields(world: World, side: int, name: str, promised: Promised) -> dict[str, Any]:
+    """Return the initial fields of a leadership's record under the named decision rule."""
+    p, size = world.p, world.tiers.size
+    named = known_rule(name)
+    names = TYPES if named == TYPED else (named, named)
+    tables = {
+        each: _record_tables(world, side, decision_rules()[each], promised[side]) for each in set(names)
+    }
+    table = tables[names[-1]]
+
+    harm, replies = _retaliation(world, side)
+    trait = schema()["abrogation.war_value"]
+    share_left = 1.0 - p.war_denial
+    kinds = {
+        each: _type_fields(world, side, decision_rules()[each], tables[each], promised[side])
+        for each in tables
+    }
+
+    return {
+        "side": side,
+        "tiers": size,
+        "bound": world.binds[side],
+        "considers_at_reviews": world.at_reviews,
+        "scripted": name == SCRIPTED,
+        "typed": name == TYPED,
+        "cautious_share": p.choice_cautious_share,
+        "kinds": records([kinds[each] for each in names], world.memo, ("kinds", side)),
+        # opportunities
+        "salience": world.salience,
+        "force": world.force[side],
+        "value_sigma": p.opportunities_value_sigma,
+        "value_points": p.opportunities_value_points,
+        "collapse": p.payoff_collapse,
+        "collapse_hours": p.endings_collapse_hours,
+        "beside_attack": p.payoff_beside_attack,
+        "beside_incursion": p.payoff_beside_incursion,
+        # detection and halting
+        "known": world.known,
+        "coverage": world.coverage,
+        "credited_unwatched": p.attribution_without_monitors,
+        "confirm_rate": world.confirm_rate,
+        "confirmed_in_day": world.confirmed_in_day,
+        "halting": table.base,
+        "stages": table.stages,
+        "denial": table.denial,
+        "local": table.local,
+        "tripwire_cost": table.tripwire_cost,
+        "tripwire_denial": table.tripwire_denial,
+        # the peace
+        "forgone": table.forgone,
+        "forgone_share": world.ladder["forgone"],
+        "peace": p.abrogation_peace_russia if side == RUSSIA else p.abrogation_peace_ukraine,
+        "peace_at_start": p.payoff_peace_at_start,
+        "peace_half_life": p.payoff_peace_half_life_days,
+        "peace_ends": p.payoff_peace_ends,
+        "discount": p.payoff_discount_per_year,
+        # war, and retaliation
+        "war_value": share_left * p.abrogation_war_value,
+        "war_values": share_left * np.array([trait.low, trait.high]),
+        "resolve": p.abrogation_precision,
+        "answered_in_war": p.response_to_war,
+        "entry_day": world.entry_day,
+        "builds_up": world.half_life,
+        "grievance": p.abrogation_grievance,
+        "relief": p.reply_relief,
+        "standing": p.reply_standing,
+        "restraint": p.reply_restraint,
+        "reply_precision": p.choice_precision_ukraine,
+        "reply_top": p.opportunities_ukraine_top_level,
+        "backing": p.us_worth_to_ukraine,
+        "severity": world.ladder["severity"],
+        "harm": harm,
+        "loss": world.ladder["loss"] - replies,
+        **_tiers_and_beliefs(world, side, promised),
+        **doctrine_fields(world, side, promised[side]),
+    }
+
+
+@reused
+def _tiers_and_beliefs(world: World, side: int, promised: Promised) -> dict[str, Any]:
+    """Return the fields of a leadership's record that describe the tiers and its beliefs, and its working space."""
+    p, tiers, size = world.p, world.tiers, world.tiers.size
+    beliefs = {
+        each: np.zeros((ROWS, MAX_TIERS))
+        for each in (
+            "prior_kept",
+            "prior_failed",
+            "first_kept",
+            "first_failed",
+            "promised_full",
+            "full_with_late",
+        )
+    }
+    by_stance = np.zeros((ROWS, AT_START + 1, MAX_TIERS, RAMP_STEPS + 1))
+    steps = AT_START + 1, size, RAMP_STEPS + 1
+    views = promised[side], promised[side].unpromised or promised[side]
+    in_war, graver = (
+        np.zeros((len(views), *by_stance.shape[1:])),
+        np.ones((len(views), MAX_TIERS, ATTACK + 1)),
+    )
+    for view, known in enumerate(views):
+        in_war[view, :, :size] = np.reshape(known.at_war, steps)
+        for k in range(size):
+            graver[view, k] = known.odds(k)
+    rows = [(OWN, side, promised[side]), (PARTNERS, 1 - side, promised[1 - side])]
+    if attacks := promised[side].attacks:
+        rows.append((ATTACKS, side, attacks))
+    if (unpromised := promised[side].unpromised) and unpromised.attacks:
+        rows += [(OWN_UNPROMISED, side, unpromised), (ATTACKS_UNPROMISED, side, unpromised.attacks)]
+    for about, accused, known in rows:
+        by_stance[about, :, :size] = np.reshape(known.by_stance, steps)
+        beliefs["promised_full"][about, :size] = known.anchor
+        beliefs["full_with_late"][about, :size] = (known.with_late or known).anchor
+        for when, counts in (
+            ("prior", prior(world, known)),
+            ("first", initial_counts(world, known, accused)),
+        ):
+            for kind, count in zip(("kept", "failed"), np.reshape(counts, (size, 2)).T, strict=True):
+                beliefs[f"{when}_{kind}"][about, :size] = count
+
+    return {
+        # tiers
+        "trigger": tiers.trigger,
+        "lowest_level": tiers.lowest_level,
+        "worst_level": 0,  # written by the event loop: the highest level that the case at hand has recorded
+        "by_partners": tiers.partners,
+        "opens": np.array(tiers.opens) / HOUR,
+        "expected": tiers.expected,
+        "defence": expected_defence(world, side),
+        "asks_again": p.response_asks_again,
+        # beliefs about the tiers
+        **beliefs,
+        "promised": by_stance,
+        "promised_in_war": in_war,
+        "late_help_counts": world.late_help_counts,
+        "credibility": p.beliefs_credibility,
+        "graver": graver[AS_PROMISED],
+        "graver_unpromised": graver[UNPROMISED],
+        "forgets_days": p.beliefs_half_life_days,
+        "prior_strength": p.beliefs_strength,
+        "promised_delay": promised_delays(world, side),
+        "carried_delay": world.carried_delay[side],
+        "delay": np.zeros(MAX_TIERS),
+        "delay_discount": p.beliefs_delay_discount,
+        "waits_hours": p.beliefs_waits_hours,
+        # traits and experience, which `reset_leadership` resets in each run, and working arrays
+        **dict.fromkeys(DecisionRule._fields, 0.0),
+        "variant": 0,
+        "punishment": np.zeros(MAX_TIERS),
+        **{
+            each: np.zeros((ROWS, MAX_TIERS))
+            for each in ("kept", "failed", "since", "base_kept", "base_failed")
+        },
+        "means": 1.0,
+        "motive": 1.0,
+        "options": np.zeros(6),
+        "fresh_stages": np.zeros(2, STAGE),
+        **dict.fromkeys(("beside", "tempting", "tempted_from", "succeeds"), 0.0),
+        # what its latest decision weighed and `utility` omits: by level of violation, and of answering yes (R31)
+        "omitted_by_level": np.zeros(6),
+        "omitted_if_yes": 0.0,
+        **no_adjustment(),
+    }
+
+
+@reused
+def _retaliation(world: World, side: int) -> tuple[Floats, Floats]:
+    """Return, by level, the hourly cost of Ukraine's retaliation to a side and the part that running losses include."""
+    harm = _harm(world) * (side == RUSSIA)
+    return harm, harm * _usual_replies(world)
+
+
+def _harm(world: World) -> NDArray[np.float64]:
+    """Return the hourly cost to Russia of Ukraine's retaliation, by level of Russia's violation.
+
+    A scripted Ukraine never retaliates. Fighting back against a major attack is part of the attack's running loss.
+    """
+    answers = np.minimum(np.arange(6), world.p.opportunities_ukraine_top_level)
+    answers[ATTACK] = 0
+    harm = 0.0 if world.p.rules_ukraine == SCRIPTED else world.p.reply_harm
+    return np.asarray(harm * world.ladder["gain"][answers])
+
+
+def _usual_replies(world: World) -> NDArray[np.float64]:
+    """Return Ukraine's probability of retaliating by violation level, at default parameters and without partners.
+
+    Russia's hourly losses already include this much retaliation.
+    """
+    known = schema()
+    names = "reply.relief", "reply.standing", "choice.precision_ukraine"
+    relief, standing, precision = (float(known[name].value) for name in names)
+    gains = (
+        reply_advantage(relief, severity, standing, 0.0, 0.0)
+        for severity in world.ladder["severity"].tolist()
+    )
+    return np.array([quantal_share(gain, precision) for gain in gains])
+
+
+def _type_fields(
+    world: World, side: int, rule: DecisionRule, table: Tables, promised: TierProbabilities
+) -> dict[str, Any]:
+    """Return the record fields of one type of leadership: its choice parameters, perceived costs and plan."""
+    plan, in_war = table.plan[0], np.zeros(MAX_TIERS)
+    cost, risk = response_to_war(world, side, rule, promised)
+    for k in range(world.tiers.size):
+        if world.binds[side] and world.tiers.partners[k]:  # its measures, and some days of exchanges of fire
+            safe = (1.0 - risk[k, ATTACK]) ** (world.p.planning_tail_hours / 24.0)
+            in_war[k] = cost[k] - (1.0 - safe) * plan["war"]
+    chosen = {**rule._asdict(), "precision": table.precision}
+    return {**chosen, "war": plan["war"], "punishment": table.cost, "in_war": in_war, "plan": plan}
+
+
+@compiled
+def reset_leadership(leader: LeaderRecord, u: float) -> None:
+    """Select a leadership's type with the uniform number `u`, and reset its beliefs to their initial values."""
+    leader.variant = 0 if not leader.typed or u < leader.cautious_share else 1
+    kind = leader.kinds[leader.variant]
+    leader.precision, leader.weighting = kind.precision, kind.weighting
+    leader.loss_aversion, leader.curvature = kind.loss_aversion, kind.curvature
+    leader.cost_scale, leader.gain_scale = kind.cost_scale, kind.gain_scale * leader.motive
+    for tier in range(MAX_TIERS):
+        leader.punishment[tier] = kind.punishment[tier]
+        leader.delay[tier] = max(0.0, leader.promised_delay[tier] + leader.carried_delay[tier])
+        for about in range(ROWS):
+            leader.kept[about, tier] = leader.first_kept[about, tier]
+            leader.failed[about, tier] = leader.first_failed[about, tier]
+            leader.since[about, tier] = 0.0
+            leader.base_kept[about, tier] = leader.prior_kept[about, tier]
+            leader.base_failed[about, tier] = leader.prior_failed[about, tier]
+    leader.tempting = 0.0
+    if leader.has_doctrine:
+        forget_responses(leader)
+
+
+@compiled
+def revise(leader: LeaderRecord) -> None:
+    """Replace the prior counts of each belief after a scheduled change, and keep what was learned (R21)."""
+    for tier in range(MAX_TIERS):
+        leader.punishment[tier] = leader.kinds[leader.variant].punishment[tier]
+        for about in range(ROWS):
+            kept, failed = leader.prior_kept[about, tier], leader.prior_failed[about, tier]
+            more_kept = leader.kept[about, tier] - leader.base_kept[about, tier]
+            more_failed = leader.failed[about, tier] - leader.base_failed[about, tier]
+            if kept != leader.base_kept[about, tier] or failed != leader.base_failed[about, tier]:
+                leader.kept[about, tier] = belief_after(kept, failed, more_kept)
+                leader.failed[about, tier] = belief_after(failed, kept, more_failed)
+                leader.base_kept[about, tier], leader.base_failed[about, tier] = kept, failed

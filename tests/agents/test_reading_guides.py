@@ -1,0 +1,25 @@
+"""The docstring of a party's file sends the reader to calculations, which must exist under those names."""
+
+import importlib
+import pkgutil
+import re
+
+import pytest
+
+from agents import coalition, reasoning, russia, us_backing
+
+GUIDES = {"agents.russia": 12, "agents.united_states": 5}
+"""The files whose decisions are defined elsewhere, and the least number of calculations that each names."""
+
+
+@pytest.mark.parametrize("name", GUIDES)
+def test_a_party_names_calculations_that_are_defined_where_it_says(name):
+    homes = {
+        each.name: importlib.import_module(f"agents.reasoning.{each.name}")
+        for each in pkgutil.iter_modules(reasoning.__path__)
+    }
+    homes |= {"coalition": coalition, "us_backing": us_backing}
+    homes |= {"Leadership": russia.Leadership, "Russia": russia.Russia}
+    named = set(re.findall(r"(?<!`)`(\w+)\.(\w+)`", importlib.import_module(name).__doc__))
+    assert len(named) >= GUIDES[name]
+    assert [(home, step) for home, step in named if step not in vars(homes[home])] == []
