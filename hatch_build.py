@@ -9,12 +9,9 @@ from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
-START = "from ceasefire import main\n\nmain()\n"
-"""The source of ``__main__.py``, which ``python -m ceasefire`` runs."""
-
 
 class Nested(BuildHookInterface[Any]):
-    """Build hook that nests the source folders inside one package and rewrites their imports."""
+    """Build hook that nests the outer source folders inside the package and rewrites their imports."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         """Stage the package in a temporary folder and add it to the wheel. Editable installs skip this step."""
@@ -24,16 +21,14 @@ class Nested(BuildHookInterface[Any]):
         names = runpy.run_path(str(root / "packaging_support" / "names.py"))
         self.staged = tempfile.TemporaryDirectory()
         package = Path(self.staged.name)
-        for name in (*names["FOLDERS"], "app.py"):
-            for path in [root / name, *sorted((root / name).rglob("*"))]:
+        sources = [*(root / name for name in (*names["OUTER"], "app.py")), *(root / "ceasefire").iterdir()]
+        for source in sources:
+            for path in [source, *sorted(source.rglob("*"))]:
                 if path.is_file() and "__pycache__" not in path.parts:
                     text = path.read_bytes()
-                    new = package / path.relative_to(root)
+                    new = package / path.relative_to(source.parent)
                     new.parent.mkdir(parents=True, exist_ok=True)
                     new.write_bytes(names["as_installed"](text) if path.suffix == ".py" else text)
-        face = (root / "ceasefire.py").read_bytes()
-        (package / "__init__.py").write_bytes(names["as_installed"](face))
-        (package / "__main__.py").write_text(START)
         (package / "py.typed").touch()
         build_data["force_include"][str(package)] = (
             "/"  # `sources` in pyproject.toml puts it into `ceasefire`

@@ -208,12 +208,12 @@ class Checkout:
 
     def talks(self) -> Figures:
         """Time ``ceasefire talks``."""
-        return {"talks_seconds": watch(["ceasefire.py", "talks"], self.folder, self.cache).whole}
+        return {"talks_seconds": watch(["-m", "ceasefire", "talks"], self.folder, self.cache).whole}
 
     def reliability(self, cache: Path, runs: int | None) -> Watched:
         """Run ``sweep reliability`` into a temporary folder."""
         with tempfile.TemporaryDirectory() as out:
-            words = ["ceasefire.py", "sweep", "reliability", "--out", f"{out}/results"]
+            words = ["-m", "ceasefire", "sweep", "reliability", "--out", f"{out}/results"]
             return watch([*words, *(["--runs", str(runs)] if runs else [])], self.folder, cache)
 
 
@@ -230,11 +230,11 @@ MEASURES: dict[str, Callable[[Checkout], Figures]] = {
 
 def checked_out(other: str, scratch: Path) -> Path:
     """Return the folder of the other checkout, unpacking it into `scratch` if it is a commit."""
-    if (Path(other) / "ceasefire.py").is_file():
+    if any(Path(other, name).is_file() for name in ("ceasefire/__init__.py", "ceasefire.py")):
         return Path(other).resolve()
     done = subprocess.run(["git", "archive", other], cwd=ROOT, capture_output=True, check=False)
     if done.returncode:
-        raise SystemExit(f"{other!r} is neither a folder with ceasefire.py nor a commit of this repository")
+        raise SystemExit(f"{other!r} is neither a folder with a checkout nor a commit of this repository")
     with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
         archive.extractall(scratch, filter="data")
     return scratch

@@ -14,10 +14,10 @@ import pandas as pd
 
 from analysis.estimation.estimates import Paired
 from analysis.estimation.residuals import adjusted_survival
-from api.outlook import outlook
-from api.running import Execution, Sweep, configured
-from api.sweeps import comparison
 from benchmarks.common import Figures, finish, say_machine
+from ceasefire.api.outlook import outlook
+from ceasefire.api.running import Execution, Sweep, configured
+from ceasefire.api.sweeps import comparison
 from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.rules.draws import DAY

@@ -10,12 +10,12 @@ from collections.abc import Callable, Sequence
 import numpy as np
 
 from benchmarks.common import Figures, finish, say_machine
+from ceasefire.game.exercise import precomputed
+from ceasefire.game.exercise.facts import Facts, draft_digits
+from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, GUARANTEES, Draft
+from ceasefire.game.talks_game import ROUNDS, TalksGame
+from ceasefire.game.treaties import RUNS
 from environment.talks.packages import RUSSIA, UKRAINE
-from game.exercise import precomputed
-from game.exercise.facts import Facts, draft_digits
-from game.guarantees import DRAFT_ISSUES, DRAFTS, GUARANTEES, Draft
-from game.talks_game import ROUNDS, TalksGame
-from game.treaties import RUNS
 
 type Strategy = Callable[[TalksGame, random.Random], Draft]
 

@@ -47,8 +47,17 @@ from benchmarks.reach import processor_seconds
 
 ROOT = Path(__file__).resolve().parents[1]
 FAULTS = Path(__file__).with_name("faults.json")
-SEARCHED = ("agents", "analysis", "solvers", "publishing", "experiments", "environment", "api", "commands")
-SHARES = {"solvers/": 4, "publishing/": 4, "analysis/": 23, "experiments/": 14, "agents/": 10}
+SEARCHED = (
+    "agents", "analysis", "ceasefire/solvers", "ceasefire/publishing", "experiments", "environment",
+    "ceasefire/api", "ceasefire/commands",
+)  # fmt: skip
+SHARES = {
+    "ceasefire/solvers/": 4,
+    "ceasefire/publishing/": 4,
+    "analysis/": 23,
+    "experiments/": 14,
+    "agents/": 10,
+}
 """How many faults `--draw` takes from each folder."""
 LIBRARIES = (
     "numba", "pandas", "pyarrow.parquet", "scipy.stats", "scipy.optimize", "matplotlib.figure", "mesa", "hypothesis",

@@ -16,6 +16,8 @@ import numpy as np
 from agents.russia import Russia
 from analysis.estimation.estimates import Paired
 from benchmarks.common import Figures, finish, say_machine
+from ceasefire.game.seated_run import SeatedRun
+from ceasefire.game.seats import Question
 from environment.engine import questions
 from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
@@ -26,8 +28,6 @@ from experiments.compiled import run_to_array
 from experiments.direct_runs.payoffs import Floats, built_in_rates, payoffs
 from experiments.settings.scenario import Scenario, resolve, without_partners, without_response
 from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario
-from game.seated_run import SeatedRun
-from game.seats import Question
 
 WEEK = 7 * DAY
 """Time within which an attack has been halted or has ended the cease-fire. Attacks in the last week are left out."""

@@ -17,7 +17,7 @@ from typing import Any
 
 import pytest
 
-FOLDERS = ("agents", "analysis", "solvers", "publishing", "experiments")
+FOLDERS = ("agents", "analysis", "ceasefire/solvers", "ceasefire/publishing", "experiments")
 TOOL = sys.monitoring.COVERAGE_ID
 
 

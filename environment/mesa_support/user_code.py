@@ -10,14 +10,15 @@ from functools import cache
 from pathlib import Path
 
 from environment.engine.sources import ROOT
-from packaging_support.names import FOLDERS
+from packaging_support.names import OUTER, PACKAGE, PREFIX
 
 
 @cache
 def is_ours(file: str) -> bool:
     """Return whether a file belongs to Ceasefire. Users may keep their own files beside its folders."""
     path = Path(file).resolve()
-    return any(path.is_relative_to(ROOT / name) for name in (*FOLDERS, "ceasefire.py", "__init__.py"))
+    folders = [ROOT] if PREFIX else [ROOT / name for name in (PACKAGE, *OUTER)]
+    return any(map(path.is_relative_to, folders))
 
 
 @cache

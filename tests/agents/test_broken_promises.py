@@ -5,10 +5,10 @@ import pytest
 
 from agents.reasoning.choice import lost_after
 from agents.reasoning.doctrine import expected_answer
+from ceasefire.game.core import Game
 from environment.parties import Outlook
 from experiments import compiled
 from experiments.settings.scenario import resolve
-from game.core import Game
 from tests.agents.test_doctrine import AS_USUAL, BLUFF, MAJOR, attack, russia, scripted
 from tests.support.scripted_runs import begins, ceases, play, sees
 

@@ -6,13 +6,13 @@ import pytest
 from agents.reasoning.choice import share_after
 from agents.reasoning.doctrine import expected_answer
 from agents.reasoning.reliability import tier_probabilities
+from ceasefire.game.core import Game
 from environment.data import tables
 from environment.log import Event, record
 from environment.parties import CALLED, CAME, COMING, Situation
 from experiments import compiled
 from experiments.compose import compose
 from experiments.settings.scenario import resolve, settings_without_partners, without_partners
-from game.core import Game
 from tests.support.scripted_runs import begins, ceases, play, sees
 
 NO_TROOPS = {state.name for state in tables.states() if state.rules_out_troops}

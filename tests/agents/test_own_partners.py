@@ -9,9 +9,9 @@ from agents.coalition import OwnForces, State
 from agents.russia import Russia
 from agents.united_states import UnitedStates
 from ceasefire import BadInput, CeasefireError, CeasefireModel
+from ceasefire.page.request import CeasefireRequest
 from environment.log import FIRST_STATE, Event
 from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners
-from page.request import CeasefireRequest
 
 CERTAIN = {"scenario": "certain", "days": 30, "fixed_parameters": True}
 """A run in which all three tiers are called."""

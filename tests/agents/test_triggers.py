@@ -3,6 +3,8 @@
 import pytest
 
 from analysis.wording.setting_words import describe_settings
+from ceasefire.page.replay.playback import idle
+from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
 from environment.frameworks.text import clauses
@@ -13,8 +15,6 @@ from environment.rules.tiers import BREACH, PERSIST, is_severe_enough
 from experiments import compiled
 from experiments.settings.reduced import reduced
 from experiments.settings.scenario import resolve
-from page.replay.playback import idle
-from solvers.games.ceasefire_parameters import case_parameters
 from tests.support.scripted_runs import (
     CERTAIN,
     begins,

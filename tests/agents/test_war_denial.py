@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 
+from ceasefire.solvers.games.ceasefire_parameters import case_parameters
 from environment.engine.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from experiments.compiled import live_run, run, simulate_many
@@ -10,7 +11,6 @@ from experiments.compose import compose
 from experiments.settings.reduced import reduced
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.talks.setting import resolve_talks
-from solvers.games.ceasefire_parameters import case_parameters
 from tests.support.agreement import as_bytes
 
 TEMPTED = {"abrogation.peace_russia": 20.0, "readiness.initial": 1.0}

@@ -16,8 +16,8 @@ from analysis.effects.reach_text import reach_sentence
 from analysis.estimation.quantities import HEADLINE
 from analysis.figures import sweep as drawing
 from analysis.results import Results
+from ceasefire.page.tools.folders import stored
 from environment.support.formatting import format_percent
-from page.tools.folders import stored
 from tests.support.command_line import printed, table_in
 
 pytestmark = pytest.mark.slow

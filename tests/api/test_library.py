@@ -14,9 +14,9 @@ from matplotlib.figure import Figure
 import ceasefire
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
-from api.in_memory import results_in_memory
-from api.studies import as_study
-from api.sweeps import comparison
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.studies import as_study
+from ceasefire.api.sweeps import comparison
 from environment.errors import BadInput
 from environment.support.platforms import shell_split
 from experiments.designs.design import replay

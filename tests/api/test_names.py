@@ -7,8 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from api.inputs import merged_settings
-from api.running import configured
 from ceasefire import (
     BadInput,
     CeasefireModel,
@@ -24,11 +22,13 @@ from ceasefire import (
     sweep,
     talks,
 )
+from ceasefire.api.inputs import merged_settings
+from ceasefire.api.running import configured
+from ceasefire.page.request import CeasefireRequest
 from environment.data import tables
 from experiments.designs.study import load_study, override, shipped_studies, stored_study
 from experiments.settings.scenario import resolve
 from experiments.sweep import scenario_at
-from page.request import CeasefireRequest
 from tests.support.command_line import ceasefire
 
 UK, GBR = "state.UK.reliability", "state.GBR.reliability"

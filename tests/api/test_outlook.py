@@ -66,8 +66,8 @@ def test_the_memo_gives_a_command_with_the_same_numbers_on_two_workers(odds, tmp
 
 @pytest.mark.slow
 def test_more_histories_are_searched_until_enough_match(monkeypatch):
-    monkeypatch.setattr("api.outlook.ROUND", 120)
-    monkeypatch.setattr("api.outlook.WANTED_MATCHES", 160)
+    monkeypatch.setattr("ceasefire.api.outlook.ROUND", 120)
+    monkeypatch.setattr("ceasefire.api.outlook.WANTED_MATCHES", 160)
     news = {"day": 10, "major_attacks": 0, "days": 5, "workers": 1}
     searched = ceasefire.outlook(**news)
     assert searched.histories == 240

@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from api.in_memory import results_in_memory
 from ceasefire import BadInput, evaluate_package
+from ceasefire.api.in_memory import results_in_memory
 from environment.talks.packages import code_of
 from experiments.designs.study import parse_study
 from experiments.talks import terms

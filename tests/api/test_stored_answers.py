@@ -17,7 +17,7 @@ import pytest
 import ceasefire
 from analysis.answers.answer import Answer
 from analysis.documents.stored_answer.answer_table import NUMBERS, RELATIVE
-from api.thresholds import threshold_study
+from ceasefire.api.thresholds import threshold_study
 from experiments.designs.toml_text import study_toml
 from experiments.storage.checksums import ledger_text, scan_ledger
 from experiments.storage.layout import ANSWER_FILES

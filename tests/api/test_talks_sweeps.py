@@ -11,8 +11,8 @@ from analysis.estimation.quantities import Arm
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
 from analysis.talks.answer import setting_warnings
-from api.running import configured
-from api.talks import _simulate_package_values
+from ceasefire.api.running import configured
+from ceasefire.api.talks import _simulate_package_values
 from environment.errors import CeasefireError, RunFailed
 from environment.talks.parameters import schema
 from experiments.designs.design import replay_in_python

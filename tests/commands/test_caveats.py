@@ -14,12 +14,12 @@ from matplotlib.text import Text
 import ceasefire
 from analysis.documents.briefing.cases import brief_study
 from analysis.figures import frame
-from api.briefings import briefing
+from ceasefire.api.briefings import briefing
+from ceasefire.page.article import answers
+from ceasefire.page.dashboard import pictures as mesa_pictures
+from ceasefire.page.request import CeasefireRequest, playback
+from ceasefire.page.tools import analysts
 from environment.frameworks import framework as frameworks
-from page.article import answers
-from page.dashboard import pictures as mesa_pictures
-from page.request import CeasefireRequest, playback
-from page.tools import analysts
 from tests.support.command_line import printed
 
 NAME = "article-5"
@@ -121,7 +121,7 @@ def test_a_sweep_with_article_5_as_a_named_case_has_the_caveat(tmp_path, unrende
 @pytest.mark.long
 def test_a_briefing_and_a_solution_have_the_caveat(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("api.briefings.loopholes", lambda scenario: [])
+    monkeypatch.setattr("ceasefire.api.briefings.loopholes", lambda scenario: [])
     result = briefing(brief_study(NAME, {}, 2, 1), {}, 1)
     page = result.files["brief.html"].decode().partition("<table")[0]
     coarse = {"opportunities.value_points": 1, "readiness.initial": 1, "readiness.wear": 0}

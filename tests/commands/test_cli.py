@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner
 
 from ceasefire import main
-from commands.options import parse_settings
+from ceasefire.commands.options import parse_settings
 from environment.frameworks import framework as frameworks
 from tests.support.command_line import ceasefire, in_a_process, printed, python
 

@@ -9,11 +9,11 @@ from zipfile import ZipFile
 import pandas as pd
 import pytest
 
-from api.talks import sweep_talks
 from ceasefire import Results, Study, compare, sweep
-from commands.options import Options
-from commands.sweep import compare_command
-from commands.talks import run_talks
+from ceasefire.api.talks import sweep_talks
+from ceasefire.commands.options import Options
+from ceasefire.commands.sweep import compare_command
+from ceasefire.commands.talks import run_talks
 from environment.errors import BadInput
 from environment.support import user_files
 from environment.support.user_files import write_new_file
@@ -122,7 +122,7 @@ def test_a_default_folder_is_claimed_before_it_is_locked_and_goes_if_it_stays_em
         raise BadInput("claimed", folder.is_dir(), "")
 
     monkeypatch.setattr("experiments.sweep.FolderLock", refuse)
-    monkeypatch.setattr("api.talks._simulate_package_values", lambda *_: None)
+    monkeypatch.setattr("ceasefire.api.talks._simulate_package_values", lambda *_: None)
     with pytest.raises(BadInput, match="claimed: got True"):
         ROUTES[route]()
     assert not list(Path().iterdir())

@@ -10,9 +10,9 @@ import pytest
 
 from analysis.figures.picture import Picture
 from ceasefire import BadInput, Framework, Game, Results, Study, TalksResults, compare, compare_events
+from ceasefire.solvers.learning.result import LearningResult
 from environment.support.user_files import output_file, tracking_files, write_file, write_files
 from experiments.storage.store import load
-from solvers.learning.result import LearningResult
 from tests.support.command_line import ceasefire, printed
 
 COUNTS = pd.DataFrame({"date": pd.date_range("2025-06-01", periods=28), "count": [40] * 14 + [10] * 14})

@@ -12,7 +12,7 @@ from matplotlib.text import Text
 import ceasefire
 from analysis.effects.reach import TOO_FEW
 from analysis.effects.reach_text import reach_sentence
-from commands.cli import main
+from ceasefire.commands.cli import main
 from tests.support.command_line import printed
 
 STORED = re.compile(

@@ -13,10 +13,9 @@ import pytest
 from click.testing import CliRunner, Result
 
 from ceasefire import Game, TalksGame, main
+from ceasefire.game.exercise import precomputed
+from ceasefire.game.exercise.parts import Exercise
 from environment.log import lines
-from game.exercise import precomputed
-from game.exercise.parts import Exercise
-from tests.support.command_line import ROOT
 
 RUSSIA = ("--seat", "russia", "--days", "20", "--every-decision", "--runs", "2")
 
@@ -104,7 +103,7 @@ def test_closed_input_gets_one_message_and_leaves_no_file(tmp_path: Path, monkey
 @pytest.mark.long
 @pytest.mark.skipif(sys.platform == "win32", reason="sends SIGINT")
 def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Path) -> None:
-    command, pipe = [sys.executable, str(ROOT / "ceasefire.py"), "play"], subprocess.PIPE
+    command, pipe = [sys.executable, "-m", "ceasefire", "play"], subprocess.PIPE
     streams = {"cwd": tmp_path, "stdout": pipe, "stderr": pipe, "encoding": "utf-8"}
     with subprocess.Popen([*command, *RUSSIA], stdin=pipe, **streams) as process:
         process.stdin.write("1\n")

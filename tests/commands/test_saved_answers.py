@@ -9,7 +9,7 @@ import pytest
 import ceasefire as library
 from analysis.documents.stored_answer.single_file import RENDERERS
 from analysis.wording.notes import ADJUSTED
-from commands.output import print_place
+from ceasefire.commands.output import print_place
 from tests.support.command_line import ceasefire, printed
 from tests.support.stored_sweeps import rendering_nothing
 from tests.support.toy_designs import with_outcomes

@@ -11,8 +11,8 @@ import time
 
 import pytest
 
-from commands import workers
-from commands.stopping import guarded, interruption_noticed
+from ceasefire.commands import workers
+from ceasefire.commands.stopping import guarded, interruption_noticed
 from tests.support.command_line import ROOT
 from tests.support.processes import await_that, start
 
@@ -92,7 +92,8 @@ def test_an_interrupted_sweep_stops_cleanly(tmp_path, env):
     out = tmp_path / "out"
     words = [
         sys.executable,
-        str(ROOT / "ceasefire.py"),
+        "-m",
+        "ceasefire",
         "sweep",
         "reliability",
         "--out",

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from api.running import configured
-from api.studies import Study, as_study
-from commands.typed_study import possible_slips, typed_study
+from ceasefire.api.running import configured
+from ceasefire.api.studies import Study, as_study
+from ceasefire.commands.typed_study import possible_slips, typed_study
 from environment.errors import BadInput
 from experiments.designs.study import load_study
 from experiments.designs.toml_text import study_toml

@@ -158,7 +158,7 @@ def test_a_sweep_takes_its_arguments_from_a_row(monkeypatch, tmp_path):
         results = SimpleNamespace(study=study, workers=execution.workers, folder=execution.out, failed=0)
         return SimpleNamespace(run=lambda: results)
 
-    monkeypatch.setattr("api.sweeps.Sweep", received)
+    monkeypatch.setattr("ceasefire.api.sweeps.Sweep", received)
     counts = pd.Series({"runs": 2.0, "seed": 3.0, "workers": 1.0})
     results = ceasefire.sweep("reliability", tmp_path, ROW.iloc[1:2], **counts)
     assert repr((results.study.runs, results.study.seed, results.workers)) == "(2, 3, 1)"

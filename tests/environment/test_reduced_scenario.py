@@ -15,6 +15,8 @@ from hypothesis import strategies as st
 from scipy.integrate import quad
 
 from agents.reasoning.policy import SUFFIX, Solved, case_key, load, mixed, save, sector_key, tier_key
+from ceasefire.solvers.exact import iteration, joint
+from ceasefire.solvers.exact.solution import as_arrays
 from environment.engine.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
@@ -27,8 +29,6 @@ from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.settings.reduced import HOURS_IN_TICK, reduced
 from experiments.settings.scenario import Scenario, resolve
-from solvers.exact import iteration, joint
-from solvers.exact.solution import as_arrays
 from tests.support.tiers import long_except
 
 YEAR = 365.0 * 24.0

@@ -11,7 +11,7 @@ from functools import partial
 import pytest
 
 from analysis.conclusions.grid import Draft, write_outputs
-from api.running import USUAL_OUTCOMES
+from ceasefire.api.running import USUAL_OUTCOMES
 from experiments.designs.design import build_design
 from experiments.running.shards import run_shard
 from experiments.running.warmup import warm

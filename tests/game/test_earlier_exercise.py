@@ -7,11 +7,11 @@ from collections import Counter
 import pytest
 
 from ceasefire import BadInput
-from game.exercise.earlier.debrief import debrief, dominant
-from game.exercise.earlier.facts import Facts
-from game.exercise.facts import Figure, Play, draft_digits
-from game.exercise.parts import Exercise
-from game.treaties import RESPONSES, TREATIES, Doctrine, Regime
+from ceasefire.game.exercise.earlier.debrief import debrief, dominant
+from ceasefire.game.exercise.earlier.facts import Facts
+from ceasefire.game.exercise.facts import Figure, Play, draft_digits
+from ceasefire.game.exercise.parts import Exercise
+from ceasefire.game.treaties import RESPONSES, TREATIES, Doctrine, Regime
 
 
 def test_a_card_shows_a_gain_of_zero_or_more_exactly_where_its_side_accepts():

@@ -10,17 +10,17 @@ import pytest
 
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire import BadInput, TalksGame
+from ceasefire.game import crises
+from ceasefire.game.exercise import lessons, precomputed
+from ceasefire.game.exercise.comparisons import LASTS, replayed_orders
+from ceasefire.game.exercise.facts import Facts, Figure, Play
+from ceasefire.game.exercise.parts import Exercise
+from ceasefire.game.guarantees import Draft
+from ceasefire.game.order_effects import CEASEFIRES
+from ceasefire.game.treaties import RESPONSES, TREATIES, measures
 from experiments.versioning.identity import SEMANTICS
-from game import crises
-from game.exercise import lessons, precomputed
-from game.exercise.comparisons import LASTS, replayed_orders
-from game.exercise.facts import Facts, Figure, Play
-from game.exercise.parts import Exercise
-from game.guarantees import Draft
-from game.order_effects import CEASEFIRES
-from game.treaties import RESPONSES, TREATIES, measures
 
-STALE = "stale: run `python -m game.exercise.precomputed`"
+STALE = "stale: run `python -m ceasefire.game.exercise.precomputed`"
 
 
 @pytest.fixture(scope="module")
@@ -86,7 +86,7 @@ def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
 @pytest.mark.long
 def test_the_export_is_complete_without_simulating_and_below_three_megabytes(stored, monkeypatch):
     for name in ("measures", "failures", "guarantee_rounds", "order_effects.Replays", "_first_game"):
-        monkeypatch.setattr(f"game.exercise.facts.{name}", None)
+        monkeypatch.setattr(f"ceasefire.game.exercise.facts.{name}", None)
     export = precomputed.exported()
 
     def unpacked(place):

@@ -16,15 +16,15 @@ import pytest
 import ceasefire
 from agents.russia import Russia
 from ceasefire import BadInput, Game
+from ceasefire.game import orders, records
+from ceasefire.game.news import known_events
+from ceasefire.game.seated_run import SeatedRun
 from environment.data import tables
 from environment.engine import live
 from environment.engine.layout import ROW
 from environment.log import Event, Row, lines, record
 from experiments.settings import scenario as scenarios
 from experiments.versioning.identity import SEMANTICS
-from game import orders, records
-from game.news import known_events
-from game.seated_run import SeatedRun
 from tests.support.command_line import ROOT
 from tests.support.configurations import configuration, scenario_of
 
@@ -333,7 +333,7 @@ def test_bad_arguments_get_one_clear_message(seats: Any, settings: dict[str, Any
 
 
 def test_the_search_for_a_crisis_ends(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("game.core.SEARCHED", 4)
+    monkeypatch.setattr("ceasefire.game.core.SEARCHED", 4)
     with pytest.raises(BadInput, match="faces a crisis; none does in 4"):
         Game("usa", crisis=True, days=1)
 

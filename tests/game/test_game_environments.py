@@ -13,12 +13,12 @@ from pettingzoo.test import api_test, render_test, seed_test
 
 import ceasefire
 from ceasefire import BadInput, CeasefireError
+from ceasefire.game import seat_env
+from ceasefire.game.seated_run import RATE_RUNS
+from ceasefire.game.seats import OPTIONS
+from ceasefire.game.spaces import CAPS, FEATURES
 from experiments.compiled import results
 from experiments.direct_runs.payoffs import built_in_rates, payoffs
-from game import seat_env
-from game.seated_run import RATE_RUNS
-from game.seats import OPTIONS
-from game.spaces import CAPS, FEATURES
 from tests.game.test_game import ATTACK, BUSY
 from tests.support.command_line import ROOT, python
 
@@ -176,7 +176,9 @@ def test_a_masked_action_changes_nothing() -> None:
 
 def test_the_manual_lists_every_observation_and_action() -> None:
     named = set(re.findall(r"`(\w+)`", (ROOT / "docs/game.md").read_text("utf-8")))
-    assert set(FEATURES) <= set(re.findall(r"``(\w+)``", (ROOT / "game/spaces.py").read_text("utf-8")))
+    assert set(FEATURES) <= set(
+        re.findall(r"``(\w+)``", (ROOT / "ceasefire/game/spaces.py").read_text("utf-8"))
+    )
     assert {*OPTIONS, *(option for options in OPTIONS.values() for option in options)} <= named
 
 

@@ -6,13 +6,13 @@ import numpy as np
 import pytest
 
 from ceasefire import BadInput, TalksGame
+from ceasefire.game import crises, order_effects, records
+from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, PLACES, Draft, guarantee_values, simulated_values
+from ceasefire.game.replies import reply_with_guarantee
+from ceasefire.game.talks_game import guarantee_rounds
+from ceasefire.game.treaties import RESPONSES, Treaty
 from environment.talks.packages import EUROPE, RUSSIA, UKRAINE
 from experiments.versioning.identity import SEMANTICS
-from game import crises, order_effects, records
-from game.guarantees import DRAFT_ISSUES, DRAFTS, PLACES, Draft, guarantee_values, simulated_values
-from game.replies import reply_with_guarantee
-from game.talks_game import guarantee_rounds
-from game.treaties import RESPONSES, Treaty
 
 TREATY = Treaty("zone", "rear", "800", "phased")
 FORCE = Draft(TREATY, "force")

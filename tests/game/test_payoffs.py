@@ -7,11 +7,11 @@ import pytest
 
 from benchmarks.forced_choice import experiment
 from ceasefire import Game
+from ceasefire.game.seated_run import RATE_RUNS
+from ceasefire.game.seats import SIDES
 from experiments import compiled
 from experiments.direct_runs.payoffs import RATE_SEED, built_in_rates, payoff_without_credit, payoffs
 from experiments.settings.scenario import resolve, without_response
-from game.seated_run import RATE_RUNS
-from game.seats import SIDES
 
 DAYS = 73
 SETTLED = {

@@ -9,14 +9,14 @@ import numpy as np
 import pytest
 
 from ceasefire import BadInput, Game, TalksGame
+from ceasefire.game import records
+from ceasefire.game.exercise.earlier.facts import Facts
+from ceasefire.game.replies import reply_to
+from ceasefire.game.talks_game import ROUNDS, rounds_of
+from ceasefire.game.treaties import TREATIES, Doctrine, Regime, setting_of, treaty_places
 from experiments.talks.engine import course
 from experiments.talks.one_package import calibrated_runs
 from experiments.versioning.identity import SEMANTICS
-from game import records
-from game.exercise.earlier.facts import Facts
-from game.replies import reply_to
-from game.talks_game import ROUNDS, rounds_of
-from game.treaties import TREATIES, Doctrine, Regime, setting_of, treaty_places
 
 
 def agreed_talks():

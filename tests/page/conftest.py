@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from page.document import exercise_page
-from page.export import write_page
+from ceasefire.page.document import exercise_page
+from ceasefire.page.export import write_page
 from tests.support.browsers import hosted, open_page
 from tests.support.page_server import Served
 from tests.support.stored_sweeps import build_once

@@ -15,17 +15,17 @@ from analysis.formats.table_files import csv_text
 from analysis.wording.limits import BAD_FAITH_INTERVAL, WITHHELD_INTERVAL
 from analysis.wording.notes import SAME_DAYS
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
-from api.sweeps import compare
+from ceasefire.api.sweeps import compare
+from ceasefire.page.article.answers import questions
+from ceasefire.page.ask import estimates as ask_estimates
+from ceasefire.page.ask import more as ask_more
+from ceasefire.page.ask.controls import CONTROLS, FURTHER_QUESTIONS, KEYS, PRESETS, combinations, overrides
+from ceasefire.page.ask.screen import ESTIMATES, wording
+from ceasefire.page.request import CeasefireRequest
+from ceasefire.page.tools import analysts
+from ceasefire.page.tools.setting_list import settings
 from environment.errors import BadInput
 from experiments.running import in_memory
-from page.article.answers import questions
-from page.ask import estimates as ask_estimates
-from page.ask import more as ask_more
-from page.ask.controls import CONTROLS, FURTHER_QUESTIONS, KEYS, PRESETS, combinations, overrides
-from page.ask.screen import ESTIMATES, wording
-from page.request import CeasefireRequest
-from page.tools import analysts
-from page.tools.setting_list import settings
 from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]

@@ -8,13 +8,13 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 from docx import Document
 
-from api.sweeps import sweep
-from page.ask import more as ask_more
-from page.ask.controls import CONTROLS, PRESETS
-from page.ask.estimates import all_questions
-from page.ask.screen import ESTIMATES, wording
-from page.document import single_file, stored
-from page.tools.setting_list import settings
+from ceasefire.api.sweeps import sweep
+from ceasefire.page.ask import more as ask_more
+from ceasefire.page.ask.controls import CONTROLS, PRESETS
+from ceasefire.page.ask.estimates import all_questions
+from ceasefire.page.ask.screen import ESTIMATES, wording
+from ceasefire.page.document import single_file, stored
+from ceasefire.page.tools.setting_list import settings
 from tests.support.browsers import assume, downloaded, open_page, visit
 from tests.support.tiers import long_except
 

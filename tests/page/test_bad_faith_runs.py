@@ -2,9 +2,9 @@
 
 import pytest
 
-from page.ask.bad_faith import derive_runs
-from page.estimates import compared
-from page.request import CeasefireRequest
+from ceasefire.page.ask.bad_faith import derive_runs
+from ceasefire.page.estimates import compared
+from ceasefire.page.request import CeasefireRequest
 
 
 @pytest.mark.slow

@@ -8,9 +8,9 @@ from urllib.parse import quote
 
 import pytest
 
+from ceasefire.game.exercise import precomputed
+from ceasefire.game.exercise.parts import Exercise
 from experiments.versioning.identity import SEMANTICS
-from game.exercise import precomputed
-from game.exercise.parts import Exercise
 from tests.support.browsers import open_page
 
 if TYPE_CHECKING:

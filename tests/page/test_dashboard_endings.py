@@ -9,14 +9,14 @@ import pytest
 
 from agents.doing import Snapshot
 from agents.russia import Russia
+from ceasefire.page.dashboard import pictures
+from ceasefire.page.dashboard.decisions import russias_options, shown_weighing
+from ceasefire.page.dashboard.ending import explain_ending
+from ceasefire.page.dashboard.model import DashboardModel
+from ceasefire.page.dashboard.peace_or_war import weighing_at
+from ceasefire.page.dashboard.pictures import PICKED
 from environment.log import Event, actor_name, record
 from environment.model import CeasefireModel
-from page.dashboard import pictures
-from page.dashboard.decisions import russias_options, shown_weighing
-from page.dashboard.ending import explain_ending
-from page.dashboard.model import DashboardModel
-from page.dashboard.peace_or_war import weighing_at
-from page.dashboard.pictures import PICKED
 
 pytestmark = pytest.mark.slow
 

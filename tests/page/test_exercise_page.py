@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from ceasefire.game.exercise import precomputed
+from ceasefire.game.exercise.facts import Play, draft_digits, response_digits
+from ceasefire.game.exercise.parts import Exercise
+from ceasefire.page.exercise import Parts
 from experiments.versioning.identity import SEMANTICS
-from game.exercise import precomputed
-from game.exercise.facts import Play, draft_digits, response_digits
-from game.exercise.parts import Exercise
-from page.exercise import Parts
 from tests.support.browsers import open_page
 from tests.support.page_server import Served
 
@@ -150,7 +150,7 @@ def test_a_server_plays_any_seed(context: BrowserContext, served: Served) -> Non
 @pytest.mark.slow
 def test_only_new_estimates_wait_in_the_queue(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(precomputed, "stored_facts", lambda model_version: {})
-    monkeypatch.setattr("page.exercise.Exercise", partial(Exercise, runs=8))
+    monkeypatch.setattr("ceasefire.page.exercise.Exercise", partial(Exercise, runs=8))
     steps = []
     parts, request = Parts(lambda step, total: steps.append(step)), {"path": "doctrine/0200"}
     assert parts.quick({"path": "talks/firm/5"}) and parts.quick(request) is None

@@ -10,16 +10,16 @@ import pytest
 
 from analysis.estimation.estimates import Estimate
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
+from ceasefire.page.article import explainer, labels
+from ceasefire.page.article.deterrence import option_values, summarise
+from ceasefire.page.article.findings import findings
+from ceasefire.page.article.first_section import ARM_LABELS, DAYS, USUAL, YEAR
+from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
+from ceasefire.page.document import ESTIMATES, served_page, stored
+from ceasefire.page.request import CeasefireRequest, alone
+from ceasefire.page.tools.design_comparison import compare_design, verdict
+from ceasefire.page.tools.negotiation import talks
 from environment.errors import BadInput
-from page.article import explainer, labels
-from page.article.deterrence import option_values, summarise
-from page.article.findings import findings
-from page.article.first_section import ARM_LABELS, DAYS, USUAL, YEAR
-from page.article.sweeps import assumptions, deterrence_curves, reliability_curve
-from page.document import ESTIMATES, served_page, stored
-from page.request import CeasefireRequest, alone
-from page.tools.design_comparison import compare_design, verdict
-from page.tools.negotiation import talks
 
 
 @pytest.fixture(scope="module")

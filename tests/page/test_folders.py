@@ -15,9 +15,9 @@ from docx import Document
 
 import ceasefire
 from analysis.wording.notes import SAME_DAYS
+from ceasefire.page.request import CeasefireRequest, playback
+from ceasefire.page.tools import folder_list, folders
 from environment.errors import BadInput, CeasefireError
-from page.request import CeasefireRequest, playback
-from page.tools import folder_list, folders
 from tests.support.browsers import downloaded, open_page
 from tests.support.page_server import ROOT
 from tests.support.stored_sweeps import build_once, rendering_nothing
@@ -167,7 +167,7 @@ def test_the_route_keeps_its_released_keys_for_a_request_that_names_only_a_folde
 
 
 def test_opening_a_folder_neither_simulates_nor_runs_its_authors_code(root, monkeypatch):
-    monkeypatch.setattr("page.tools.folder_runs.simulate_many", None)
+    monkeypatch.setattr("ceasefire.page.tools.folder_runs.simulate_many", None)
     monkeypatch.setattr("analysis.storage.replays.replay", None)
     assert ceasefire.load(root / "failed").failed
     for more in ({}, {"about": "violations"}, {"memo": True}):

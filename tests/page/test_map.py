@@ -9,9 +9,9 @@ import tomllib
 import pytest
 from matplotlib.path import Path
 
+from ceasefire.page.replay.map import LABEL_POSITIONS, YEAR, map_figure, outline, positions, project
 from environment.data import tables
 from environment.parameters import DATA
-from page.replay.map import LABEL_POSITIONS, YEAR, map_figure, outline, positions, project
 
 TOWNS = {
     "government-held": {

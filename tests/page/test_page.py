@@ -16,10 +16,10 @@ import pytest
 
 from analysis.figures.colours import Colour
 from analysis.results import Results
+from ceasefire.page.request import own_framework
 from environment.frameworks.framework import Framework
 from environment.frameworks.text import differences
 from experiments.versioning.identity import SEMANTICS
-from page.request import own_framework
 from tests.support.browsers import PATIENCE, assume, downloaded, hosted, open_page, visit
 from tests.support.page_server import ROOT, Served
 from tests.support.tiers import long_except

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from api.in_memory import results_in_memory
-from api.running import configured
-from api.single import run
-from api.sweeps import comparison
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.running import configured
+from ceasefire.api.single import run
+from ceasefire.api.sweeps import comparison
+from ceasefire.page.request import CeasefireRequest, alone, explanation, next_replication, playback
+from ceasefire.page.tools import analysts
 from environment.errors import BadInput
 from experiments.settings.scenario import resolve, without_response
 from experiments.uncertainty.parameter_sets import ordered_draws, set_index
-from page.request import CeasefireRequest, alone, explanation, next_replication, playback
-from page.tools import analysts
 
 
 def test_the_monitoring_only_request_resolves_to_the_baseline_scenario() -> None:

@@ -12,18 +12,18 @@ import pytest
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
 from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
-from api.in_memory import results_in_memory
-from api.running import configured
-from api.sweeps import comparison
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.running import configured
+from ceasefire.api.sweeps import comparison
+from ceasefire.page.article.answers import DATA, fingerprint, questions, quick_answer, renew_texts, with_texts
+from ceasefire.page.article.first_section import USUAL as USUAL_POSITION
+from ceasefire.page.article.first_section import headline
+from ceasefire.page.article.texts import ARMS, VARIANTS, in_hundred, more, moved, reply, risk
+from ceasefire.page.ask.controls import FURTHER_QUESTIONS
+from ceasefire.page.document import served_page
+from ceasefire.page.estimates import ARMS as TABLE_ARMS
+from ceasefire.page.tools.analysts import framework_text
 from environment.frameworks.framework import load
-from page.article.answers import DATA, fingerprint, questions, quick_answer, renew_texts, with_texts
-from page.article.first_section import USUAL as USUAL_POSITION
-from page.article.first_section import headline
-from page.article.texts import ARMS, VARIANTS, in_hundred, more, moved, reply, risk
-from page.ask.controls import FURTHER_QUESTIONS
-from page.document import served_page
-from page.estimates import ARMS as TABLE_ARMS
-from page.tools.analysts import framework_text
 
 
 def answer(now: float, more: tuple[float, float | None, float | None]) -> dict[str, Any]:
@@ -132,7 +132,7 @@ def test_only_the_european_framework_is_called_without_the_united_states(stored:
 
 @pytest.mark.slow
 def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("page.article.answers.QUICK", 8)
+    monkeypatch.setattr("ceasefire.page.article.answers.QUICK", 8)
     settings = {"violator": "strongly", "reliability": 0.9, "scenario.days": 120}
     found = quick_answer({"settings": settings, "seed": 5, "fixed_parameters": True})
     results = results_in_memory(configured(comparison((), settings), runs=8))
@@ -145,7 +145,7 @@ def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatc
 
 @pytest.mark.slow
 def test_an_answer_names_its_framework_scenario_and_settings(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("page.article.answers.QUICK", 4)
+    monkeypatch.setattr("ceasefire.page.article.answers.QUICK", 4)
     month = {"scenario.days": 30}
     text = quick_answer(
         {"framework": "ad-hoc", "scenario": "minsk", "settings": month | {"state.DEU.takes_part": 0}}
@@ -162,10 +162,10 @@ def test_an_answer_names_its_framework_scenario_and_settings(monkeypatch: pytest
 
 @pytest.mark.slow
 def test_unreliable_partners_leave_ukraine_alone(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("page.article.answers.QUICK", 8)
+    monkeypatch.setattr("ceasefire.page.article.answers.QUICK", 8)
     found = quick_answer({"settings": {"reliability": 0}})
     assert found["plan"]["holds"] == found["acts"]["holds"] == found["usual"]["acts"]["holds"]
 
 
 def test_precomputed_answers_are_up_to_date(stored: dict[str, Any]) -> None:
-    assert stored["model"] == fingerprint(), "stale: run `python -m page.article.answers`"
+    assert stored["model"] == fingerprint(), "stale: run `python -m ceasefire.page.article.answers`"

@@ -6,12 +6,12 @@ import numpy as np
 import pytest
 
 from analysis.storage.likely import PosteriorEstimate
-from compat.likely import Simulator
+from ceasefire.compat.likely import Simulator
+from ceasefire.page.article import answers, first_section, grid
+from ceasefire.page.article.first_section import USUAL
+from ceasefire.page.document import stored
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import resolve
-from page.article import answers, first_section, grid
-from page.article.first_section import USUAL
-from page.document import stored
 
 
 def test_arms_run_the_parameters_that_they_are_given():

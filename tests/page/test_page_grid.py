@@ -11,16 +11,16 @@ import pytest
 
 from analysis.estimation.estimates import Paired
 from analysis.estimation.quantities import Arm
-from api.in_memory import results_in_memory
-from api.running import configured
-from api.sweeps import comparison
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.running import configured
+from ceasefire.api.sweeps import comparison
+from ceasefire.page.article import grid
+from ceasefire.page.article.first_section import DAYS, USUAL, YEAR, headline, verdict
+from ceasefire.page.document import findings_page, served_page, single_file, stored
+from ceasefire.page.request import CeasefireRequest, playback
 from environment.log import ENDINGS
 from experiments.settings.plain_names import stored_framework, stored_settings
 from experiments.uncertainty.parameter_sets import set_index
-from page.article import grid
-from page.article.first_section import DAYS, USUAL, YEAR, headline, verdict
-from page.document import findings_page, served_page, single_file, stored
-from page.request import CeasefireRequest, playback
 
 
 @pytest.fixture(scope="module")

@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
+from ceasefire.page.replay.playback import GRAVE, MOST, Playback
 from environment.frameworks import framework as frameworks
 from environment.log import record
 from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import resolve
-from page.replay.playback import GRAVE, MOST, Playback
 from tests.support.event_logs import event
 
 TIERS = frameworks.load("multi-tier").tiers

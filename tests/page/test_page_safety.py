@@ -14,9 +14,9 @@ from typing import Any
 
 import pytest
 
-from page.server.gate import AccessRules
-from page.server.queues import SECONDS, WAITING, Line, RequestRefused, Visitors
-from page.server.serving import CannotListen, access_rules, listen
+from ceasefire.page.server.gate import AccessRules
+from ceasefire.page.server.queues import SECONDS, WAITING, Line, RequestRefused, Visitors
+from ceasefire.page.server.serving import CannotListen, access_rules, listen
 from tests.support.page_server import PATIENCE, ROOT, Answer, Served, free_port, running, socket_headers
 
 SOCKET = "/jupyter/api/kernels/8f9c8f3a-ec25-484d-8b12-0520c9253a62/channels?session_id=x"

@@ -2,12 +2,12 @@
 
 import pytest
 
+from ceasefire.page.tools.setting_list import settings
 from environment.data import tables
 from environment.errors import BadInput
 from experiments.settings import search
 from experiments.settings.scenario import resolve
 from experiments.settings.table import key_of
-from page.tools.setting_list import settings
 from tests.support.browsers import open_page
 from tests.support.command_line import printed
 

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
+from ceasefire.game.core import Game
+from ceasefire.game.records import VERSION
+from ceasefire.page.document import DATA
+from ceasefire.page.tools import seat, seat_screens
 from environment.errors import BadInput
-from game.core import Game
-from game.records import VERSION
-from page.document import DATA
-from page.tools import seat, seat_screens
 from tests.game.test_game import delegated
 from tests.support.browsers import open_page
 from tests.support.page_server import Served

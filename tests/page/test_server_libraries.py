@@ -8,7 +8,7 @@ import pytest
 import uvicorn
 from starlette.responses import PlainTextResponse
 
-from page.server.gate import AccessRules, Gate
+from ceasefire.page.server.gate import AccessRules, Gate
 
 
 @pytest.mark.parametrize(("host", "status"), [(b"[::1]:8765", 200), (b"[::2]:8765", 400)])
@@ -32,7 +32,7 @@ def test_an_ipv6_host_header_is_understood(host, status):
 @pytest.mark.slow
 def test_uvicorn_has_the_websocket_protocol_of_the_mesa_dashboard():
     pytest.importorskip("solara")
-    from page.dashboard.solara_server import SERVING
+    from ceasefire.page.dashboard.solara_server import SERVING
 
     config = uvicorn.Config(PlainTextResponse("ok"), log_config=None, **SERVING)
     config.load()

@@ -182,10 +182,13 @@ def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys):
     pytest.importorskip("psutil")
     from benchmarks import against
 
-    for name, megabytes in (("this", 1), ("other", 100)):
-        (tmp_path / name).mkdir()
+    both_layouts = {"this/ceasefire/__main__.py": 1, "other/ceasefire.py": 100}
+    for program, megabytes in both_layouts.items():
+        (tmp_path / program).parent.mkdir(parents=True)
         script = f"import time; held = b'x' * {megabytes} * 10**6; print('answer'); time.sleep(0.6)"
-        (tmp_path / name / "ceasefire.py").write_text(script, "utf-8")
+        (tmp_path / program).write_text(script, "utf-8")
+    (tmp_path / "this" / "ceasefire" / "__init__.py").touch()
+    assert against.checked_out(str(tmp_path / "this"), tmp_path) == (tmp_path / "this").resolve()
     monkeypatch.setattr(against, "ROOT", tmp_path / "this")
     against.main([str(tmp_path / "other"), "--only", "first-line", "command", "--rounds", "2"])
     found = last_line(capsys.readouterr().out)

@@ -217,7 +217,9 @@ def test_a_former_address_leads_to_a_current_page(tmp_path) -> None:
 @pytest.mark.parametrize("name", ["ODD.md", "CONTRIBUTING.md", "DESIGN.md"])
 def test_files_that_are_named_exist(name: str) -> None:
     prose = re.sub(r"```.*?```|- Write `[^`]+`", "", text(name), flags=re.DOTALL)
-    folders = "environment|agents|experiments|analysis|commands|page|tests|examples"
+    folders = (
+        "environment|agents|experiments|analysis|ceasefire|packaging_support|commands|page|tests|examples"
+    )
     named = re.findall(rf"`((?:{folders})/[\w./-]*)`", prose)
     assert len(named) > 10
     for path in named:

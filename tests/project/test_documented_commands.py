@@ -87,11 +87,11 @@ def reader_folder(tmp_path, monkeypatch, unrendered) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", long_except(GUIDES, *EVERYDAY_GUIDES))
 def test_the_commands_of_a_guide_run(name: str, reader_folder, monkeypatch) -> None:
-    monkeypatch.setattr("api.changes.CANDIDATES", dict(list(CANDIDATES.items())[:2]))
-    monkeypatch.setattr("api.validate.signs", lambda: signs()[:2])
-    monkeypatch.setattr("commands.typed_study.load_study", small_study)
-    monkeypatch.setattr("api.outlook.ROUND", 400)
-    monkeypatch.setattr("api.outlook.WANTED_MATCHES", 160)
+    monkeypatch.setattr("ceasefire.api.changes.CANDIDATES", dict(list(CANDIDATES.items())[:2]))
+    monkeypatch.setattr("ceasefire.api.validate.signs", lambda: signs()[:2])
+    monkeypatch.setattr("ceasefire.commands.typed_study.load_study", small_study)
+    monkeypatch.setattr("ceasefire.api.outlook.ROUND", 400)
+    monkeypatch.setattr("ceasefire.api.outlook.WANTED_MATCHES", 160)
     for block in fences(name):
         if block.language == "toml":
             Path(block.body.splitlines()[0].removeprefix("# ")).write_text(block.body, "utf-8")
@@ -174,7 +174,7 @@ def at_small_size(function, *arguments, **options):
 @pytest.mark.parametrize("name", ["README.md", "docs/reference/parameters.md"])
 def test_a_python_example_without_stored_output_runs(name: str, reader_folder, monkeypatch, capsys) -> None:
     for function in (compare, sweep):
-        monkeypatch.setattr(f"api.sweeps.{function.__name__}", partial(at_small_size, function))
+        monkeypatch.setattr(f"ceasefire.api.sweeps.{function.__name__}", partial(at_small_size, function))
     blocks = [block.body for block in fences(name) if block.language == "python"]
     assert blocks
     variables = {"__name__": "__main__"}

@@ -8,11 +8,14 @@ import re
 import pytest
 
 from environment.engine.sources import ROOT
-from packaging_support.names import FOLDERS
+from packaging_support.names import FOLDERS, folder_path
 
 ROUNDS = re.compile(r"\.(\d+|\{.*\})[efg%]?")
 """Matches a format specification that sets a precision."""
-FILE_FORMATS = {"analysis/evidence/event_columns.py:cell_text", "page/article/answers.py:fingerprint"}
+FILE_FORMATS = {
+    "analysis/evidence/event_columns.py:cell_text",
+    "ceasefire/page/article/answers.py:fingerprint",
+}
 """Functions whose text is parsed or hashed, and never shown."""
 
 
@@ -64,7 +67,8 @@ def test_the_search_finds_formatters_and_leaves_sentences(body, is_found):
 @pytest.mark.parametrize("folder", [name for name in FOLDERS if name != "compat"])
 def test_no_other_module_defines_a_number_formatter(folder):
     sources = {
-        path.relative_to(ROOT).as_posix(): path.read_text("utf-8") for path in (ROOT / folder).rglob("*.py")
+        path.relative_to(ROOT).as_posix(): path.read_text("utf-8")
+        for path in folder_path(folder).rglob("*.py")
     }
     found = {
         f"{name}:{function}"
@@ -72,4 +76,5 @@ def test_no_other_module_defines_a_number_formatter(folder):
         if name != "environment/support/formatting.py" and re.search(r":[^\s{}]*\.[\d{]", source)
         for function in formatters(source)
     }
+    assert sources
     assert found <= FILE_FORMATS, "use the functions of environment/support/formatting.py"

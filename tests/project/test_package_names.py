@@ -1,8 +1,11 @@
 """Test importing modules with and without the prefix ``ceasefire.`` in a checkout; `test_package.py` tests a wheel."""
 
 import ast
+import hashlib
 import importlib
 import importlib.util
+import os
+import pickle
 import subprocess
 import sys
 from pathlib import Path
@@ -11,19 +14,22 @@ import pytest
 
 import ceasefire
 from environment.engine.compiler.kernel import ROOT
+from environment.engine.sources import files_digest
 from packaging_support.names import (
     FOLDERS,
+    INNER,
     OtherNames,
     as_in_checkout,
     as_installed,
     checkout_name,
+    folder_path,
     former_places,
     load_module,
 )
 from tests.support.command_line import python
 from tests.support.markdown import program_using_the_api
 
-SOURCES = sorted(path for folder in FOLDERS for path in (ROOT / folder).rglob("*.py"))
+SOURCES = sorted(path for folder in FOLDERS for path in folder_path(folder).rglob("*.py"))
 
 
 def imported(source: bytes) -> list[str]:
@@ -53,14 +59,30 @@ def test_prose_that_looks_like_an_import_is_left_alone() -> None:
     assert as_installed(text) == text
 
 
-@pytest.mark.parametrize("name", ["agents.russia", "environment.rules.tiers", "experiments.talks.engine"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "agents.russia",
+        "environment.rules.tiers",
+        "experiments.talks.engine",
+        "game.core",
+        "page.article.grid",
+    ],
+)
 def test_a_module_is_the_same_under_both_names(name: str) -> None:
     assert importlib.import_module(f"ceasefire.{name}") is importlib.import_module(name)
-    assert importlib.import_module(name).__spec__.name == name
+    prefix = "ceasefire." if name.startswith(INNER) else ""
+    assert importlib.import_module(name).__spec__.name == prefix + name
 
 
 def test_unknown_module_names_are_not_found() -> None:
-    for name in ("ceasefire.nothing", "ceasefire.agents.nothing", "ceasefire.json", "agents.nothing"):
+    for name in (
+        "ceasefire.nothing",
+        "ceasefire.agents.nothing",
+        "ceasefire.json",
+        "agents.nothing",
+        "page.nothing",
+    ):
         assert importlib.util.find_spec(name) is None, name
     with pytest.raises(ModuleNotFoundError, match=r"ceasefire\.agents\.nothing"):
         importlib.import_module("ceasefire.agents.nothing.more")
@@ -126,4 +148,41 @@ def test_current_names_are_imported_without_reading_the_table_of_former_names() 
 @pytest.mark.slow
 @pytest.mark.parametrize("package", ["solvers", "publishing"])
 def test_a_missing_backend_is_ignored_whichever_package_is_imported_first(package: str) -> None:
-    assert python("-c", f"import {package}, matplotlib", MPLBACKEND="no-such-backend").returncode == 0
+    assert (
+        python("-c", f"import ceasefire.{package}, matplotlib", MPLBACKEND="no-such-backend").returncode == 0
+    )
+
+
+SHORT_NAMES = folder_path("packaging_support") / "short_names"
+
+
+def test_every_folder_of_the_package_has_a_short_name() -> None:
+    assert {path.stem for path in SHORT_NAMES.glob("*.py")} == set(INNER)
+    for name in INNER:
+        assert Path(importlib.import_module(name).__file__) == SHORT_NAMES / f"{name}.py"
+
+
+def test_a_pickle_finds_its_class_by_the_short_name_of_its_module() -> None:
+    assert pickle.loads(b"cgame.core\nGame\n.") is ceasefire.Game
+
+
+def test_a_digest_names_a_file_of_the_package_as_a_wheel_does() -> None:
+    path = folder_path("compat") / "__init__.py"
+    assert files_digest([path]) == hashlib.sha256(b"compat/__init__.py\0%b\0" % path.read_bytes()).hexdigest()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["page.probe", "page.former_probe", "ceasefire.page.former_probe"])
+def test_a_module_runs_as_the_main_one_under_a_short_or_former_name(name: str, tmp_path: Path) -> None:
+    """Workers find a function of the main module through ``sys.modules``."""
+    (tmp_path / "probe.py").write_text(
+        "import sys\nprint(__name__, sys.modules['__main__'].__spec__.name, *sys.argv[1:])\n", "utf-8"
+    )
+    (tmp_path / "sitecustomize.py").write_text(
+        "import ceasefire.page\nfrom packaging_support.names import former_places\n"
+        f"ceasefire.page.__path__.append({str(tmp_path)!r})\n"
+        "former_places()['page.former_probe'] = ['page.probe']\n",
+        "utf-8",
+    )
+    done = python("-m", name, "texts", PYTHONPATH=os.pathsep.join([str(tmp_path), str(ROOT)]))
+    assert done.stdout == "__main__ ceasefire.page.probe texts\n"

@@ -97,11 +97,9 @@ def follow(number: int, folder: Path, compiled: bool) -> Iterator[str]:
     }
     shutil.rmtree(folder / "results", ignore_errors=True)  # both forms of a recipe use this copy
     for words in commands(recipe(number)):
-        start = (
-            [sys.executable, "ceasefire.py"] if words[0] == "ceasefire" else [sys.executable, "-m", "pytest"]
-        )
+        program = "ceasefire" if words[0] == "ceasefire" else "pytest"
         done = subprocess.run(
-            [*start, *words[1:]],
+            [sys.executable, "-m", program, *words[1:]],
             cwd=folder,
             env=env,
             capture_output=True,

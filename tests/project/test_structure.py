@@ -19,6 +19,7 @@ from environment.data import tables
 from environment.engine.compiler.kernel import ROOT, RULES, rule_sources, rules_digest
 from environment.parameters import DATA, schema
 from packaging_support.names import FOLDERS as NAMED
+from packaging_support.names import INNER, OUTER, PACKAGE, checkout_name, folder_path, load_module
 from tests.conftest import SLOW_MODULES
 from tests.support.command_line import python
 
@@ -29,7 +30,9 @@ STATUSES = {"stated", "inferred", "assumed"}
 
 
 def sources(folder: str) -> list[Path]:
-    return sorted((ROOT / folder).rglob("*.py"))
+    found = sorted(folder_path(folder).rglob("*.py"))
+    assert found, f"{folder} has moved, so a search of it would pass on nothing"
+    return found
 
 
 def names_in(*folders: str) -> list[str]:
@@ -37,7 +40,7 @@ def names_in(*folders: str) -> list[str]:
 
 
 FILES = names_in(*FOLDERS)
-PRODUCT = [*names_in(*NAMED), "ceasefire.py", "app.py"]
+PRODUCT = [*names_in(*OUTER, PACKAGE), "app.py"]
 
 
 @cache
@@ -52,10 +55,14 @@ def import_statements(tree: ast.Module) -> list[ast.Import | ast.ImportFrom]:
 
 
 def imports(tree: ast.Module) -> Iterator[str]:
+    """Yield the modules that a source imports, without the prefix ``ceasefire.``."""
     for node in import_statements(tree):
-        yield from (
-            (alias.name for alias in node.names) if isinstance(node, ast.Import) else [node.module or ""]
-        )
+        if isinstance(node, ast.Import):
+            yield from (checkout_name(alias.name) for alias in node.names)
+        elif node.module == PACKAGE:
+            yield from (alias.name if alias.name in NAMED else PACKAGE for alias in node.names)
+        else:
+            yield checkout_name(node.module or "")
 
 
 def libraries(name: str) -> set[str]:
@@ -63,15 +70,17 @@ def libraries(name: str) -> set[str]:
 
 
 def import_graph() -> nx.DiGraph:
-    """Return a graph with an edge from each module to every module that it imports."""
-    paths = {name[:-3].replace("/", ".").removesuffix(".__init__"): name for name in names_in(*NAMED)}
+    """Return a graph with an edge from each module to every module that it imports, by their short names."""
+    paths = {checkout_name(name[:-3].replace("/", ".").removesuffix(".__init__")): name for name in PRODUCT}
     graph = nx.DiGraph()
     for name, path in paths.items():
         for node in import_statements(parsed(path)):
-            if isinstance(node, ast.ImportFrom):
-                for alias in node.names:
-                    inner = f"{node.module}.{alias.name}"
-                    graph.add_edge(name, inner if inner in paths else node.module)
+            for alias in node.names:
+                if isinstance(node, ast.Import):
+                    graph.add_edge(name, checkout_name(alias.name))
+                else:
+                    inner = checkout_name(f"{node.module}.{alias.name}")
+                    graph.add_edge(name, inner if inner in paths else checkout_name(node.module or ""))
     return graph
 
 
@@ -92,11 +101,17 @@ def test_imports_run_one_way() -> None:
         "page",
         "commands",
         "ceasefire",
+        "__main__",
         "app",
         "compat",
     ]
     layers = ((edge, *(name.partition(".")[0] for name in edge)) for edge in graph.edges)
     assert [edge for edge, one, other in layers if other in order[order.index(one) + 1 :]] == []
+
+
+def test_the_order_of_imports_covers_every_source_folder() -> None:
+    assert {path.parent.name for path in ROOT.glob("*/__init__.py")} == {*OUTER, PACKAGE, "benchmarks"}
+    assert {path.parent.name for path in (ROOT / PACKAGE).glob("*/*.py")} == set(INNER)
 
 
 ANALYSIS_ORDER = (
@@ -132,7 +147,8 @@ def test_nothing_in_or_below_the_analysis_names_the_solvers_or_publishing_in_a_s
         (name, node.value)
         for name in names_in("environment", "agents", "experiments", "analysis")
         for node in ast.walk(parsed(name))
-        if isinstance(node, ast.Constant) and re.match(r"(solvers|publishing)\.\w", str(node.value))
+        if isinstance(node, ast.Constant)
+        and re.match(r"(ceasefire\.)?(solvers|publishing)\.\w", str(node.value))
     ]
     assert found == []
 
@@ -182,7 +198,9 @@ def test_only_readers_and_writers_of_released_files_import_the_means_per_paramet
 
 
 def test_only_entry_points_import_the_web_app() -> None:
-    outside = {name for name in PRODUCT if "page" in libraries(name) and not name.startswith("page/")}
+    importers = {name.removeprefix("ceasefire/") for name in PRODUCT if "page" in libraries(name)}
+    outside = {name for name in importers if not name.startswith("page/")}
+    assert "app.py" in outside
     assert outside <= {"commands/app.py", "commands/regeneration.py", "app.py", "compat/web_app.py"}
 
 
@@ -195,6 +213,7 @@ def test_project_imports_are_absolute_from_imports_without_a_star() -> None:
                 assert named.isdisjoint(NAMED), name
             else:
                 assert node.level == 0 and "*" not in named, name
+                assert (node.module or "").partition(".")[0] not in INNER, f"{name} omits ceasefire."
 
 
 def test_the_product_imports_no_test_only_library() -> None:
@@ -392,8 +411,7 @@ def test_the_environment_reads_no_private_state_of_agents() -> None:
 
 @pytest.mark.parametrize("name", FOLDERS)
 def test_top_level_names_resolve_inside_the_repository(name: str) -> None:
-    module = importlib.import_module(name)
-    assert Path(str(module.__file__)).resolve().parent == ROOT / name
+    assert Path(str(load_module(name).__file__)).resolve().parent == folder_path(name)
 
 
 def load_rules() -> dict[str, list[str]]:
@@ -552,8 +570,10 @@ APART_AND_YET_USED = {("environment.log", "environment.talks.packages")}
 
 def module_file(module: str) -> Path | None:
     """Return the file of a project module, or None for any other module."""
-    for path in (ROOT / (module.replace(".", "/") + ".py"), ROOT / module.replace(".", "/") / "__init__.py"):
-        if path.is_file() and module.split(".")[0] in FOLDERS:
+    top, *rest = checkout_name(module).split(".")
+    place = folder_path(top).joinpath(*rest)
+    for path in (place.with_name(f"{place.name}.py"), place / "__init__.py"):
+        if path.is_file() and top in FOLDERS:
             return path
     return None
 

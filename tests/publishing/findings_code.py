@@ -14,9 +14,9 @@ import numpy as np
 
 from analysis.formats.named_numbers import NamedEstimate
 from analysis.results import Results
-from publishing.findings import Finding
-from publishing.paper.claims import CALL, FORMS
-from publishing.paper.finding_tables import table_rows
+from ceasefire.publishing.findings import Finding
+from ceasefire.publishing.paper.claims import CALL, FORMS
+from ceasefire.publishing.paper.finding_tables import table_rows
 from tests.support.made_numbers import CLAIMS
 
 INPUTS = (

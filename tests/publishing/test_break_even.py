@@ -2,10 +2,10 @@
 
 import pytest
 
+from ceasefire.publishing.paper import committed
+from ceasefire.publishing.paper.paper_numbers import ARMING, study_numbers
+from ceasefire.publishing.paper.plan import load_plan
 from experiments.designs.targets import values_to_try
-from publishing.paper import committed
-from publishing.paper.paper_numbers import ARMING, study_numbers
-from publishing.paper.plan import load_plan
 
 
 @pytest.mark.slow

@@ -9,15 +9,13 @@ import pytest
 from scipy import special, stats
 
 from analysis.evidence.patterns import targets
-from environment.parameters import schema
-from experiments.uncertainty.posterior import draws
-from publishing.calibration.answer import calibration_answer
-from publishing.calibration.figures import report_figures
-from publishing.calibration.fit import Fit, Sizes, calibrate, posterior_median
-from publishing.calibration.ranks import Ranks, by_engine, by_surrogate, prior_cloud
-from publishing.calibration.report import parameters, report_tables, report_text
-from publishing.calibration.sampler import Sampled, sample_posterior
-from publishing.calibration.space import (
+from ceasefire.publishing.calibration.answer import calibration_answer
+from ceasefire.publishing.calibration.figures import report_figures
+from ceasefire.publishing.calibration.fit import Fit, Sizes, calibrate, posterior_median
+from ceasefire.publishing.calibration.ranks import Ranks, by_engine, by_surrogate, prior_cloud
+from ceasefire.publishing.calibration.report import parameters, report_tables, report_text
+from ceasefire.publishing.calibration.sampler import Sampled, sample_posterior
+from ceasefire.publishing.calibration.space import (
     fitted_targets,
     hypercube,
     keys,
@@ -28,7 +26,9 @@ from publishing.calibration.space import (
     unscaled,
     values,
 )
-from publishing.calibration.surrogate import check_surrogate, fit_surrogate
+from ceasefire.publishing.calibration.surrogate import check_surrogate, fit_surrogate
+from environment.parameters import schema
+from experiments.uncertainty.posterior import draws
 from tests.support.command_line import ceasefire
 
 GOAL, SPREAD = np.array([1.0, -0.5]), np.array([0.5, 1.0])

@@ -6,9 +6,8 @@ import re
 import pytest
 
 from analysis.formats.named_numbers import number
-from environment.errors import BadInput
-from publishing.paper.claims import HOLDS, Claim, is_true, judge, refuse_unsupported, sentence
-from publishing.paper.earlier_results import (
+from ceasefire.publishing.paper.claims import HOLDS, Claim, is_true, judge, refuse_unsupported, sentence
+from ceasefire.publishing.paper.earlier_results import (
     DEPENDS,
     LARGER,
     REVERSED,
@@ -18,6 +17,7 @@ from publishing.paper.earlier_results import (
     compare_findings,
     verdict,
 )
+from environment.errors import BadInput
 from tests.support.made_numbers import CLAIMS, KINDS, made_numbers, made_paper
 
 

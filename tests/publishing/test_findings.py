@@ -16,21 +16,16 @@ from PIL import Image
 from analysis.documents.briefing import shipped
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.formats.named_numbers import number
-from api.sweeps import comparison
-from commands import paper, regeneration
-from commands.findings import Step, basis, remaining_steps, run_steps
-from commands.step_folders import claim_folder, key_of_runs
-from commands.workers import format_duration
-from compat.findings import points_section, sections, signs_section, talks_section
-from environment.engine.sources import ROOT
-from environment.errors import BadInput, RunFailed
-from experiments.designs.study import load_study
-from experiments.talks import shipped as worth
-from experiments.versioning import identity, outdated
-from page import document
-from page.article import answers
-from publishing import findings as findings_document
-from publishing.findings import (
+from ceasefire.api.sweeps import comparison
+from ceasefire.commands import paper, regeneration
+from ceasefire.commands.findings import Step, basis, remaining_steps, run_steps
+from ceasefire.commands.step_folders import claim_folder, key_of_runs
+from ceasefire.commands.workers import format_duration
+from ceasefire.compat.findings import points_section, sections, signs_section, talks_section
+from ceasefire.page import document
+from ceasefire.page.article import answers
+from ceasefire.publishing import findings as findings_document
+from ceasefire.publishing.findings import (
     DETAILS_BEGIN,
     DETAILS_END,
     HEADLINE_BEGINS,
@@ -40,7 +35,12 @@ from publishing.findings import (
     findings_page,
     with_headline,
 )
-from publishing.paper.plan import PaperResults, load_plan
+from ceasefire.publishing.paper.plan import PaperResults, load_plan
+from environment.engine.sources import ROOT
+from environment.errors import BadInput, RunFailed
+from experiments.designs.study import load_study
+from experiments.talks import shipped as worth
+from experiments.versioning import identity, outdated
 from tests.support.command_line import ceasefire
 from tests.support.made_numbers import CLAIMS, made_paper
 
@@ -234,7 +234,7 @@ def results(tmp_path, monkeypatch):
     """Return an empty folder of results, and treat all precomputed files as up to date."""
     for stored in (shipped, answers, worth):
         monkeypatch.setattr(stored, "stale", list)
-    monkeypatch.setattr("game.exercise.precomputed.why_outdated", str)
+    monkeypatch.setattr("ceasefire.game.exercise.precomputed.why_outdated", str)
     return PaperResults(load_plan(), tmp_path)
 
 

@@ -26,41 +26,41 @@ from analysis.documents.report.report_tables import design_table, effect_tables,
 from analysis.estimation.quantities import LASTS, QUANTITIES, estimate_change
 from analysis.formats.named_numbers import read_numbers, registry
 from analysis.storage.results_folder import open_results
-from api.in_memory import results_in_memory
-from api.sweeps import comparison
-from commands import findings, regeneration
-from commands.paper import make_results, unmade
-from environment.errors import BadInput, CeasefireError
-from environment.frameworks import framework as frameworks
-from experiments import sweep
-from experiments.designs.study import NESTED, load_study, override
-from experiments.storage.folder import store_file
-from publishing.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure, main_claims
-from publishing.findings import TEXTS as PAGE
-from publishing.paper import plan as paper_plan
-from publishing.paper import working_paper
-from publishing.paper.archive import MANIFEST, MARK, write_archive, write_paper
-from publishing.paper.claims import (
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.sweeps import comparison
+from ceasefire.commands import findings, regeneration
+from ceasefire.commands.paper import make_results, unmade
+from ceasefire.publishing.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure, main_claims
+from ceasefire.publishing.findings import TEXTS as PAGE
+from ceasefire.publishing.paper import plan as paper_plan
+from ceasefire.publishing.paper import working_paper
+from ceasefire.publishing.paper.archive import MANIFEST, MARK, write_archive, write_paper
+from ceasefire.publishing.paper.claims import (
     ABSENT,
     UNSUPPORTED,
     UnsupportedClaim,
     load_claims,
     refuse_unsupported,
 )
-from publishing.paper.paper_numbers import likely_numbers, study_numbers
-from publishing.paper.plan import SOURCES, VARIED_ASSUMPTIONS, PaperResults, load_plan
-from publishing.paper.questions import answers_file, store_answers
-from publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
-from publishing.paper.table_numbers import main_drivers, other_numbers
-from publishing.paper.working_paper import (
+from ceasefire.publishing.paper.paper_numbers import likely_numbers, study_numbers
+from ceasefire.publishing.paper.plan import SOURCES, VARIED_ASSUMPTIONS, PaperResults, load_plan
+from ceasefire.publishing.paper.questions import answers_file, store_answers
+from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
+from ceasefire.publishing.paper.table_numbers import main_drivers, other_numbers
+from ceasefire.publishing.paper.working_paper import (
     MAIN,
     NAME_PATTERNS,
     build_paper,
     read_studies,
     refuse_other_model,
 )
-from publishing.trace import CALCULATIONS
-from solvers.learning.result import LearningResult
+from ceasefire.publishing.trace import CALCULATIONS
+from ceasefire.solvers.learning.result import LearningResult
+from environment.errors import BadInput, CeasefireError
+from environment.frameworks import framework as frameworks
+from experiments import sweep
+from experiments.designs.study import NESTED, load_study, override
+from experiments.storage.folder import store_file
 from tests.publishing.findings_code import not_printed
 from tests.support.small_sweep import run_here
 from tests.support.stored_sweeps import rendering_nothing
@@ -680,7 +680,7 @@ def test_an_archived_study_without_runs_or_answers_is_completed(tmp_path, monkey
         return 0
 
     monkeypatch.setattr(sweep, "run_rounds", run_here)
-    monkeypatch.setattr("commands.paper.run_part", resume)
+    monkeypatch.setattr("ceasefire.commands.paper.run_part", resume)
     results, step = PaperResults(load_plan(), tmp_path), "all-assumptions"
     small_sweep(results, step)
     table = results.file(step).read_bytes()

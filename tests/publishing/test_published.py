@@ -12,21 +12,21 @@ import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
-from api.sweeps import sweep
-from commands import findings, regeneration
+from ceasefire.api.sweeps import sweep
+from ceasefire.commands import findings, regeneration
+from ceasefire.publishing.findings import cited_numbers
+from ceasefire.publishing.findings_downloads import step_files
+from ceasefire.publishing.paper import committed
+from ceasefire.publishing.paper.claims import HOLDS, judge, load_claims
+from ceasefire.publishing.paper.committed import CommittedEstimates
+from ceasefire.publishing.paper.committed_study import NotCommitted
+from ceasefire.publishing.paper.figures import FIGURES, MAIN_CASE
+from ceasefire.publishing.paper.plan import SOURCES, PaperResults, load_plan
+from ceasefire.publishing.paper.step_keys import cited_digest
+from ceasefire.publishing.paper.table_numbers import publishable_talks
+from ceasefire.publishing.paper.working_paper import build_parts
 from environment.engine.sources import ROOT
 from packaging_support.names import VERSION
-from publishing.findings import cited_numbers
-from publishing.findings_downloads import step_files
-from publishing.paper import committed
-from publishing.paper.claims import HOLDS, judge, load_claims
-from publishing.paper.committed import CommittedEstimates
-from publishing.paper.committed_study import NotCommitted
-from publishing.paper.figures import FIGURES, MAIN_CASE
-from publishing.paper.plan import SOURCES, PaperResults, load_plan
-from publishing.paper.step_keys import cited_digest
-from publishing.paper.table_numbers import publishable_talks
-from publishing.paper.working_paper import build_parts
 from tests.project.test_recipes import needs_git, tree
 from tests.released.published import RECORDED_RELEASES, published_by, published_now
 from tests.support.command_line import ceasefire, python
@@ -310,7 +310,7 @@ def edit(file: Path, old: str, new: str) -> None:
 
 
 def outdated_in(clone: Path) -> dict[str, str]:
-    done = python(clone / "ceasefire.py", "findings", "--check", cwd=clone, check=False)
+    done = python("-m", "ceasefire", "findings", "--check", cwd=clone, check=False)
     lines = done.stdout.partition("\n\n")[0].splitlines() if done.returncode else []
     assert done.returncode == bool(lines), done.stderr
     return dict(line.split(": ", 1) for line in lines)
@@ -391,6 +391,6 @@ def test_the_abstract_has_at_most_six_numbers():
     assert 0 < len(re.findall(r"\d[\d.,]*", abstract)) <= 6
 
 
-@pytest.mark.parametrize("name", ["README.md", "docs/findings.md", "page/templates/index.html.j2"])
+@pytest.mark.parametrize("name", ["README.md", "docs/findings.md", "ceasefire/page/templates/index.html.j2"])
 def test_no_reliability_is_quoted_as_the_share_of_requests_honoured(name):
     assert not re.search(r"honour[^%\n]{0,50}% of (\w+ )?requests", (ROOT / name).read_text("utf-8"))

@@ -303,8 +303,8 @@ def as_run(name: str, words: str) -> str:
 @contextmanager
 def reduced_searches() -> Iterator[None]:
     """Reduce the work of `design` and `calibrate` without changing the columns that they write."""
-    from publishing.calibration.space import settings
-    from solvers.design import improve
+    from ceasefire.publishing.calibration.space import settings
+    from ceasefire.solvers.design import improve
 
     whole = improve.alternatives
     sizes = {

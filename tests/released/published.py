@@ -13,12 +13,12 @@ from pathlib import Path
 
 import pandas as pd
 
+from ceasefire.publishing.findings import anchor
+from ceasefire.publishing.paper import committed
+from ceasefire.publishing.paper.exhibits import paper_tables
+from ceasefire.publishing.paper.plan import load_plan
+from ceasefire.publishing.paper.working_paper import build_parts
 from environment.engine.sources import ROOT
-from publishing.findings import anchor
-from publishing.paper import committed
-from publishing.paper.exhibits import paper_tables
-from publishing.paper.plan import load_plan
-from publishing.paper.working_paper import build_parts
 
 FILE = "findings.json.xz"
 RECORDED_RELEASES = sorted(path.parent.name for path in Path(__file__).parent.glob(f"*/{FILE}"))

@@ -147,7 +147,7 @@ def exercise_steps(talks, exercise):
 
     The first two drafts are refused. The third is the first that both sides accept, if there is one.
     """
-    from game import crises
+    from ceasefire.game import crises
 
     rounds = exercise.part(f"talks/{_stakes_path(talks)}")["rounds"]
     while talks.rounds_left and not (talks.replies and talks.replies[-1].agreed):
@@ -164,8 +164,8 @@ def exercise_steps(talks, exercise):
 
 def exercise_numbers(talks, exercise):
     """Return what a finished exercise has shown, whatever its wording. Margins may change with the estimators."""
-    from game import crises
-    from game.exercise.facts import draft_digits, response_digits
+    from ceasefire.game import crises
+    from ceasefire.game.exercise.facts import draft_digits, response_digits
 
     stakes = exercise.part(f"talks/{_stakes_path(talks)}")
     drafts = [draft_digits(reply.treaty) for reply in talks.replies]
@@ -267,7 +267,7 @@ def save_guaranteed(folder):
 
 def picked_ceasefires(talks):
     """Return the replication of each table's cease-fire under signed talks, since a link holds only its number."""
-    from game.order_effects import CEASEFIRES, pick
+    from ceasefire.game.order_effects import CEASEFIRES, pick
 
     regime = talks.replies[-1].draft.regime
     return [pick(regime, talks.seed, number, talks.model_version).replication for number in CEASEFIRES]
@@ -276,7 +276,7 @@ def picked_ceasefires(talks):
 def save_exercises(folder):
     """Save the `EXERCISES`, and return the numbers that each of their files must lead to."""
     import ceasefire
-    from game.exercise.parts import Exercise
+    from ceasefire.game.exercise.parts import Exercise
 
     exercise, expected = Exercise(runs=DEBRIEF_RUNS), {}
     for name, (seed, firm) in EXERCISES.items():
@@ -290,7 +290,7 @@ def save_exercises(folder):
 
 
 def _link(seat, way, given):
-    from page.tools.seat import play
+    from ceasefire.page.tools.seat import play
 
     request, screens = {"seat": seat, "choices": [], **given}, []
     while True:

@@ -3,6 +3,7 @@
 import pytest
 
 from ceasefire import compare
+from ceasefire.game.treaties import package_values, setting_of
 from environment.parameters import defaults, schema
 from experiments.designs.sampling import draw
 from experiments.designs.study import load_study, override
@@ -12,7 +13,6 @@ from experiments.talks.setting import resolve_talks
 from experiments.uncertainty.parameter_sets import replication_scenario
 from experiments.versioning import model_record, probe
 from experiments.versioning.earlier_versions import earlier_version, later_parameters
-from game.treaties import package_values, setting_of
 
 TEN = {"model_version": 10}
 DRAWN = [

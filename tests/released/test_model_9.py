@@ -13,6 +13,9 @@ import pytest
 from analysis.documents.report.replay import replay_commands
 from analysis.storage.results_folder import open_unchecked
 from ceasefire import BadInput, Game, Results, TalksGame
+from ceasefire.game.exercise.parts import Exercise
+from ceasefire.game.treaties import package_values, setting_of
+from ceasefire.page.exercise import Parts
 from experiments.designs.sampling import draw
 from experiments.designs.study import load_study, override, parse_study
 from experiments.settings.scenario import resolve
@@ -22,9 +25,6 @@ from experiments.talks.setting import resolve_talks
 from experiments.uncertainty.parameter_sets import calibrated_digest, replication_scenario
 from experiments.versioning import identity, model_record, probe
 from experiments.versioning.earlier_versions import earlier_version, later_parameters
-from game.exercise.parts import Exercise
-from game.treaties import package_values, setting_of
-from page.exercise import Parts
 from tests.environment.test_golden import difference
 from tests.support.command_line import printed
 from tests.support.scripted_runs import simulate

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from ceasefire import TalksGame
+from ceasefire.game import records
 from environment.parameters import DATA
 from experiments.uncertainty.parameter_sets import ordered_draws, set_index
 from experiments.uncertainty.posterior import POSTERIOR, draws
 from experiments.versioning import earlier_versions, identity
-from game import records
-from packaging_support.names import FOLDERS
+from packaging_support.names import OUTER, PACKAGE
 from tests.support.command_line import ROOT, python
 
 NOW, NEXT = identity.SEMANTICS, identity.SEMANTICS + 1
@@ -25,7 +25,7 @@ NEW_DEFAULTS = {
 DRAFT = ("zone", "rear", "uncapped", "phased")
 COMPARE = """
 import ceasefire
-from game.treaties import package_values
+from ceasefire.game.treaties import package_values
 old, new = ceasefire.TalksGame.load("talks.json"), ceasefire.TalksGame(26)
 then, now = old.model_version, new.model_version
 print(then, now, (package_values(then) == package_values(now)).all())
@@ -43,10 +43,9 @@ def make_next_release(into: Path) -> None:
         assert count == 1, pattern
         copy_of(path).write_text(text, "utf-8")
 
-    for name in (*FOLDERS, "tests"):
+    for name in (*OUTER, PACKAGE, "tests"):
         shutil.copytree(ROOT / name, into / name, ignore=shutil.ignore_patterns("__pycache__"))
-    for name in ("ceasefire.py", "pyproject.toml"):
-        shutil.copy(ROOT / name, into)
+    shutil.copy(ROOT / "pyproject.toml", into)
 
     versions, posterior = copy_of(earlier_versions.FOLDER), draws()
     shutil.copy(POSTERIOR, versions / f"{NOW}.csv")

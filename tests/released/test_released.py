@@ -197,7 +197,7 @@ def test_a_command_ends_with_the_exit_code_of_what_stopped_it(
     def stop(*_: object, **__: object) -> None:
         raise raised
 
-    monkeypatch.setattr("commands.verify.verify_command", stop)
+    monkeypatch.setattr("ceasefire.commands.verify.verify_command", stop)
     assert ceasefire("verify", ".").exit_code == code
 
 

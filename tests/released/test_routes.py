@@ -6,8 +6,8 @@ from pathlib import Path
 
 from starlette.routing import Route
 
-from page.server.gate import AccessRules
-from page.server.routes import application, load_endpoints
+from ceasefire.page.server.gate import AccessRules
+from ceasefire.page.server.routes import application, load_endpoints
 
 ROUTES = {
     ("POST", "/api/{name}"),

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from ceasefire import BadInput, Game, TalksGame
+from ceasefire.game import guarantees, records
+from ceasefire.game.exercise.parts import Exercise
+from ceasefire.game.treaties import values_file
+from ceasefire.page.tools import seat
 from experiments.settings.scenario import Scenario
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
-from game import guarantees, records
-from game.exercise.parts import Exercise
-from game.treaties import values_file
-from page.tools import seat
 from tests.released.saved_games import (
     DEBRIEF_RUNS,
     EXPECTED,
@@ -76,9 +76,13 @@ def test_every_released_model_version_keeps_its_package_values():
         json.loads(path.read_text("utf-8")) for folder in FOLDERS for path in folder.glob("talks-*.json")
     ]
     for version in {*SELECTABLE, *(record["model_version"] for record in saved)}:
-        assert values_file(version).is_file(), "store them with that version: python -m game.treaties"
+        assert values_file(version).is_file(), (
+            "store them with that version: python -m ceasefire.game.treaties"
+        )
         if version >= guarantees.FIRST_MODEL:
-            assert guarantees.values_file(version).is_file(), "store them: python -m game.guarantees"
+            assert guarantees.values_file(version).is_file(), (
+                "store them: python -m ceasefire.game.guarantees"
+            )
 
 
 @pytest.mark.slow

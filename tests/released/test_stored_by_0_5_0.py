@@ -16,8 +16,8 @@ from click.testing import CliRunner
 
 from analysis.answers.changes import ChangeResults
 from ceasefire import Game, Results, TalksGame, main
-from game import crises
-from page.exercise import Parts
+from ceasefire.game import crises
+from ceasefire.page.exercise import Parts
 from tests.support.command_line import printed
 
 FOLDER = Path(__file__).parent / "stored-0.5.0"

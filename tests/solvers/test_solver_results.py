@@ -9,10 +9,10 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
+from ceasefire.solvers.design import improve
+from ceasefire.solvers.design.evaluation import SimulatedEvaluation
 from environment.frameworks import framework as frameworks
 from environment.frameworks.framework import DATA
-from solvers.design import improve
-from solvers.design.evaluation import SimulatedEvaluation
 from tests.project.test_structure import imports, parsed
 from tests.support.command_line import printed, python
 
@@ -115,7 +115,9 @@ def test_the_command_imports_no_engine_and_no_estimator(command):
         "numpy",
         "scipy",
     )
-    assert [name for name in imports(parsed(f"commands/{command}.py")) if name.startswith(barred)] == []
+    assert [
+        name for name in imports(parsed(f"ceasefire/commands/{command}.py")) if name.startswith(barred)
+    ] == []
 
 
 @pytest.mark.slow

@@ -24,7 +24,7 @@ def ceasefire(*words: str, cwd: Path | None = None) -> Result:
 
 def in_a_process(*words: str, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:
     """Run a command in a process of its own, as a shell does."""
-    program = [sys.executable, str(ROOT / "ceasefire.py"), *words]
+    program = [sys.executable, "-m", "ceasefire", *words]
     return subprocess.run(program, cwd=cwd, capture_output=True, encoding="utf-8", timeout=300, check=False)
 
 

@@ -8,8 +8,8 @@ from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
 from analysis.estimation.quantities import HOLDS, Arm
 from analysis.estimation.range_effects import range_effects
 from analysis.results import Results
-from api.in_memory import results_in_memory
-from api.studies import Study
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.studies import Study
 from experiments.designs.study import parse_study
 from experiments.designs.study_model import Target
 from experiments.settings.ranges import END_SCORE, draw_scores

@@ -13,8 +13,8 @@ ROOT = Path(__file__).resolve().parents[2]
 if __name__ == "__main__":
     sys.path[:0] = [str(ROOT)]
 
-from commands import stopping, workers  # noqa: E402
-from commands.stopping import guarded, resumable, stoppable  # noqa: E402
+from ceasefire.commands import stopping, workers  # noqa: E402
+from ceasefire.commands.stopping import guarded, resumable, stoppable  # noqa: E402
 
 
 def slow(task: int) -> int:

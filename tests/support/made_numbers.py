@@ -5,10 +5,10 @@ from __future__ import annotations
 import math
 
 from analysis.formats.named_numbers import NamedEstimate, number
-from publishing.paper.claims import NUMBERS, judge, load_claims
-from publishing.paper.finding_tables import TEXTS, table_rows
-from publishing.paper.plan import SOURCES
-from publishing.paper.working_paper import Paper
+from ceasefire.publishing.paper.claims import NUMBERS, judge, load_claims
+from ceasefire.publishing.paper.finding_tables import TEXTS, table_rows
+from ceasefire.publishing.paper.plan import SOURCES
+from ceasefire.publishing.paper.working_paper import Paper
 
 KINDS = {"helps": (0.1, 0.2, 0.3), "harms": (-0.3, -0.2, -0.1), "unclear": (-0.1, 0.02, 0.14)}
 KINDS |= {"unknown": (math.nan, 0.05, math.nan)}

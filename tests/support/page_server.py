@@ -17,7 +17,7 @@ from uuid import uuid4
 
 ROOT = Path(__file__).resolve().parents[2]
 PATIENCE = 120.0  # seconds that anything may take; a cold machine compiles first
-COMMAND = (sys.executable, str(ROOT / "ceasefire.py"), "app", "--no-open")
+COMMAND = (sys.executable, "-m", "ceasefire", "app", "--no-open")
 
 
 @dataclass

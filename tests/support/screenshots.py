@@ -8,9 +8,9 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, expect
 
-from api.sweeps import sweep
-from game.exercise.precomputed import stakes
-from page.document import exercise_page, single_file, stored
+from ceasefire.api.sweeps import sweep
+from ceasefire.game.exercise.precomputed import stakes
+from ceasefire.page.document import exercise_page, single_file, stored
 from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 

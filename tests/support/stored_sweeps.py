@@ -105,7 +105,7 @@ def sweep_grid(folder: Path) -> None:
 
 def compare_plan(folder: Path) -> None:
     """Run the default comparison in a working folder. Without `out`, it skips the other incentives and the figures."""
-    from api.sweeps import compare
+    from ceasefire.api.sweeps import compare
 
     folder.mkdir()
     with chdir(folder):

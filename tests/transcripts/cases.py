@@ -22,14 +22,14 @@ from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
 from analysis.results import Results
 from analysis.wording import phrases
 from analysis.wording.setting_words import describe_settings
-from api.in_memory import results_in_memory
-from api.running import configured
-from api.sweeps import comparison
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.running import configured
+from ceasefire.api.sweeps import comparison
+from ceasefire.solvers.learning.result import LearningResult
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.sweep import compare_study
-from solvers.learning.result import LearningResult
 from tests.analysis.answers.test_reproduction import variant
 from tests.analysis.answers.test_without_effect import UNUSED
 from tests.analysis.estimation.test_estimate_table import RISING, synthetic

@@ -14,10 +14,10 @@ from analysis.estimation.reported import Estimate
 from analysis.estimation.withheld import WHY_WITHHELD
 from analysis.figures.case_rows import Case
 from analysis.wording.rounding import agreeing, change_digits
-from api.changes import changed_study
-from api.in_memory import results_in_memory
-from api.running import configured
-from api.sweeps import comparison
+from ceasefire.api.changes import changed_study
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.running import configured
+from ceasefire.api.sweeps import comparison
 
 
 def study_of(*frameworks, **settings):

@@ -5,9 +5,9 @@ import pytest
 from analysis.answers.without_effect import study_notes
 from analysis.wording import limits
 from analysis.wording.limits import MONITORING_LIMIT, SURVIVED_ATTACK
-from api.in_memory import results_in_memory
-from api.sweeps import comparison
 from ceasefire import Study, compare, outlook
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.sweeps import comparison
 from environment.frameworks import framework as frameworks
 from environment.parameters import DATA, schema
 from experiments.settings.what_ifs import MEMBERS, PARTNER_RULES

@@ -9,9 +9,9 @@ from docx import Document
 import ceasefire
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.wording.setting_words import setting_name
-from api.in_memory import results_in_memory
-from api.running import configured
-from api.sweeps import comparison
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.running import configured
+from ceasefire.api.sweeps import comparison
 from tests.support.command_line import printed
 from tests.support.invented_results import RANGED_KEYS, planted
 from tests.support.stated_numbers import percentages

@@ -8,8 +8,8 @@ import pytest
 
 from analysis.one_run.shortfall import share_below
 from analysis.wording import phrases
-from page.article import texts
-from solvers.design.wording import gains
+from ceasefire.page.article import texts
+from ceasefire.solvers.design.wording import gains
 from tests.support.invented_results import exact_sweep
 from tests.support.stated_numbers import percentages
 

@@ -13,7 +13,7 @@ import ceasefire
 from analysis.effects.reach import find_threshold
 from analysis.estimation.reported import Estimate
 from analysis.results import Results
-from api.in_memory import results_in_memory
+from ceasefire.api.in_memory import results_in_memory
 from environment.errors import BadInput
 from experiments.designs.targets import values_to_try
 from experiments.settings.scenario import resolve

@@ -8,9 +8,9 @@ import pandas as pd
 import pytest
 
 from analysis.wording.setting_words import describe_settings
-from api.in_memory import results_in_memory
-from api.single import run
-from api.studies import Study
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.single import run
+from ceasefire.api.studies import Study
 from environment.errors import BadInput
 from experiments.designs.study import override
 from experiments.settings.scenario import resolve

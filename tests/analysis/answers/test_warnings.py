@@ -10,13 +10,13 @@ from matplotlib.text import Text
 import ceasefire
 from analysis.answers.caveats import study_warnings
 from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, POSTPONED_WAR, scenario_warnings
-from api.sweeps import comparison
+from ceasefire.api.sweeps import comparison
+from ceasefire.page.article import answers
+from ceasefire.page.ask import more
+from ceasefire.page.request import CeasefireRequest, playback
 from environment.frameworks import framework as frameworks
 from environment.parameters import DATA
 from experiments.settings.scenario import resolve, resolve_with_ranges, shipped
-from page.article import answers
-from page.ask import more
-from page.request import CeasefireRequest, playback
 from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
 

@@ -14,7 +14,7 @@ from matplotlib.figure import Figure
 from analysis.answers.changes import ChangeResults
 from analysis.results import Results
 from analysis.wording.setting_words import describe_settings
-from api.sweeps import compare
+from ceasefire.api.sweeps import compare
 from environment.errors import BadInput, CeasefireError
 from tests.support.command_line import ceasefire, printed
 

@@ -27,8 +27,8 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED, Arm, estim
 from analysis.formats.released_keys import CONTRIBUTION_KEY
 from analysis.storage.likely import PosteriorDraws
 from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
-from api.briefings import loopholes
-from api.precomputed_briefings import cited_groups, simulate
+from ceasefire.api.briefings import loopholes
+from ceasefire.api.precomputed_briefings import cited_groups, simulate
 from environment.frameworks import framework as frameworks
 from environment.parameters import VIOLATORS
 from experiments.compiled import simulate_many
@@ -619,7 +619,7 @@ def test_the_released_classes_and_functions_still_work(monkeypatch):
         dict.fromkeys((HOLDS, CONTRIBUTION_KEY), np.linspace(0, 0.2, 101)),
         {HOLDS: 0.0, CONTRIBUTION_KEY: 0.0},
     )
-    monkeypatch.setattr("compat.briefing.known_draws", lambda _: draws)
+    monkeypatch.setattr("ceasefire.compat.briefing.known_draws", lambda _: draws)
     assessment = shipped.assessed(resolve("multi-tier"))
     assert assessment.loopholes == shipped.load("multi-tier").assessment.loopholes
     assert assessment.guesses[CONTRIBUTION_KEY].value == pytest.approx(0.1) and shipped.simulate is simulate

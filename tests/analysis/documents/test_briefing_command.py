@@ -16,10 +16,10 @@ from analysis.documents.briefing.annexes import ANNEXES, annex_studies
 from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
 from analysis.formats.named_numbers import read_numbers
-from api.briefings import brief
-from api.in_memory import results_in_memory
-from api.precomputed_briefings import simulate
-from api.sweeps import comparison
+from ceasefire.api.briefings import brief
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.precomputed_briefings import simulate
+from ceasefire.api.sweeps import comparison
 from environment.errors import BadInput
 from environment.frameworks.framework import load, shipped
 from experiments import sweep
@@ -36,7 +36,7 @@ FRAMEWORKS = Path(__file__).parents[3] / "environment" / "data" / "frameworks"
 @pytest.fixture(autouse=True)
 def _solved(monkeypatch):
     """Replace the search for loopholes, which takes a minute and is tested elsewhere."""
-    monkeypatch.setattr("api.briefings.loopholes", lambda _: ["Stay below the threshold."])
+    monkeypatch.setattr("ceasefire.api.briefings.loopholes", lambda _: ["Stay below the threshold."])
 
 
 @pytest.fixture

@@ -30,13 +30,13 @@ from analysis.formats.point_columns import joined
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
-from compat.analysis_functions import estimate_effects
-from compat.talks_charts import talks_words
+from ceasefire.compat.analysis_functions import estimate_effects
+from ceasefire.compat.talks_charts import talks_words
+from ceasefire.publishing.trace import trace
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study, override
 from experiments.storage.lock import FolderLock
 from experiments.storage.manifest import read_manifest
-from publishing.trace import trace
 from tests.support import small_sweep
 from tests.support.command_line import ceasefire, in_a_process, printed
 from tests.support.stored_sweeps import digests

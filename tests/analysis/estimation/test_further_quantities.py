@@ -12,8 +12,8 @@ from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.estimators import level, split_gain
 from analysis.estimation.quantities import CHOICES, COURSES, OPTIONS, QUIET, Arm
 from analysis.results import Results
-from api.in_memory import results_in_memory
-from api.studies import as_study
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.studies import as_study
 from environment.model import CeasefireModel
 from experiments.settings.scenario import resolve
 from tests.support.command_line import printed

@@ -79,8 +79,8 @@ def test_arms_that_scenarios_share_are_simulated_once():
 
 
 def test_the_released_simulator_gives_the_estimates_of_compare():
-    from api.in_memory import results_in_memory
-    from api.studies import as_study
+    from ceasefire.api.in_memory import results_in_memory
+    from ceasefire.api.studies import as_study
 
     table = results_in_memory(as_study({"frameworks": ["multi-tier"], "runs": 12, "days": 90})).table
     found = Simulator(3).gain(resolve(days=90)).draws()
@@ -93,9 +93,9 @@ def test_the_released_simulator_gives_the_estimates_of_compare():
 
 def test_the_released_summary_and_guesser_still_print_an_answer():
     from analysis.documents.printed_answer import Summary
-    from commands.sweep_likely import Guesser
 
-    from commands.options import Options
+    from ceasefire.commands.options import Options
+    from ceasefire.commands.sweep_likely import Guesser
     from experiments.sweep import compare_study
 
     study = compare_study(["multi-tier"], {"scenario.days": 10}).model_copy(update={"runs": 20})

@@ -185,7 +185,7 @@ def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path
 @pytest.mark.slow
 def test_the_built_in_predictions_are_the_default(monkeypatch):
     assert load_signs(str(FILE)) == signs()
-    monkeypatch.setattr("api.validate.signs", lambda: signs()[:1])
+    monkeypatch.setattr("ceasefire.api.validate.signs", lambda: signs()[:1])
     done = ceasefire("validate", "--signs", "--runs", "2", "--workers", "1", "--format", "json")
     assert {row["name"] for row in json.loads(done.stdout)["signs"]} == {signs()[0].name}
 

@@ -31,7 +31,7 @@ from analysis.evidence.patterns import (
     targets,
     verdict,
 )
-from compat.pattern_prior import prior
+from ceasefire.compat.pattern_prior import prior
 from environment.log import Event
 from environment.parameters import level_names, schema
 from experiments.compiled import run

@@ -7,10 +7,10 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.figures.frame import in_percent
-from environment.engine.sources import ROOT
+from ceasefire.page.article import explainer
+from ceasefire.page.document import stored
 from experiments.uncertainty.priors import priors
-from page.article import explainer
-from page.document import stored
+from packaging_support.names import folder_path
 
 
 def numbers(labels):
@@ -33,7 +33,7 @@ def test_no_figure_sets_the_decimals_of_an_axis_itself():
     sources = (
         path
         for folder in ("analysis", "solvers", "publishing", "page", "game")
-        for path in (ROOT / folder).rglob("*.py")
+        for path in folder_path(folder).rglob("*.py")
     )
     marks = ("PercentFormatter(", "FormatStrFormatter(", "ScalarFormatter(")
     assert not [path.name for path in sources if any(mark in path.read_text("utf-8") for mark in marks)]
@@ -42,7 +42,7 @@ def test_no_figure_sets_the_decimals_of_an_axis_itself():
 @pytest.mark.slow  # the quick tests run without extras
 def test_the_scale_of_a_prior_is_labelled_at_the_labelled_values():
     pytest.importorskip("emcee")
-    from publishing.calibration.figures import _label_prior_scale
+    from ceasefire.publishing.calibration.figures import _label_prior_scale
 
     axes = Figure().subplots()
     for prior in priors():

@@ -11,8 +11,9 @@ from matplotlib.colors import to_rgb
 
 from analysis.figures.colours import SPARE, Colour
 from analysis.figures.frame import arm_lines
+from ceasefire.page.theme import MEANINGS, NEUTRAL, variables
 from environment.engine.sources import ROOT
-from page.theme import MEANINGS, NEUTRAL, variables
+from packaging_support.names import folder_path
 
 VISIONS = {
     "typical": np.eye(3),
@@ -77,7 +78,7 @@ def test_no_style_sheet_script_or_figure_has_a_hue_of_its_own():
     sources = [
         path
         for folder in ("analysis", "solvers", "publishing", "page", "game", "compat")
-        for path in (ROOT / folder).rglob("*")
+        for path in folder_path(folder).rglob("*")
         if path.suffix in (".py", ".js", ".j2") or (folder, path.suffix) == ("page", ".css")
     ]
     found = {
@@ -86,8 +87,8 @@ def test_no_style_sheet_script_or_figure_has_a_hue_of_its_own():
         for colour in re.findall(r"#[0-9a-fA-F]{6}\b", path.read_text("utf-8"))
         if np.ptp(to_rgb(colour)) > 0.1
     }
-    assert {name for name, _ in found} == {"analysis/figures/colours.py", "page/theme.py"}
-    assert {colour for name, colour in found if name == "page/theme.py"} == {*NEUTRAL["river"]}
+    assert {name for name, _ in found} == {"analysis/figures/colours.py", "ceasefire/page/theme.py"}
+    assert {colour for name, colour in found if name == "ceasefire/page/theme.py"} == {*NEUTRAL["river"]}
 
 
 def test_baselines_keep_their_colours_in_any_order():

@@ -24,12 +24,12 @@ from analysis.one_run.history import (
 )
 from analysis.one_run.shortfall import shortfall
 from analysis.one_run.summary import LINES, outcome_lines, summary_lines
-from api.single import run as single_run
+from ceasefire.api.single import run as single_run
+from ceasefire.page.request import CeasefireRequest, explanation, playback
 from environment.narration.choice_words import AGAINST
 from environment.support.platforms import WIDEST
 from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import resolve, without_response
-from page.request import CeasefireRequest, explanation, playback
 from tests.support.command_line import ceasefire
 from tests.support.event_logs import event
 

@@ -9,7 +9,7 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.results import Results
-from api.in_memory import results_in_memory
+from ceasefire.api.in_memory import results_in_memory
 from environment.errors import BadInput, CeasefireError
 from tests.support.command_line import printed
 

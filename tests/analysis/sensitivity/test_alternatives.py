@@ -21,7 +21,7 @@ from analysis.effects.robustness import (
 )
 from analysis.figures.alternatives import draw_alternatives
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
-from commands.sweep_results import ALTERNATIVES, alternatives_text
+from ceasefire.commands.sweep_results import ALTERNATIVES, alternatives_text
 from experiments.designs.design import build_design
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve, without_response

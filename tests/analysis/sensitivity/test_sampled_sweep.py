@@ -22,7 +22,7 @@ from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from analysis.wording.setting_words import setting_name
-from commands.sweep_sampled import band_line, print_sampled
+from ceasefire.commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
 from experiments.designs.study import Study, parse_study
 from experiments.storage.integrity import inspect_folder

@@ -7,9 +7,9 @@ from functools import partial
 
 import pytest
 
-from api.running import configured
-from api.studies import Study
-from api.sweeps import sweep
+from ceasefire.api.running import configured
+from ceasefire.api.studies import Study
+from ceasefire.api.sweeps import sweep
 from environment.errors import BadInput
 from experiments.designs import study_commands
 from experiments.designs.design import build_design

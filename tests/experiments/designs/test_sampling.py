@@ -10,7 +10,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from commands.sweep import sweep_command
+from ceasefire.commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
 from experiments.designs import sampling

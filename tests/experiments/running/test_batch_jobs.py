@@ -10,7 +10,7 @@ import sys
 
 import pytest
 
-from packaging_support.names import FOLDERS
+from packaging_support.names import OUTER, PACKAGE
 from tests.support.command_line import printed
 from tests.support.processes import ROOT, await_that, finish, kill_group, start
 from tests.support.stored_sweeps import shards_in
@@ -27,9 +27,9 @@ reliability = {values}
 """
 
 
-def sweep(folder, out, *words, source=ROOT):
-    study, program = str(folder / "study.toml"), str(source / "ceasefire.py")
-    return [sys.executable, program, "sweep", study, "--out", str(folder / out), "--workers", "1", *words]
+def sweep(folder, out, *words):
+    study, program = str(folder / "study.toml"), [sys.executable, "-P", "-m", "ceasefire"]
+    return [*program, "sweep", study, "--out", str(folder / out), "--workers", "1", *words]
 
 
 def stored(folder):
@@ -64,12 +64,12 @@ def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
 @pytest.mark.long
 def test_an_edited_comment_resumes_to_the_same_bytes_and_an_edited_decision_is_refused(tmp_path, env):
     source, plain = tmp_path / "source", env | {"CEASEFIRE_PLAIN": "1"}  # compiling each edit takes a minute
-    for name in FOLDERS:
+    plain["PYTHONPATH"] = str(source)
+    for name in (*OUTER, PACKAGE):
         shutil.copytree(ROOT / name, source / name, ignore=shutil.ignore_patterns("__pycache__"))
-    shutil.copy(ROOT / "ceasefire.py", source)
     (tmp_path / "study.toml").write_text(STUDY.format(days=20, runs=3, values=[0.0, 1.0]), "utf-8")
     out, edited = tmp_path / "out", source / "agents" / "leadership.py"
-    resume = sweep(tmp_path, "out", "--resume", source=source)
+    resume = sweep(tmp_path, "out", "--resume")
     assert finish(resume, plain).returncode == 0
     whole = stored(out)
 

@@ -21,7 +21,7 @@ from experiments.designs.study import Study, override
 from experiments.running.cluster import Cluster as ClusterPool
 from experiments.running.cluster import connected
 from experiments.storage.integrity import inspect_folder
-from packaging_support.names import FOLDERS
+from packaging_support.names import OUTER, PACKAGE
 from tests.support.command_line import printed
 from tests.support.dask_processes import Cluster, cluster, kill
 from tests.support.processes import PATIENCE, ROOT, await_that, start
@@ -61,7 +61,7 @@ def nobody():
 
 
 def command(*words: str) -> list[str]:
-    return [sys.executable, str(ROOT / "ceasefire.py"), *words]
+    return [sys.executable, "-m", "ceasefire", *words]
 
 
 def nothing_left(folder: Path) -> bool:
@@ -223,9 +223,8 @@ def test_an_interrupt_exits_with_130_and_prints_how_to_resume(tmp_path, env, two
 def other_version(room: Path) -> Path:
     """Copy the repository and modify one rule file."""
     copy = room / "copy"
-    for name in FOLDERS:
+    for name in (*OUTER, PACKAGE):
         shutil.copytree(ROOT / name, copy / name, ignore=shutil.ignore_patterns("__pycache__"))
-    shutil.copy(ROOT / "ceasefire.py", copy)
     shutil.copytree(ROOT / "tests", copy / "tests", ignore=shutil.ignore_patterns("__pycache__"))
     with (copy / "environment" / "rules" / "monitoring.py").open("a", encoding="utf-8") as file:
         file.write("\n# another rule\n")

@@ -10,12 +10,14 @@ import pytest
 
 import ceasefire
 from analysis.documents.briefing.cases import study_of
-from api.changes import changed_study
-from api.inputs import merged_settings
-from api.running import Sweep
-from api.sweeps import comparison
-from commands.options import parse_settings
-from commands.sweep import compare_command, sweep_command
+from ceasefire.api.changes import changed_study
+from ceasefire.api.inputs import merged_settings
+from ceasefire.api.running import Sweep
+from ceasefire.api.sweeps import comparison
+from ceasefire.commands.options import parse_settings
+from ceasefire.commands.sweep import compare_command, sweep_command
+from ceasefire.game.setup import make_setup
+from ceasefire.page.request import CeasefireRequest
 from environment.data import tables
 from environment.errors import BadInput
 from experiments.compose import setup
@@ -23,8 +25,6 @@ from experiments.settings.combining import changes_between, merged
 from experiments.settings.scenario import resolve
 from experiments.settings.table import SETS, all_settings, key_of, parameters_of
 from experiments.sweep import design_of, scenario_at
-from game.setup import make_setup
-from page.request import CeasefireRequest
 
 LOSS, GAIN = "ladder.expanded_attack.loss", "ladder.expanded_attack.gain"
 EXTRA, MINIMUM = "response.preagreed_mean_hours", "response.preagreed_minimum_hours"

@@ -8,9 +8,9 @@ import ceasefire
 from analysis.answers.without_effect import study_notes
 from analysis.documents.briefing.cases import brief_study
 from analysis.wording.notes import GOOD_FAITH
-from api.changes import changed_study
-from api.in_memory import results_in_memory
-from api.sweeps import comparison
+from ceasefire.api.changes import changed_study
+from ceasefire.api.in_memory import results_in_memory
+from ceasefire.api.sweeps import comparison
 from environment.errors import BadInput
 from experiments.settings.plain_names import EXTRA_DELAY, MINIMUM_DELAY
 from experiments.settings.reduced import reduced

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 import ceasefire
-from api.sweeps import comparison
+from ceasefire.api.sweeps import comparison
 from experiments.compiled import packed, simulate_many
 from experiments.settings.ranges import DRAWS, draw_scores, with_values
 from experiments.settings.scenario import OF_RESPONSES, resolve, resolve_with_ranges

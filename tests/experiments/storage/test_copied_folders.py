@@ -15,7 +15,7 @@ import pytest
 from analysis.results import Results
 from analysis.storage.atomic_folder import refuse_others
 from analysis.storage.results_folder import open_results
-from commands.sweep_sampled import conclude_sampled
+from ceasefire.commands.sweep_sampled import conclude_sampled
 from environment.errors import BadInput, CeasefireError
 from environment.support.platforms import shell_split
 from experiments.designs.study import parse_study

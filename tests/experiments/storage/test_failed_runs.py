@@ -11,7 +11,7 @@ import ceasefire
 from agents.coalition import State
 from agents.russia import Russia
 from analysis.wording.limits import OWN_PARTNERS
-from commands.effects import effects_command
+from ceasefire.commands.effects import effects_command
 from environment.errors import BadInput, RunFailed, notice
 from experiments.storage.integrity import inspect_folder
 from tests.support.small_sweep import run_here

@@ -10,12 +10,12 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from commands.verify import DamagedResults, verify_command
+from ceasefire.commands.verify import DamagedResults, verify_command
+from ceasefire.page.tools import folders
 from experiments.designs.study import override
 from experiments.storage.checksums import ledger_text, scan_ledger
 from experiments.storage.integrity import inspect_folder
 from experiments.storage.store import load
-from page.tools import folders
 from tests.support.command_line import printed
 from tests.support.small_sweep import STUDY, run_here, sweep
 

@@ -13,7 +13,9 @@ import platformdirs
 import pytest
 
 from analysis.documents.briefing import shipped
-from commands import paper
+from ceasefire.commands import paper
+from ceasefire.page.article import answers, grid
+from ceasefire.publishing.paper.plan import PaperResults, load_plan
 from environment.errors import RunFailed
 from experiments.running import in_memory
 from experiments.running import shards as many
@@ -21,8 +23,6 @@ from experiments.running.warmup import warm
 from experiments.settings.scenario import resolve
 from experiments.storage import journal
 from experiments.talks import run_cache
-from page.article import answers, grid
-from publishing.paper.plan import PaperResults, load_plan
 from tests.support.processes import ROOT, await_that, group_members, start
 
 posix = pytest.mark.skipif(sys.platform != "linux", reason="signals, and /proc")
@@ -64,7 +64,7 @@ def test_journal_entries_survive_truncation_and_are_deleted_on_success(kept):
 def test_a_stopped_briefing_resumes_and_gives_the_same_file(tmp_path, monkeypatch):
     monkeypatch.setattr(shipped, "RUNS", 3)
     monkeypatch.setattr(shipped, "FOLDER", tmp_path)
-    monkeypatch.setattr("api.precomputed_briefings.loopholes", lambda _: [])
+    monkeypatch.setattr("ceasefire.api.precomputed_briefings.loopholes", lambda _: [])
     monkeypatch.setattr(in_memory, "processors", lambda: 1)
     tasks = calls_of(monkeypatch, in_memory, "run_shard", stop_at=4)
     with pytest.raises(KeyboardInterrupt):
@@ -129,8 +129,8 @@ def test_a_step_that_was_stopped_between_its_files_is_done_again(
 
 RENEWAL = """
 import sys
-from commands.paper import run_part
-from commands.stopping import guarded, stoppable
+from ceasefire.commands.paper import run_part
+from ceasefire.commands.stopping import guarded, stoppable
 @guarded
 def renewal():
     with stoppable(lambda: "kept"):

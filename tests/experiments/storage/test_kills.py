@@ -93,7 +93,7 @@ def test_the_command_killed_and_resumed_leaves_the_same_bytes(tmp_path, env, kil
     def words(folder: Path, *more: str) -> list[str]:
         return ["sweep", str(tmp_path / "study.toml"), "--workers", "2", "--out", str(folder), *more]
 
-    program = [sys.executable, str(ROOT / "ceasefire.py")]
+    program = [sys.executable, "-m", "ceasefire"]
     assert ceasefire(*words(tmp_path / "whole")).exit_code == 0
     draw, folder = random.Random(3), tmp_path / "out"
     for _ in range(kills):
@@ -123,7 +123,7 @@ def test_workers_end_when_their_coordinator_is_killed_alone(tmp_path, env):
 
 @pytest.mark.long
 def test_workers_of_a_calibration_end_when_it_is_killed_alone(env):
-    process = start([sys.executable, str(ROOT / "ceasefire.py"), "calibrate", "--workers", "2"], env)
+    process = start([sys.executable, "-m", "ceasefire", "calibrate", "--workers", "2"], env)
     await_that(lambda: len(group_members(process.pid)) >= 4, "no workers")  # and a tracker of resources
     os.kill(process.pid, signal.SIGKILL)
     process.wait(timeout=10)

@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 
-from commands.stopping import guarded
+from ceasefire.commands.stopping import guarded
 from environment.errors import BadInput, FolderInUse
 from experiments.storage.folder import read_provenance
 from experiments.storage.integrity import inspect_folder

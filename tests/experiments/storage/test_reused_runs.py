@@ -10,8 +10,8 @@ import numpy as np
 import pytest
 
 from analysis.answers.changes import ChangeResults
-from api.changes import changed_study, run_with_changes
-from api.running import Execution, Sweep, configured
+from ceasefire.api.changes import changed_study, run_with_changes
+from ceasefire.api.running import Execution, Sweep, configured
 from environment.errors import RunFailed
 from experiments.compiled import simulate_many
 from experiments.designs.study import override

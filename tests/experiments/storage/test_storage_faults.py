@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from analysis.storage.stopping_rule import PrecisionRule
-from commands.verify import DamagedResults, verify_command
+from ceasefire.commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.study import override
 from experiments.storage.checksums import _check, ledger_line
@@ -25,7 +25,7 @@ from experiments.storage.lock import FolderLock
 from experiments.storage.store import load
 from experiments.versioning.identity import SEMANTICS
 from tests.support.command_line import printed
-from tests.support.processes import ROOT, finish, mounted, small_sweep
+from tests.support.processes import finish, mounted, small_sweep
 from tests.support.small_sweep import STUDY, run_here, sweep
 from tests.support.stored_sweeps import COMMAND_STUDY, digests, stored
 from tests.support.toy_engines import constant_share, noisy_share, resolve, simulate_at_once
@@ -500,7 +500,7 @@ def command(study: Path, folder: Path, *words: str) -> list[str]:
     """Return the command line for a two-day sweep of the real model."""
     study.write_text(COMMAND_STUDY, "utf-8")
     options = ["--workers", "2", "--out", str(folder), *words]
-    return [sys.executable, str(ROOT / "ceasefire.py"), "sweep", str(study), *options]
+    return [sys.executable, "-m", "ceasefire", "sweep", str(study), *options]
 
 
 @pytest.mark.usefixtures("unrendered")

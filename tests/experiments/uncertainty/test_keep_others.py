@@ -6,8 +6,10 @@ import numpy as np
 import pytest
 
 from analysis.evidence.signs import RIGHT, WRONG, judge_signs, read_signs, simulate_outcomes
-from api.changes import changed_study
-from api.sweeps import comparison, sweep
+from ceasefire.api.changes import changed_study
+from ceasefire.api.sweeps import comparison, sweep
+from ceasefire.game.setup import make_setup
+from ceasefire.page.request import CeasefireRequest
 from environment.parameters import APART, BESIDE, VIOLATORS
 from experiments.compose import setup
 from experiments.designs.study import override, parse_study
@@ -21,8 +23,6 @@ from experiments.uncertainty.parameter_sets import (
     replication_scenario,
     set_index,
 )
-from game.setup import make_setup
-from page.request import CeasefireRequest
 
 ON, SEED, REPLICATION = {KEEP_OTHERS: 1}, 3, 41
 DRAWN = ordered_draws()[set_index(SEED, REPLICATION)]

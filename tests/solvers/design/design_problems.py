@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ceasefire.solvers.design.objectives import Objectives
+from ceasefire.solvers.design.space import plain_values, plan
 from environment.frameworks.framework import Framework
-from solvers.design.objectives import Objectives
-from solvers.design.space import plain_values, plan
 
 NOTHING: Mapping[str, Any] = {}
 

@@ -23,7 +23,26 @@ from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 from matplotlib.figure import Figure
 
-from commands.design import again, counts_of
+from ceasefire.commands.design import again, counts_of
+from ceasefire.solvers.design import figure, files, labels
+from ceasefire.solvers.design.design_text import as_text, beaten, sentence
+from ceasefire.solvers.design.evaluation import (
+    COARSE,
+    ExactEvaluation,
+    SimulatedEvaluation,
+    by_the_day,
+    within_a_year,
+)
+from ceasefire.solvers.design.improve import Improvement, alternatives, shortened
+from ceasefire.solvers.design.objectives import NAMES, Evaluations, Objectives, matrix
+from ceasefire.solvers.design.pareto import ObjectiveRange, dominates, hypervolume, nondominated
+from ceasefire.solvers.design.pipeline import Question, SearchResult, search_frameworks
+from ceasefire.solvers.design.robustness import ALL, POSTERIOR, RANGES, parameter_draws, shares_of_draws
+from ceasefire.solvers.design.search import SearchRun, evolve, first_generation, random_search, seeds
+from ceasefire.solvers.design.space import DesignSpace, digest, parse_excluded, plain_values, plan
+from ceasefire.solvers.design.wording import changed_clauses, changes, describe_changes
+from ceasefire.solvers.exact.iteration import iterate
+from ceasefire.solvers.exact.solution import OUTCOME_TOLERANCES, solve
 from environment.data import tables
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
@@ -32,25 +51,6 @@ from environment.parameters import PARTNERS
 from experiments.compose import compose
 from experiments.settings.reduced import reduced
 from experiments.settings.scenario import resolve
-from solvers.design import figure, files, labels
-from solvers.design.design_text import as_text, beaten, sentence
-from solvers.design.evaluation import (
-    COARSE,
-    ExactEvaluation,
-    SimulatedEvaluation,
-    by_the_day,
-    within_a_year,
-)
-from solvers.design.improve import Improvement, alternatives, shortened
-from solvers.design.objectives import NAMES, Evaluations, Objectives, matrix
-from solvers.design.pareto import ObjectiveRange, dominates, hypervolume, nondominated
-from solvers.design.pipeline import Question, SearchResult, search_frameworks
-from solvers.design.robustness import ALL, POSTERIOR, RANGES, parameter_draws, shares_of_draws
-from solvers.design.search import SearchRun, evolve, first_generation, random_search, seeds
-from solvers.design.space import DesignSpace, digest, parse_excluded, plain_values, plan
-from solvers.design.wording import changed_clauses, changes, describe_changes
-from solvers.exact.iteration import iterate
-from solvers.exact.solution import OUTCOME_TOLERANCES, solve
 from tests.solvers.design.design_problems import FRONT, WANTED, known, plain, planted
 from tests.support.command_line import ceasefire
 
@@ -532,7 +532,7 @@ def test_an_interruption_keeps_what_was_found():
 @pytest.mark.usefixtures("unrendered", "unlabelled")
 def test_an_interrupted_command_leaves_its_files_and_ends_with_130(tmp_path, monkeypatch):
     stopping = Interrupted(25)
-    monkeypatch.setattr("commands.workers.unfinished", lambda: tmp_path.parent / "unfinished")
+    monkeypatch.setattr("ceasefire.commands.workers.unfinished", lambda: tmp_path.parent / "unfinished")
     monkeypatch.setattr(SimulatedEvaluation, "__call__", lambda self, *given: stopping(*given))
     done = invoke(*SMALL, "--draws", "2", "--out", str(tmp_path))
     assert done.exit_code == 130 and "25 frameworks had been evaluated" in done.output

@@ -7,11 +7,11 @@ import re
 import numpy as np
 import pytest
 
+from ceasefire.solvers.design import files
+from ceasefire.solvers.design.space import DesignSpace, digest, plain_values, plan
+from ceasefire.solvers.design.variables import data
 from environment.frameworks import framework as frameworks
 from environment.support.toml_files import parse_toml
-from solvers.design import files
-from solvers.design.space import DesignSpace, digest, plain_values, plan
-from solvers.design.variables import data
 
 SPACE = DesignSpace()
 

@@ -16,6 +16,14 @@ import pytest
 from agents.reasoning.decision_rules import decision_rules
 from agents.reasoning.policy import load, save
 from agents.reasoning.reliability import tier_probabilities
+from ceasefire.solvers.exact.chain import HIGHEST, SectorState, Unit, UnitState
+from ceasefire.solvers.exact.iteration import Policy, iterate
+from ceasefire.solvers.exact.joint import COMPONENTS, Joint, build
+from ceasefire.solvers.exact.policy_text import policy_sentences
+from ceasefire.solvers.exact.responses import outcomes, shared_reliability
+from ceasefire.solvers.exact.slow import slow_states
+from ceasefire.solvers.exact.solution import Solution, as_arrays, solve
+from ceasefire.solvers.exact.state_tables import moves_csv, states_csv
 from environment.errors import BadInput
 from environment.frameworks.framework import shipped
 from environment.parties import STOP
@@ -23,14 +31,6 @@ from experiments.compiled import results, run
 from experiments.compose import compose
 from experiments.settings.reduced import ALL_FIGHT, reduced
 from experiments.settings.scenario import Scenario, resolve
-from solvers.exact.chain import HIGHEST, SectorState, Unit, UnitState
-from solvers.exact.iteration import Policy, iterate
-from solvers.exact.joint import COMPONENTS, Joint, build
-from solvers.exact.policy_text import policy_sentences
-from solvers.exact.responses import outcomes, shared_reliability
-from solvers.exact.slow import slow_states
-from solvers.exact.solution import Solution, as_arrays, solve
-from solvers.exact.state_tables import moves_csv, states_csv
 from tests.support.command_line import printed
 from tests.support.tiers import long_except
 

@@ -9,8 +9,8 @@ import pytest
 from click.testing import Result
 
 from agents.reasoning.policy import load
+from ceasefire.solvers.exact import pipeline
 from environment.frameworks.framework import DATA
-from solvers.exact import pipeline
 from tests.support.command_line import ceasefire
 
 SMALL = (

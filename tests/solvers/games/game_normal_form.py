@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 import numpy as np
 
+from ceasefire.solvers.games.flat import Flat, Floats
+from ceasefire.solvers.games.profiles import realised
 from environment.errors import BadInput
-from solvers.games.flat import Flat, Floats
-from solvers.games.profiles import realised
 
 MOST_PLANS = 5_000
 

@@ -6,7 +6,7 @@ import itertools
 from collections.abc import Mapping
 from fractions import Fraction
 
-from solvers.games.tree import Game, Node, Number, end, move, nature
+from ceasefire.solvers.games.tree import Game, Node, Number, end, move, nature
 
 INSPECTION: Mapping[str, float] = {
     "g": 2.0, "c": 3.0, "b": 0.2, "a": 0.0, "f": 0.0, "k": 0.25, "missed": 4.0, "met": 1.0,

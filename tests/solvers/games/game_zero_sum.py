@@ -8,8 +8,8 @@ import numpy as np
 from scipy import sparse
 from scipy.optimize import linprog
 
+from ceasefire.solvers.games.flat import Flat, Floats
 from environment.errors import BadInput, RunFailed
-from solvers.games.flat import Flat, Floats
 
 SUM_TOLERANCE = 1e-9
 

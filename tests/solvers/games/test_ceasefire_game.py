@@ -12,6 +12,20 @@ import numpy as np
 import pytest
 
 from agents.reasoning.reliability import tier_probabilities
+from ceasefire.solvers.games.backward import subgame_perfect
+from ceasefire.solvers.games.ceasefire_game import BREAK, COALITION, HONOUR, VIOLATOR, ceasefire_game
+from ceasefire.solvers.games.ceasefire_parameters import Stakes, case_parameters, shipped_stakes, stakes_with
+from ceasefire.solvers.games.ceasefire_solution import (
+    credible_from,
+    honouring,
+    in_doubt,
+    solve_ceasefire,
+    tier_of,
+)
+from ceasefire.solvers.games.ceasefire_text import as_sentences
+from ceasefire.solvers.games.commitment import answered, best_announced
+from ceasefire.solvers.games.flat import Flat, flatten
+from ceasefire.solvers.games.profiles import action_values, best_response, expected, responding
 from environment.engine.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from environment.parties import Situation
@@ -19,20 +33,6 @@ from environment.rules.incidents import opportunity_value
 from experiments.compose import compose
 from experiments.settings.reduced import ALL_FIGHT
 from experiments.settings.scenario import Scenario, resolve
-from solvers.games.backward import subgame_perfect
-from solvers.games.ceasefire_game import BREAK, COALITION, HONOUR, VIOLATOR, ceasefire_game
-from solvers.games.ceasefire_parameters import Stakes, case_parameters, shipped_stakes, stakes_with
-from solvers.games.ceasefire_solution import (
-    credible_from,
-    honouring,
-    in_doubt,
-    solve_ceasefire,
-    tier_of,
-)
-from solvers.games.ceasefire_text import as_sentences
-from solvers.games.commitment import answered, best_announced
-from solvers.games.flat import Flat, flatten
-from solvers.games.profiles import action_values, best_response, expected, responding
 
 FRAMEWORKS = ("multi-tier", "ad-hoc", "article-5", "forward-tripwire", "observe-only")
 SURE = {"reliability": 1.0, "reliability.ukraine": 1.0}

@@ -8,15 +8,14 @@ from fractions import Fraction
 import numpy as np
 import pytest
 
-from environment.errors import BadInput
-from solvers.games.backward import all_payoffs, subgame_perfect
-from solvers.games.bimatrix import equilibria, stackelberg
-from solvers.games.commitment import answered, best_announced
-from solvers.games.flat import Flat, Floats, flatten
-from solvers.games.gambit import efg, exact
-from solvers.games.logit import logit_equilibrium, logit_limit
-from solvers.games.noisy_commitment import confusion, observed, observed_tree
-from solvers.games.profiles import (
+from ceasefire.solvers.games.backward import all_payoffs, subgame_perfect
+from ceasefire.solvers.games.bimatrix import equilibria, stackelberg
+from ceasefire.solvers.games.commitment import answered, best_announced
+from ceasefire.solvers.games.flat import Flat, Floats, flatten
+from ceasefire.solvers.games.gambit import efg, exact
+from ceasefire.solvers.games.logit import logit_equilibrium, logit_limit
+from ceasefire.solvers.games.noisy_commitment import confusion, observed, observed_tree
+from ceasefire.solvers.games.profiles import (
     action_values,
     best_response,
     expected,
@@ -25,7 +24,8 @@ from solvers.games.profiles import (
     nash_conv,
     responding,
 )
-from solvers.games.tree import Chance, Game, Node, end, move, nature
+from ceasefire.solvers.games.tree import Chance, Game, Node, end, move, nature
+from environment.errors import BadInput
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
 from tests.solvers.games.game_zero_sum import zero_sum

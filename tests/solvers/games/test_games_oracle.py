@@ -12,17 +12,17 @@ from typing import Any
 import numpy as np
 import pytest
 
+from ceasefire.solvers.games.backward import subgame_perfect
+from ceasefire.solvers.games.bimatrix import equilibria
+from ceasefire.solvers.games.ceasefire_game import ceasefire_game
+from ceasefire.solvers.games.ceasefire_parameters import case_parameters
+from ceasefire.solvers.games.flat import Flat, Floats, flatten
+from ceasefire.solvers.games.gambit import efg
+from ceasefire.solvers.games.logit import logit_equilibrium
+from ceasefire.solvers.games.noisy_commitment import observed_tree
+from ceasefire.solvers.games.profiles import action_values, expected, incentives, responding
+from ceasefire.solvers.games.tree import Game
 from experiments.settings.scenario import resolve
-from solvers.games.backward import subgame_perfect
-from solvers.games.bimatrix import equilibria
-from solvers.games.ceasefire_game import ceasefire_game
-from solvers.games.ceasefire_parameters import case_parameters
-from solvers.games.flat import Flat, Floats, flatten
-from solvers.games.gambit import efg
-from solvers.games.logit import logit_equilibrium
-from solvers.games.noisy_commitment import observed_tree
-from solvers.games.profiles import action_values, expected, incentives, responding
-from solvers.games.tree import Game
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
 from tests.solvers.games.game_zero_sum import zero_sum

@@ -11,10 +11,10 @@ import math
 import numpy as np
 import pytest
 
-from solvers.games.flat import flatten
-from solvers.games.logit import logit_equilibrium
-from solvers.games.noisy_commitment import equilibria_observed
-from solvers.games.profiles import nash_conv
+from ceasefire.solvers.games.flat import flatten
+from ceasefire.solvers.games.logit import logit_equilibrium
+from ceasefire.solvers.games.noisy_commitment import equilibria_observed
+from ceasefire.solvers.games.profiles import nash_conv
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.theory_cases import CASES, FOLLOWER, LEADER, ClosedForm, Point, attack_rate
 

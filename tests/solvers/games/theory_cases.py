@@ -12,14 +12,14 @@ from dataclasses import dataclass
 import numpy as np
 from scipy.optimize import brentq
 
-from solvers.games.backward import subgame_perfect
-from solvers.games.bimatrix import equilibria, stackelberg
-from solvers.games.commitment import best_announced
-from solvers.games.flat import Flat, flatten
-from solvers.games.logit import logit_equilibrium
-from solvers.games.noisy_commitment import equilibria_observed
-from solvers.games.profiles import action_values, best_response, responding
-from solvers.games.tree import Game, Node, Number, end, move, nature
+from ceasefire.solvers.games.backward import subgame_perfect
+from ceasefire.solvers.games.bimatrix import equilibria, stackelberg
+from ceasefire.solvers.games.commitment import best_announced
+from ceasefire.solvers.games.flat import Flat, flatten
+from ceasefire.solvers.games.logit import logit_equilibrium
+from ceasefire.solvers.games.noisy_commitment import equilibria_observed
+from ceasefire.solvers.games.profiles import action_values, best_response, responding
+from ceasefire.solvers.games.tree import Game, Node, Number, end, move, nature
 from tests.solvers.games import game_trees as trees
 from tests.solvers.games.game_normal_form import normal_form
 from tests.solvers.games.game_zero_sum import zero_sum

@@ -9,6 +9,9 @@ import pytest
 
 from agents.reasoning.ladder import ATTACK, INCURSION
 from analysis.estimation.estimates import Estimate
+from ceasefire.solvers.learning.objective import Objective, utility_per_year
+from ceasefire.solvers.learning.pipeline import Experiment, has_succeeded
+from ceasefire.solvers.learning.policy import Policy, adopt, policy_at, with_policy
 from environment.engine.compiled_scenario import RUSSIA
 from environment.engine.layout import result_dtype
 from environment.parties import ESCALATE, PERSIST, STOP, Situation
@@ -17,9 +20,6 @@ from experiments.compiled import columns_of, packed, results_of, simulate_many
 from experiments.compose import compose
 from experiments.settings.scenario import resolve
 from experiments.uncertainty.parameter_sets import over_sets
-from solvers.learning.objective import Objective, utility_per_year
-from solvers.learning.pipeline import Experiment, has_succeeded
-from solvers.learning.policy import Policy, adopt, policy_at, with_policy
 
 PLAN = resolve(days=90)
 RUNS = range(12)

@@ -10,10 +10,10 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
+from ceasefire.solvers.learning import search
+from ceasefire.solvers.learning.pipeline import ARMS, BOTH
+from ceasefire.solvers.learning.result import LearningResult
 from experiments.settings.scenario import resolve
-from solvers.learning import search
-from solvers.learning.pipeline import ARMS, BOTH
-from solvers.learning.result import LearningResult
 from tests.support.command_line import printed
 
 CARELESS = {"scenario.days": 20, "choice.precision_russia": 0.02}

@@ -1,5 +1,0 @@
-"""The public functions of Ceasefire. Import them from ``ceasefire``; commands and the web app call them too."""
-
-from packaging_support.names import FormerNames, install
-
-install(FormerNames)

@@ -1,0 +1,47 @@
+"""Open stored results again."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from analysis.opening import open_result
+from analysis.results import Results
+from ceasefire.api.errors import names_arguments
+
+
+@names_arguments
+def load(folder: str | Path) -> Results | Any:
+    """Open a results folder, and return what the call that made it returned.
+
+    Every estimate is computed from the stored runs, whichever release made them. Opening a folder neither changes it
+    nor runs its author's code, so you do not need their agent classes.
+
+    Parameters
+    ----------
+    folder : str or Path
+        A folder that `compare`, `sweep` or `threshold` wrote, from Python or the command line.
+
+    Returns
+    -------
+    Results, ChangeResults, SampledResults or TalksResults
+        For a comparison, a grid or a threshold; a what-if; a sampled study; and a study of talks. Editors assume the
+        first, unless you check with ``isinstance``.
+
+    Raises
+    ------
+    BadInput
+        If it is not a results folder.
+    FolderInUse
+        If a sweep is writing into it.
+    CeasefireError
+        If its runs or its study are damaged, or the sweep is unfinished.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> made = ceasefire.compare(runs=8, days=30, out="results/plan", workers=1, figures=False)
+    >>> ceasefire.load("results/plan").tidy().equals(made.tidy())
+    True
+    """
+    return open_result(folder)

@@ -1,0 +1,119 @@
+"""Choose the number of runs at which the printed survival, or its change, has a given Monte Carlo margin.
+
+A margin extends an ordinary folder, so no study stores it, and a memo's command repeats the result with ``--runs``.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95, Estimate
+from ceasefire.api.running import Execution, Sweep, check_complete
+from environment.errors import BadInput, CeasefireError, notice
+from experiments.designs.study import Study, override, stored_study
+from experiments.designs.study_model import DEFAULT_RUNS
+from experiments.running.progress import say
+
+MOST_RUNS = 100_000
+"""Runs per design point at which the search gives up, unless the caller sets another limit."""
+ROUNDING = 100
+"""The chosen number of runs is a multiple of this."""
+LEAST_GROWTH, MOST_GROWTH = 1.2, 10.0
+"""Limits on the factor by which one round multiplies the runs."""
+
+
+def check_margin(margin: object, study: Study, **conflicts: object) -> None:
+    """Raise `BadInput` unless a study can aim at a margin. `conflicts` are the options that rule it out, by name."""
+    if isinstance(margin, bool) or not isinstance(margin, int | float) or not 0.1 <= margin <= 50:
+        raise BadInput("--margin", margin, "0.1 to 50 percentage points, such as 1")
+    if study.kind == "talks" or study.sample:
+        raise BadInput("--margin", margin, "a study of cease-fires that does not sample its design points")
+    for name, value in conflicts.items():
+        if value:
+            raise BadInput("--margin", margin, f"either --margin or --{name}")
+
+
+def run_to_margin(
+    study: Study,
+    execution: Execution,
+    margin: float,
+    most_runs: int | None = None,
+    changes: Mapping[str, Any] | None = None,
+) -> tuple[Study, Execution]:
+    """Add runs to the folder ``execution.out`` until every printed survival, or change in it, is precise enough.
+
+    Parameters
+    ----------
+    margin
+        The largest half-width of a 95% Monte Carlo interval, in percentage points.
+    most_runs
+        The number of runs at which to give up, with a notice.
+    changes
+        The settings of a what-if.
+
+    Returns
+    -------
+    tuple
+        The study with the number of runs that was reached, and the options that complete its folder. The results are
+        then those of asking for that number at the start.
+    """
+    limit = most_runs or MOST_RUNS
+    runs, trial = min(DEFAULT_RUNS, limit), override(study, "--margin", violators=())
+    if execution.resume or execution.recheck:
+        with suppress(
+            OSError, CeasefireError
+        ):  # missing or damaged: resuming starts it, or reports the error
+            stored = stored_study(Path(str(execution.out)))
+            runs, trial = (
+                min(max(runs, stored.runs), limit),
+                override(study, "--margin", violators=stored.violators),
+            )
+    while True:
+        reached = max(map(_margin_of, _estimates(override(trial, "--margin", runs=runs), execution, changes)))
+        execution = replace(execution, resume=True, recheck=False)
+        if reached <= margin or runs >= limit:
+            break
+        growth = min(max(1.1 * (reached / margin) ** 2, LEAST_GROWTH), MOST_GROWTH)
+        runs = min(ROUNDING * math.ceil(runs * growth / ROUNDING), limit)
+    if reached > margin:
+        notice(
+            f"at the limit of {runs:,} runs, the Monte Carlo margin is ±{reached:.2f} points and not ±{margin:g}"
+        )
+    elif execution.progress:
+        say(f"{runs:,} runs give a 95% Monte Carlo margin of ±{reached:.2f} points")
+    return override(study, "--margin", runs=runs), execution
+
+
+def _estimates(study: Study, execution: Execution, changes: Mapping[str, Any] | None) -> list[Estimate]:
+    """Run a study, and return its levels of survival or, for a what-if or a ranking, their changes."""
+    from analysis.answers.changes import DIFFERENCE
+    from analysis.estimation.estimate_table import FIRST_CASE
+    from ceasefire.api.changes import changed_study, run_changes
+
+    changed = changed_study(study, changes, assumptions=False) if changes else None
+    results = Sweep(study, execution).run(figures=False, answered_by=lambda _: None)
+    check_complete(results.folder, results.failed)
+    table = results.table
+    if changed:
+        rows = run_changes(results, changed, execution).selected("survival")
+        return [row.estimate for row in rows if row.factors["case"] == DIFFERENCE]
+    if study.figure.ranking:
+        return [table.row(table.survival, point, FIRST_CASE) for point in table.points]
+    return [
+        table.row(table.survival, point, arm=arm) for point, at in table.points.items() for arm in at.arms
+    ]
+
+
+def _margin_of(estimate: Estimate) -> float:
+    """Return the 95% margin in points. It is at least three runs, because a sample can miss a rare difference."""
+    margins = (
+        (estimate.high - estimate.low) / 2,
+        NORMAL_95 * estimate.error,
+        FEWEST_CHANGED_RUNS / estimate.runs,
+    )
+    return 100 * max(each for each in margins if not math.isnan(each))

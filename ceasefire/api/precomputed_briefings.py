@@ -1,0 +1,74 @@
+"""Regenerate the precomputed briefings that the web app shows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, MutableMapping
+
+from analysis.documents.briefing import shipped
+from analysis.documents.briefing.answers import Briefing
+from analysis.documents.briefing.assessment_file import Assessment
+from analysis.documents.briefing.cases import AGREED, CASE, RELIABLE
+from analysis.documents.briefing.measurements import Selection, scenario_of
+from analysis.results import Results
+from analysis.storage.results_folder import ukraine_alone_frame
+from ceasefire.api.briefings import loopholes
+from environment.frameworks import framework as frameworks
+from environment.frameworks.names import UKRAINE_ACTS
+from experiments.designs.design import FULL, Design, Group
+from experiments.designs.study import Study
+from experiments.running.in_memory import group_records, simulate_groups
+from experiments.running.progress import say
+from experiments.storage.journal import journal, write_whole
+from experiments.sweep import design_of
+
+
+def cited_groups(design: Design) -> Iterator[Group]:
+    """Yield the scenarios whose results appear in a briefing, so that the others need not be simulated.
+
+    Changes are cited only at Russia's main incentive, and Ukraine alone only for the unchanged framework.
+    """
+    agreed = [point for point in design.points if point.values[CASE] == AGREED]
+    compared = [point for point in design.points if point.values[CASE] in (AGREED, *RELIABLE)]
+    for group in design.groups:
+        if group.arm == FULL or group.serves(agreed if group.arm == UKRAINE_ACTS else compared):
+            yield group
+
+
+def simulate(study: Study, known: MutableMapping[str, bytes] | None = None) -> Selection:
+    """Simulate the arms that a briefing cites, in this process and without storing them.
+
+    Parameters
+    ----------
+    study : Study
+        From `analysis.documents.briefing.cases.brief_study`.
+    known : mapping, optional
+        Shards that were simulated before, such as the baselines that briefings share. New ones are added.
+
+    Returns
+    -------
+    Selection
+        Its numbers equal those of ``ceasefire brief`` with the same runs and seed.
+
+    Raises
+    ------
+    RunFailed
+        If a run fails.
+    """
+    design = design_of(study)
+    runs = simulate_groups(design, [*cited_groups(design)], known)
+    is_ukraine_alone = runs["arm"] == UKRAINE_ACTS
+    ukraine_alone = ukraine_alone_frame(runs[is_ukraine_alone], study, group_records(design))
+    return Selection.from_results(
+        Results.from_runs(study, runs[~is_ukraine_alone].reset_index(drop=True), ukraine_alone)
+    )
+
+
+def main(*names: str) -> None:
+    """Regenerate the briefings on some built-in frameworks, or on all. An interrupted call keeps its finished runs."""
+    shipped.FOLDER.mkdir(exist_ok=True)
+    with journal("briefings") as kept:
+        for name in names or frameworks.shipped():
+            study = shipped.precomputed_study(name, shipped.RUNS)
+            briefing = Briefing(simulate(study, kept), Assessment(None, loopholes(scenario_of(study))))
+            write_whole(shipped.FOLDER / f"{name}.json", shipped.text_of(briefing))
+            say(f"Wrote {shipped.FOLDER / name}.json")

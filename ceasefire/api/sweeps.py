@@ -1,0 +1,374 @@
+"""Compare frameworks and sweep parameters."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Literal, overload
+
+from ceasefire.api.errors import names_arguments
+from ceasefire.api.inputs import name_or_path
+from ceasefire.api.margin import check_margin, run_to_margin
+from ceasefire.api.running import Execution, Sweep, configured
+from ceasefire.api.running import check_complete as check_complete
+from ceasefire.api.studies import add_framework, as_study, under
+from environment.errors import BadInput
+from environment.frameworks.framework import Framework
+from environment.frameworks.names import PLAN
+from environment.support.plain_values import plain_arguments, plain_settings, whole_number
+from experiments.designs.study import Study, override
+from experiments.designs.study_faults import blamed
+from experiments.designs.study_files import with_files
+from experiments.settings.combining import call_settings
+
+if TYPE_CHECKING:
+    from analysis.answers.changes import ChangeResults
+    from analysis.results import Results
+
+
+@overload
+def compare(
+    *frameworks: str | Path | Framework,
+    framework: str | Path | Framework | None = None,
+    scenario: str | Path = "baseline",
+    quantity: str | None = None,
+    runs: int | None = None,
+    seed: int | None = None,
+    days: float | None = None,
+    fixed_parameters: bool = False,
+    precision: float | None = None,
+    margin: float | None = None,
+    split: bool = False,
+    changes: None = None,
+    assumptions: Literal[False] = False,
+    out: str | Path | None = None,
+    workers: int | None = None,
+    engine: str | None = None,
+    cluster: str | None = None,
+    resume: bool = False,
+    progress: bool = True,
+    figures: bool = True,
+    settings: Mapping[str, Any] | None = None,
+    **keywords: Any,
+) -> Results: ...
+@overload
+def compare(
+    *frameworks: str | Path | Framework, changes: Mapping[str, Any], **keywords: Any
+) -> ChangeResults: ...
+@overload
+def compare(
+    *frameworks: str | Path | Framework, assumptions: Literal[True], **keywords: Any
+) -> ChangeResults: ...
+@overload
+def compare(
+    *frameworks: str | Path | Framework, assumptions: bool, **keywords: Any
+) -> Results | ChangeResults: ...
+@names_arguments
+@plain_arguments
+def compare(
+    *frameworks: str | Path | Framework,
+    framework: str | Path | Framework | None = None,
+    scenario: str | Path = "baseline",
+    quantity: str | None = None,
+    runs: int | None = None,
+    seed: int | None = None,
+    days: float | None = None,
+    fixed_parameters: bool = False,
+    precision: float | None = None,
+    margin: float | None = None,
+    split: bool = False,
+    changes: Mapping[str, Any] | None = None,
+    assumptions: bool = False,
+    out: str | Path | None = None,
+    workers: int | None = None,
+    engine: str | None = None,
+    cluster: str | None = None,
+    resume: bool = False,
+    progress: bool = True,
+    figures: bool = True,
+    settings: Mapping[str, Any] | None = None,
+    **keywords: Any,
+) -> Results | ChangeResults:
+    """Estimate how many cease-fires last under one or more response frameworks.
+
+    Each framework is compared with two baselines, monitoring only and Ukraine alone. All arms of a replication use the
+    same calibrated parameter set and the same random numbers, so differences are paired.
+
+    Without `out`, only the runs behind the answer are simulated at first. The runs for Russia's other incentives to
+    attack and the figures are added to the results folder when you read ``folder``, ``runs`` or another analysis.
+
+    Parameters
+    ----------
+    *frameworks : str, Path or Framework
+        Built-in names, TOML files or objects. The default is ``"plan"``, whose key in data is ``"multi-tier"``.
+    framework : str, Path or Framework, optional
+        One framework as a keyword, as `run` and `sweep` take it.
+    scenario : str or Path, default "baseline"
+        A built-in name or a TOML file.
+    runs : int, optional
+        Runs per arm. The default of 2,000 uses every parameter set; Russia's other incentives then get 400.
+    changes : mapping, optional
+        Settings whose effect on the answer is estimated, on the same random numbers.
+    assumptions : bool, default False
+        Whether to rank the assumptions that move the answer most.
+    quantity, seed, days, fixed_parameters, precision, margin, split, settings, **keywords
+        As for `sweep`.
+    out, workers, engine, cluster, resume, progress, figures
+        As for `sweep`.
+
+    Returns
+    -------
+    Results
+        With `changes` or `assumptions`, a ``ChangeResults`` whose attribute ``results`` is the unchanged comparison.
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> results = ceasefire.compare("plan", reliability=0.6, runs=8, days=30, workers=1)
+    >>> results.summary().index.tolist()
+    ['monitoring only', 'Ukraine alone', 'multi-tier']
+    """
+    from experiments.storage.recent import reporting_copies
+
+    if framework is not None and frameworks:
+        raise BadInput("framework", framework, "frameworks either by position or by keyword, not both")
+    chosen = frameworks if framework is None else (framework,)
+    taken: dict[str, type] = {}
+    given = _settings(settings, keywords, taken)
+    study = comparison(chosen, given, name_or_path("scenario", scenario))
+    study = configured(
+        study,
+        runs=_count("runs", runs),
+        seed=_seed(seed),
+        days=days,
+        precision=precision,
+        split=split,
+        fixed_parameters=fixed_parameters,
+        typed=given,
+        quantity=quantity,
+    )
+    execution = Execution(
+        out, _count("workers", workers), engine, cluster, resume, progress=progress, figures=figures
+    )
+    if margin is not None:
+        check_margin(margin, study, precision=precision, assumptions=assumptions)
+    from experiments.running.progress import showing_progress
+
+    with showing_progress(progress), reporting_copies():
+        with blamed(study, None, study.settings):
+            wanted = _settings(plain_settings(changes, "changes"), {}, taken) if changes else None
+            if wanted and study.quantity:
+                from ceasefire.api.changes import with_what_if_outcomes
+
+                execution = with_what_if_outcomes(execution, study, wanted)
+            if margin:
+                with execution.with_folder(study) as placed:
+                    study, execution = run_to_margin(study, placed, margin, _count("runs", runs), wanted)
+            if changes or assumptions:
+                from ceasefire.api.changes import add_changes, changed_study, check_changed_classes
+
+                changed = changed_study(study, wanted, assumptions)
+                check_changed_classes(changed[0])
+            results = _compared(study, execution, limited=runs is not None or precision is not None)
+        return add_changes(results, changed, execution) if changes or assumptions else results
+
+
+@names_arguments
+@plain_arguments
+def sweep(
+    study: str | Path | Mapping[str, Any] | Study,
+    out: str | Path | None = None,
+    settings: Mapping[str, Any] | None = None,
+    *,
+    framework: str | Path | Framework | None = None,
+    scenario: str | Path | None = None,
+    quantity: str | None = None,
+    baseline: str | None = None,
+    runs: int | None = None,
+    seed: int | None = None,
+    days: float | None = None,
+    fixed_parameters: bool | None = None,
+    precision: float | None = None,
+    margin: float | None = None,
+    posterior: int | None = None,
+    split: bool = False,
+    workers: int | None = None,
+    engine: str | None = None,
+    cluster: str | None = None,
+    resume: bool = False,
+    progress: bool = True,
+    figures: bool = True,
+    **keywords: Any,
+) -> Results | Any:
+    """Run a study, store its runs and its answer in a results folder, and return its results.
+
+    Parameters
+    ----------
+    study : str, Path, mapping or Study
+        A built-in name, a TOML file, a `Study`, the keys of a study file, or values by parameter such as
+        ``{"reliability": [0, 0.5, 1]}``. Every combination of such values is run.
+    out : str or Path, optional
+        The results folder. The default is a new one under ``results/``, which copies identical runs from recent
+        default folders. A folder that you name is simulated afresh.
+    settings : mapping, optional
+        Parameter values by key that apply at every design point.
+    framework, scenario : str, Path or Framework, optional
+        Overrides the study's framework or scenario.
+    quantity : str, optional
+        What is printed, plotted and put in a memo in place of survival, such as "violations" or "cost".
+        ``ceasefire list`` shows the names, and `Results.about` answers about another one without further runs.
+    baseline : {"Ukraine alone", "monitoring only", "none"}, optional
+        What the quantity is compared with, as in `Results.about`. "none" removes the study's own baseline.
+    runs, seed, days : optional
+        Runs per arm and design point, the seed, and the horizon. The defaults are the study's own, or else 400, 1 and
+        365.
+    fixed_parameters : bool, optional
+        Whether to run at the default parameter values instead of over the calibrated parameter sets.
+    precision : float, optional
+        Add runs until the 95% Monte Carlo interval of every primary effect is at most this wide.
+    margin : float, optional
+        Add runs, up to `runs`, until the 95% Monte Carlo margin of every printed survival is at most this many
+        percentage points. In a what-if or a ranking, the margin is that of the change in survival.
+    posterior : int, optional
+        Run the whole study at each of this many posterior draws, as a sampled study.
+    split : bool, default False
+        Whether to split the effect into general deterrence, immediate deterrence and denial.
+    workers : int, optional
+        The number of processes. The default is one per core.
+    engine : {"compiled", "mesa"}, optional
+        Both give the same results. The default is "compiled", or "mesa" for a party written in Python.
+    cluster : str, optional
+        The address of a Dask scheduler to run on.
+    resume : bool, default False
+        Whether to continue an interrupted sweep, or to add runs or points to a finished one. Without `out`, it
+        finds the sweep's default folder.
+    progress : bool, default True
+        Whether to show progress on standard error.
+    figures : bool, default True
+        Whether to store the figures and their tables (``thresholds.csv`` and ``alternatives.csv``), which takes
+        seconds. ``plot()`` works without them, and ``resume=True`` adds them later.
+    **keywords
+        Further settings, as in `CeasefireModel`: ``reliability=0.6``, ``**{"verification.delay_hours": 6}``.
+        ``russia``, ``ukraine``, ``coalition`` and ``usa`` take your own agent class. Its attributes are then settings
+        such as ``russia.patience``, and its ``reported_outcomes`` are quantities such as ``russia_probes``.
+
+    Returns
+    -------
+    Results, SampledResults or TalksResults
+        For a grid, a sampled study and a study of talks. Each prints its answer and has ``summary`` and ``plot``.
+        Editors assume the first, unless you check with ``isinstance``.
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used.
+    RunFailed
+        If runs failed. All other runs are stored, and `Results` opens them.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]}, runs=8, days=30, workers=1)
+    >>> results.summary().index.tolist()
+    ['monitoring only', 'Ukraine alone', 0.0, 0.5, 1.0]
+    """
+    given, loaded = _settings(settings, keywords, {}), under(as_study(study), framework, scenario)
+    replaced = {key: x for key, x in (("framework", framework), ("scenario", scenario)) if x is not None}
+    loaded = configured(
+        override(loaded, "--set", settings=given),
+        runs=_count("runs", runs),
+        seed=_seed(seed),
+        days=days,
+        precision=precision,
+        posterior=_count("posterior", posterior),
+        baseline=baseline,
+        split=split,
+        fixed_parameters=fixed_parameters,
+        typed=given,
+        quantity=quantity,
+    )
+    execution = Execution(
+        out, _count("workers", workers), engine, cluster, resume, progress=progress, figures=figures
+    )
+    source = study if isinstance(study, str) else "study"
+    if margin is not None:
+        check_margin(margin, loaded, precision=precision)
+    from experiments.running.progress import showing_progress
+
+    with (
+        showing_progress(progress),
+        blamed(loaded, source, given | replaced),
+        execution.with_folder(loaded) as execution,
+    ):
+        if loaded.kind == "talks":
+            from ceasefire.api.talks import sweep_talks
+
+            results: Any = sweep_talks(
+                loaded,
+                out=execution.out,
+                workers=execution.workers,
+                resume=resume,
+                cluster=cluster,
+                engine=engine,
+                progress=progress,
+                figures=figures,
+            )
+        else:
+            if margin:
+                loaded, execution = run_to_margin(loaded, execution, margin, _count("runs", runs))
+            job = Sweep(loaded, execution, limited=runs is not None or precision is not None)
+            results = job.run_sampled() if loaded.sample else job.run()
+    check_complete(results.folder, results.failed, with_first=True)
+    return results
+
+
+def comparison(frameworks: tuple[Any, ...], settings: Mapping[str, Any], scenario: str = "baseline") -> Study:
+    """Return the study that compares some frameworks, given as for `compare`."""
+    from experiments.sweep import compare_study
+
+    if len(frameworks) == 1 and isinstance(frameworks[0], list | tuple):
+        frameworks = tuple(frameworks[0])
+    files: dict[str, Any] = {}
+    names = [add_framework(each, files) if isinstance(each, Framework) else each for each in frameworks]
+    for name in names:
+        if not isinstance(name, str):
+            raise BadInput("frameworks", name, "built-in names, paths of TOML files, or Framework objects")
+    study = compare_study(names or [PLAN], dict(settings), scenario)
+    return with_files(study.model_copy(update={"files": files}), Path())
+
+
+def _compared(study: Study, execution: Execution, limited: bool) -> Results:
+    """Run a comparison: all of it if the caller wants its files, and otherwise only what its answer needs."""
+    is_whole = bool(execution.out or execution.resume or execution.cluster or study.precision)
+    first = study if is_whole else study.model_copy(update={"violators": ()})
+    with execution.with_folder(study) as placed:
+        results = Sweep(first, placed, limited).run(figures=is_whole)
+    check_complete(results.folder, results.failed, with_first=True)
+    if is_whole:
+        return results
+    from ceasefire.api.deferred_results import DeferredResults
+
+    return DeferredResults(results, study, execution)
+
+
+def _settings(
+    settings: Mapping[str, Any] | None, keywords: Mapping[str, Any], taken: dict[str, type]
+) -> dict[str, Any]:
+    from experiments.settings.keywords import split_keywords
+    from experiments.settings.own_classes import reference_to, with_negotiators
+
+    given, classes = split_keywords(with_negotiators(call_settings(settings, keywords), taken))
+    return given | {f"rules.{role}": reference_to(own, taken) for role, own in classes.items()}
+
+
+def _count(name: str, value: object) -> int | None:
+    return None if value is None else whole_number(name, value, least=1)
+
+
+def _seed(seed: object) -> int | None:
+    return None if seed is None else whole_number("seed", seed, 64)

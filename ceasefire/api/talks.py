@@ -1,0 +1,274 @@
+"""Simulate one negotiation, or run a study of many."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, cast
+
+import mesa  # noqa: F401 - first, since it searches all modules that are loaded
+
+from analysis.answers.exports.call import records_call
+from analysis.talks.results import Negotiation
+from ceasefire.api.errors import names_arguments
+from ceasefire.api.inputs import merged_settings, name_or_path
+from ceasefire.api.running import check_outcomes, results_folder
+from environment.errors import BadInput, nearest
+from environment.frameworks.names import PLAN
+from environment.support.formatting import counted
+from environment.support.plain_values import plain_arguments, whole_number
+from experiments.running.progress import announce, bar, showing_progress
+from experiments.running.warmup import warm
+from experiments.settings.combining import refuse_two_names
+from experiments.settings.keys import TALKS_DAYS
+from experiments.settings.own_classes import load_classes, with_negotiators
+from experiments.talks import shipped
+from experiments.talks.engine import ENGINES, course, prepare, unvalued, worth_of
+from experiments.talks.outcomes import OUTCOMES
+from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package_settings, resolve_talks
+from experiments.talks.worth import PackageValues, ProgressCallback
+
+if TYPE_CHECKING:
+    from analysis.talks.study_results import TalksResults
+    from experiments.designs.study import Study
+    from experiments.settings.scenario import Scenario
+
+NEGOTIATION_SECONDS, CEASEFIRE_SECONDS = 0.3, 0.007
+"""The processor time of a default negotiation, and of one cease-fire that values a package, on a 2 GHz core."""
+
+__all__ = ["Negotiation", "sweep_talks", "talks"]
+
+
+@names_arguments
+@plain_arguments
+@records_call
+def talks(
+    scenario: str | Path = "baseline",
+    settings: Mapping[str, Any] | None = None,
+    *,
+    without_guarantees: bool = False,
+    days: float | None = None,
+    seed: int = 1,
+    replication: int = 0,
+    engine: str | None = None,
+    progress: bool = True,
+    **keywords: Any,
+) -> Negotiation:
+    """Simulate one negotiation between Russia and Ukraine, and the cease-fires that follow it.
+
+    By default the guarantee is given: Ukraine and its partners have agreed the plan, and the other issues, Western
+    troops among them, are negotiated. ``talks.guarantee="negotiated"`` puts the guarantee on the table too.
+
+    The parties value each package of terms by simulated cease-fires at fixed parameters. These values are precomputed
+    for the default settings. For other settings they are simulated once, which can take minutes, and then cached.
+
+    Parameters
+    ----------
+    scenario : str or Path
+        The scenario of the cease-fires: a built-in name or a TOML file.
+    settings : mapping, optional
+        Parameters of the talks and of the cease-fires by key, such as ``{"talks.protocol": "alternating"}``.
+        The value of ``talks.russia`` or ``talks.ukraine`` may be your own subclass of `Negotiator`.
+    without_guarantees : bool
+        Negotiate with no guarantee, whether given or on the table.
+    days : float, optional
+        The simulated period in days. The default is three years.
+    seed, replication : int
+        They choose the random numbers.
+    engine : {"compiled", "mesa"}, optional
+        The engine that runs the cease-fires. Both give the same result.
+    progress : bool
+        Whether to show progress on standard error while package values are simulated.
+    **keywords
+        Further settings, such as ``reliability=0.9``; they take precedence over `settings`.
+
+    Returns
+    -------
+    Negotiation
+        The negotiation. Print it to see whether the parties agreed, and on which terms.
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> small = {"talks.on_the_table": "deployment", "worth.runs": 8}
+    >>> negotiation = ceasefire.talks(settings=small, days=60, progress=False)
+    >>> negotiation.summary().columns.tolist(), negotiation.package_values
+    (['Russia', 'Ukraine', 'both'], 'simulated')
+    """
+    engine = _checked_engine(engine)
+    seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
+    framework = WITHOUT_GUARANTEE if without_guarantees else PLAN
+    given = with_negotiators(merged_settings(settings, keywords, scenario, TALKS_DAYS), {})
+    refuse_two_names(given, days, TALKS_DAYS)
+    setting = resolve_talks(framework, name_or_path("scenario", scenario), given, days)
+    refuse_package_settings(setting)
+    load_classes([setting.values])  # refuses a faulty class before the packages are valued
+    warm()
+    with showing_progress(progress), progress_bar() as report_progress:
+        worth = prepare(setting, report_progress)
+    negotiation = course(setting, seed, replication, engine)
+    return Negotiation(setting, worth, negotiation, seed, replication, _origin(worth))
+
+
+def _origin(worth: PackageValues) -> str:
+    """Return whether the package values at the start of the talks are precomputed."""
+    found = [
+        shipped.find(worth.key(code, times)) is not None for code in worth.codes for times in set(worth.times)
+    ]
+    return "precomputed" if all(found) else "partly precomputed" if any(found) else "simulated"
+
+
+def sweep_talks(
+    study: Study,
+    *,
+    out: str | Path | None = None,
+    workers: int | None = None,
+    resume: bool = False,
+    cluster: str | None = None,
+    engine: str | None = None,
+    progress: bool = True,
+    figures: bool = True,
+) -> TalksResults:
+    """Run a study of talks into a results folder and return its results. `ceasefire.sweep` calls this.
+
+    Parameters
+    ----------
+    study : Study
+        A study of kind ``"talks"``.
+    out, workers, resume, cluster, engine, progress, figures
+        As for `ceasefire.sweep`.
+
+    Returns
+    -------
+    TalksResults
+        Its ``failed`` counts the negotiations that failed; all others are stored.
+
+    Raises
+    ------
+    BadInput
+        If the study, the engine or the folder cannot be used. Nothing is written then.
+    """
+    from analysis.documents.stored_answer.answer_files import store_answer
+    from analysis.talks.conclusion import conclude_talks
+    from analysis.talks.experiment import framework_warnings
+    from analysis.talks.study_results import TalksResults
+    from experiments.storage.folder import store_files
+    from experiments.sweep import checked_workers, claimed_folder, design_of, run_sweep
+
+    simulate = ENGINES[_checked_engine(engine)]
+    study = _checked_study(study)
+    threads = checked_workers(workers, cluster)
+    design = design_of(study)
+    settings = cast("list[Setting]", [group.scenario for group in design.groups])
+    for setting in settings:
+        refuse_package_settings(setting)
+    _ = design.own_classes  # refuses a faulty class before the packages are valued
+    finished: list[TalksResults] = []
+
+    def finish(folder: Path) -> None:
+        finished.append(results := TalksResults(folder, conclude_talks(folder, figures)))
+        if figures:
+            store_files(folder, {f"figures/{name}": data for name, data in results.figure_files().items()})
+        store_answer(folder, results)
+
+    with showing_progress(progress), claimed_folder(out, study, resume) as folder:
+        results_folder(folder, study, resume)  # refuse it before simulating package values for minutes
+        for warning in framework_warnings(study):
+            announce(warning)
+        warm()
+        _simulate_package_values(settings, design.size(), threads)
+        run_sweep(
+            study,
+            folder,
+            workers=workers,
+            progress=progress,
+            resume=resume,
+            finish=finish,
+            simulate=simulate,
+            resolve=resolve_talks,  # type: ignore[arg-type]
+            cluster=cluster,
+            design=design,
+        )
+    return finished[0]
+
+
+def _checked_engine(engine: str | None) -> str:
+    if engine is not None and engine not in [*ENGINES]:
+        raise BadInput("engine", engine, " or ".join(ENGINES), nearest=nearest(str(engine), ENGINES))
+    return engine or "compiled"
+
+
+def _checked_study(study: Study) -> Study:
+    """Return a study whose quantities have the names of the talks; raise `BadInput` if talks cannot run it."""
+    from analysis.estimation.talks_quantities import talks_quantity
+    from analysis.talks.study_results import talks_baseline
+
+    talks_baseline(study.baseline)
+    if study.precision:
+        raise BadInput(
+            "--precision", study.precision, "no value, because a study of talks has a fixed number of runs"
+        )
+    check_outcomes(study, OUTCOMES)
+    if study.arms != ("full",):
+        raise BadInput(
+            "arms", list(study.arms), 'arms = ["full"]: talks have no other arms', where=study.name
+        )
+    changes: dict[str, Any] = {"quantity": study.quantity and talks_quantity(study.quantity)}
+    if study.answer:
+        changes["answer"] = study.answer.model_copy(
+            update={"also": (*map(talks_quantity, study.answer.also),)}
+        )
+    return study.model_copy(update=changes)
+
+
+def _simulate_package_values(settings: Sequence[Setting], negotiations: int, threads: int) -> None:
+    """Announce the whole job, and simulate the package values that are missing. Workers read them from the cache."""
+    missing: dict[str, tuple[Setting, Scenario]] = {}
+    valuations = 0
+    for setting in settings:
+        own = {name: (setting, each) for name, each in unvalued(setting).items() if name not in missing}
+        missing, valuations = missing | own, valuations + (bool(own) and setting.guarantees)
+    runs = sum(int(setting.values["worth.runs"]) for setting, _ in missing.values())
+    job = f"{counted(negotiations, 'negotiation')} ({_processor_time(negotiations * NEGOTIATION_SECONDS)})"
+    if missing:
+        job = (
+            f"{counted(max(valuations, 1), 'valuation')} of the packages ({runs:,} simulated cease-fires at this "
+            f"worth.runs, {_processor_time(runs * CEASEFIRE_SECONDS)}), then {job}. A setting that changes "
+            "what a cease-fire is worth needs a valuation for each value, which is kept for later sweeps"
+        )
+        if any(int(setting.values["talks.truces"]) > 1 for setting, _ in missing.values()):
+            job += ". Talks after a failed cease-fire may need more; talks.truces=1 avoids them"
+    announce(f"this sweep of talks consists of {job}")
+    with progress_bar() as report_progress:
+        for number, (setting, scenario) in enumerate(missing.values(), 1):
+            worth_of(setting, threads).simulate(scenario)
+            report_progress(number, len(missing))
+
+
+def _processor_time(seconds: float) -> str:
+    minutes = round(seconds / 60)
+    return f"roughly {counted(minutes, 'minute')} of processor time" if minutes else "under a minute"
+
+
+@contextmanager
+def progress_bar() -> Iterator[ProgressCallback]:
+    """Yield a callback that shows progress on standard error if simulating package values takes time."""
+    with ExitStack() as stack:
+
+        @cache
+        def opened() -> Any:
+            return stack.enter_context(bar(0, "simulating package values", "package", quiet=1.0))
+
+        def update(done: int, of: int) -> None:
+            shown = opened()  # where everything is stored, nothing is reported and no bar appears
+            shown.total = of
+            shown.update(done - shown.n)
+
+        yield update

@@ -1,0 +1,1 @@
+"""Implement the commands: pass their options to the library and print the results."""

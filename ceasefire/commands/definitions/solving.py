@@ -1,0 +1,287 @@
+"""Define the commands that solve and test the model."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import click
+from click import FloatRange, IntRange, option
+
+from ceasefire.commands.options import (
+    format_option,
+    scenario_option,
+    seed_option,
+    setting,
+    workers_option,
+)
+from ceasefire.commands.stopping import guarded
+from environment.frameworks.names import PLAN
+
+
+@click.command()
+@option(
+    "--framework",
+    "names",
+    help="Framework to solve (may be repeated). [default: plan]",
+    metavar="NAME|FILE",
+    multiple=True,
+)
+@option("--all", "everything", help="Solve every built-in framework.", is_flag=True)
+@option(
+    "--runs",
+    help="Number of runs per decision rule to compare with the solution: at least 2, or 0 to skip simulation.",
+    type=IntRange(0, 1_000_000),
+    default=500,
+)
+@option(
+    "--tolerance",
+    help="Largest error allowed in the optimal policy's value, in utility. [default: a small share of the value]",
+    type=FloatRange(1e-6, 1e6),
+)
+@option(
+    "--elsewhere",
+    help="Also simulate the optimal policy with the reduced scenario's simplifications removed one at a time.",
+    is_flag=True,
+)
+@option(
+    "--game",
+    help="Also solve a game about a single breach, in which the partners choose strategically too.",
+    is_flag=True,
+)
+@option("--out", help="Write policies, results and figures/ into this folder.", metavar="DIR")
+@setting
+@seed_option
+@option(
+    "--details",
+    help="Print the policy, its loopholes and all checks. Implied by --game and --elsewhere.",
+    is_flag=True,
+)
+@format_option
+@guarded
+def solve(**options: Any) -> None:
+    """Compute Russia's optimal policy against a framework.
+
+    Solves a reduced scenario exactly, and prints what Russia gains from violations under the framework and with
+    monitoring only.
+    """
+    from ceasefire.commands.solve import solve_command
+
+    solve_command(**options)
+
+
+@click.command()
+@option(
+    "--framework",
+    help="Response framework: a built-in name or a TOML file. [default: plan]",
+    default=PLAN,
+    show_default=False,
+)
+@option(
+    "--generations",
+    help="Number of generations in each of the six policy searches. A generation simulates 768 cease-fires.",
+    type=IntRange(0, 100_000),
+    default=36,
+)
+@option(
+    "--runs",
+    help="Number of runs, not used in training, on which each policy is evaluated.",
+    type=IntRange(2, 1_000_000),
+    default=2000,
+)
+@option("--out", help="Write learning.csv and policies.csv into this folder.", metavar="DIR")
+@scenario_option
+@setting
+@workers_option
+@seed_option
+@format_option
+@guarded
+def learn(**options: Any) -> None:
+    """Test a framework against a Russia that learns.
+
+    Optimises Russia's policy against monitoring only, Ukraine alone and the framework, and evaluates it on fresh runs.
+    The defaults take about five processor-minutes; after an interruption the same command resumes.
+    """
+    from ceasefire.commands.learn import learn_command
+
+    learn_command(**options)
+
+
+@click.command()
+@option(
+    "--budget",
+    help="Number of frameworks that the search evaluates. A random search of the same size is the benchmark.",
+    type=IntRange(2, 1_000_000),
+    default=60,
+)
+@option(
+    "--tiers", help="Number, or range, of tiers that a framework may have.", metavar="N|N-M", default="1-3"
+)
+@option(
+    "--objectives",
+    help="Comma-separated objectives to minimise: two or more of exploitability,violence,war,cost. [default: all]",
+    metavar="NAMES",
+)
+@option(
+    "--without",
+    help="Response measures to exclude, separated by commas, such as direct_intervention.",
+    metavar="MEASURES",
+)
+@option(
+    "--draws",
+    help="Number of parameter sets on which the best framework is compared with the plan; 0 for none.",
+    type=IntRange(0, 100_000),
+    default=10,
+)
+@option(
+    "--runs",
+    help="Number of runs per framework (with --simulated).",
+    type=IntRange(2, 1_000_000),
+    default=300,
+)
+@option(
+    "--out",
+    help="Write front.csv, changes.csv, design.json, best.toml and figures/ into this folder.",
+    metavar="DIR",
+)
+@option(
+    "--simulated",
+    help="Evaluate frameworks by simulation instead of solving for Russia's optimal policy.",
+    is_flag=True,
+)
+@scenario_option
+@setting
+@workers_option
+@seed_option
+@option(
+    "--all",
+    "everything",
+    help="Print the Pareto front, the effect of each single change to the plan, and the proposed clauses.",
+    is_flag=True,
+)
+@format_option
+@guarded
+def design(**options: Any) -> None:
+    """Search for better response frameworks.
+
+    Runs a multi-objective search (NSGA-II) over the clauses of a framework, and prints how the plan could be improved.
+    """
+    from ceasefire.commands.design import design_command
+
+    design_command(**options)
+
+
+@click.command()
+@option(
+    "--signs",
+    help="Run directional tests: does each effect have the sign that theory predicts? FILE may list your own tests.",
+    is_flag=False,
+    flag_value="",
+    metavar="[FILE]",
+)
+@option(
+    "--events",
+    "file",
+    help="Compare the model with event data on a real cease-fire: ACLED, UCDP GED or daily counts (docs/events.md).",
+    metavar="FILE",
+)
+@option("--from", "start", help="First day of the real cease-fire, such as 2025-06-12.", metavar="DATE")
+@option("--to", "end", help="Last day to compare. [default: last day of the data]", metavar="DATE")
+@option(
+    "--country", help="Use only the events in this country (may be repeated).", multiple=True, metavar="NAME"
+)
+@option("--framework", help="Framework to simulate for --events. [default: observe-only]")
+@option("--scenario", help="Scenario to simulate for --events. [default: baseline]")
+@option(
+    "--runs",
+    help="Runs per pattern, or maximum per directional test. [default: 200; with --signs 800; with --events 1000]",
+    type=IntRange(2, 100_000),
+)
+@option(
+    "--draws",
+    help="Number of posterior draws to simulate; 0 for none. [default: 40; with --events all]",
+    type=IntRange(0, 10_000),
+)
+@option(
+    "--out",
+    help="Write the tables (CSV, Excel, Stata), their provenance and the figure of --events into this folder.",
+    metavar="DIR",
+)
+@setting
+@workers_option
+@seed_option
+@option("--all", "everything", help="Print every table and note.", is_flag=True)
+@format_option
+@guarded
+def validate(**options: Any) -> None:
+    """Compare the model with evidence and theory.
+
+    Prints each pattern observed in past cease-fires with its target, the model's result and a verdict. With --signs,
+    runs directional tests and exits with code 1 if an effect is significant in the wrong direction. With --events,
+    compares a cease-fire in your data with simulated ones and estimates how long it may last.
+
+    \b
+    Examples:
+      ceasefire validate --events events.csv --from 2025-06-12
+      ceasefire validate --events events.csv --from 2025-06-12 --to 2025-07-31 --framework plan --out compared
+    """
+    from ceasefire.commands.validate import events_command, patterns_command, signs_command
+
+    signs = options.pop("signs")
+    names = ("file", "start", "end", "country", "framework", "scenario", "settings")
+    events = {name: options.pop(name) for name in names}
+    if any(events.values()):
+        events_command(signs=signs is not None, **events, **options)
+    elif signs is not None:
+        options.pop("draws")
+        signs_command(file=signs, **options)
+    else:
+        patterns_command(**options)
+
+
+@click.command()
+@option(
+    "--events",
+    "file",
+    help="Test the prediction against event data on a real cease-fire: ACLED, UCDP GED or daily counts.",
+    metavar="FILE",
+)
+@option("--from", "start", help="First day of the real cease-fire, such as 2027-03-01.", metavar="DATE")
+@option(
+    "--to",
+    "end",
+    help="Last day on which the cease-fire was in force. [default: last day of the data]",
+    metavar="DATE",
+)
+@option(
+    "--country", help="Use only the events in this country (may be repeated).", multiple=True, metavar="NAME"
+)
+@option(
+    "--prediction",
+    "made",
+    help="Model version of a built-in prediction, such as 7, or a prediction.json. [default: the latest]",
+    metavar="VERSION|FILE",
+)
+@option("--out", help="Simulate a new prediction with today's date into this folder.", metavar="DIR")
+@option(
+    "--runs",
+    help="Number of runs per framework for a new prediction (with --out).",
+    type=IntRange(1, 100_000),
+    default=1000,
+)
+@workers_option
+@seed_option
+@guarded
+def predict(**options: Any) -> None:
+    """Show or test the recorded prediction.
+
+    Prints the predicted ranges for how violations change in a future cease-fire, and the date on which they were
+    recorded. With --events, compares a real cease-fire with these ranges.
+
+    \b
+    Examples:
+      ceasefire predict
+      ceasefire predict --events events.csv --from 2027-03-01
+    """
+    from ceasefire.commands.predict import predict_command
+
+    predict_command(**options)

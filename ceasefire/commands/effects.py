@@ -1,0 +1,267 @@
+"""``ceasefire effects``: print and export the statistical analyses of a results folder."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from analysis.answers.caveats import study_caveats
+from analysis.answers.result import Result
+from analysis.documents.effect_sections import Section, build_sections
+from analysis.documents.effect_summary import summary_lines
+from analysis.documents.stored_answer.answer_files import answer_files, answer_sheets, describe_place
+from analysis.documents.stored_answer.single_file import answer_file, check_format
+from analysis.estimation.chosen_quantity import chosen_quantity
+from analysis.estimation.residuals import NO_RESIDUALS
+from analysis.estimation.vocabulary import column_of
+from analysis.formats.table_files import exported, workbook
+from analysis.formats.tables import json_rows
+from analysis.opening import open_result
+from analysis.results import FIGURES, Results
+from ceasefire.commands.options import SECTIONS, check_out, figure_names, quantity_names, table_names
+from ceasefire.commands.output import offer_explanation, print_json
+from environment.errors import BadInput, CeasefireError, notice
+from environment.support.formatting import for_terminal, listed
+from environment.support.platforms import shell_quote
+from environment.support.user_files import output_file, write_file, write_files, write_new_file
+from experiments.designs.sampling import ASSUMPTIONS
+from experiments.designs.study import baseline_named, stored_study
+from experiments.storage.layout import ANSWER_FILES
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+CONTRASTS = ("observe-only", "pairs", "both")
+PRECISION = 0.05
+"""Default interval width for which the required number of runs is reported."""
+HALF = 0.5
+QUANTITY_FILES = ("quantity.csv", "main-effects.csv", "indices.csv", *figure_names("quantity", "indices"))
+WORKBOOK = "effects.xlsx"
+"""Name of the Excel file that has every table as a sheet."""
+
+
+def _sheets(results: Results, sections: Sequence[Section]) -> dict[str, pd.DataFrame]:
+    """Return the workbook's sheets by name: a contents sheet, then one per section."""
+    import pandas as pd
+
+    about = [("study", results.study.title, results.study.question), ("made by", results.made_by, "")]
+    about += [("caveat", caveat, "") for caveat in study_caveats(results.study)]
+    if results.what_if_note:
+        about.append(("what-if", results.what_if_note, ""))
+    about += [(section.name, section.title, section.note) for section in sections]
+    sheets = {section.name: section.frame for section in sections}
+    return {"about": pd.DataFrame(about, columns=["sheet", "title", "how to read it"])} | sheets
+
+
+def _has_no_effect_tables(folder: Path) -> bool:
+    """Return whether a folder holds talks, or a sample that `Results` does not open."""
+    try:
+        study = stored_study(folder)
+    except (OSError, ValueError, CeasefireError):  # opening the folder reports what is wrong with it
+        return False
+    return study.kind == "talks" or (study.sample is not None and study.sample.method != ASSUMPTIONS)
+
+
+def _chosen_cases(where: Sequence[str]) -> dict[str, list[str]] | None:
+    """Return the values that ``--where`` gives for each factor; None if it is not used."""
+    chosen: dict[str, list[str]] = {}
+    for text in where:
+        key, _, value = text.partition("=")
+        if not value:
+            raise BadInput("--where", text, "KEY=VALUE, such as reliability=0.5")
+        chosen.setdefault(key.strip(), []).append(value.strip())
+    return chosen or None
+
+
+def _asked_answer(folder: str, quantities: Sequence[str], baseline: str | None, **replay: Any) -> Result:
+    """Return the answer about some quantities. Without any, the study's own quantity and baseline are the defaults."""
+    results = open_result(folder)
+    study = stored_study(Path(folder))
+    if not quantities:
+        quantities = [chosen_quantity(study) or (study.target.measured if study.target else "survival")]
+        baseline = study.baseline if baseline is None else baseline
+    asked = quantities if len(quantities) > 1 else quantities[0]
+    answer: Result = results.about(asked, baseline_named(baseline or ""), **replay)
+    return answer
+
+
+def _check_saved(folder: str, save: Sequence[str]) -> list[Path]:
+    """Check the files of ``--save`` before any work, and return their paths."""
+    paths = [check_format(each, "--save") for each in save]
+    for path in paths:
+        check_out(str(path.parent), Path(folder), option="--save")
+    return [output_file(path, "--save") for path in paths]
+
+
+def _save(answer: Result, paths: Sequence[Path], form: str) -> None:
+    """Write an answer into single files. None is written unless all can be rendered."""
+    for path, content in {path: answer_file(answer, path.suffix) for path in paths}.items():
+        write_file(path, content, "--save")
+    if paths and form == "text":
+        print(f"Saved {listed([*map(str, paths)])}")
+
+
+def _explain(
+    folder: str, quantity: str | None, baseline: str | None, form: str, out: str | None, **options: Any
+) -> Result:
+    """Print why the leading effect arises, export the answer to any folder `out`, and return it."""
+    target = check_out(out, Path(folder), ["why.csv", *figure_names("why"), WORKBOOK, *ANSWER_FILES])
+    answer = open_result(folder).why(quantity, baseline, **options)
+    _show_answer(folder, answer, form, target)
+    if form == "text" and answer.folder and not target:
+        print(f"\n{describe_place(answer.folder)}")
+    return answer
+
+
+def _export(
+    target: Path, answer: Result, files: Mapping[str, bytes], sheets: Mapping[str, pd.DataFrame], form: str
+) -> None:
+    """Write an answer with further files, which include its chart, and a workbook that begins with it."""
+    chart = f"{answer.file_stem}.png"
+    own, book = answer_files(answer, chart), workbook({**answer_sheets(answer), **sheets})
+    write_files(target, {**files, WORKBOOK: book}, "--out")
+    for name, content in own.items():
+        path = target / name
+        if path.is_file() and (earlier := path.read_bytes()) != content:
+            kept = write_new_file(str(target / f"earlier-{name}"), earlier, "--out")
+            notice(f"the earlier {path} is now {kept}")
+    write_files(target, own, "--out")
+    if form == "text":
+        print(describe_place(target, chart, WORKBOOK))
+
+
+def _show_answer(folder: str, answer: Result, form: str, target: Path | None) -> None:
+    """Print the answer of a folder that has no sections, and export it to any `target`."""
+    if form == "json":
+        study = stored_study(Path(folder))
+        print_json({"folder": folder, "study": study.name, "seed": study.seed, "about": answer.to_dict()})
+    else:
+        print(answer)
+    if target is not None:
+        _export(target, answer, answer.export_files(), {}, form)
+
+
+def effects_command(
+    folder: str,
+    outcome: str | None = None,
+    contrast: str = "both",
+    precision: float = 0.05,
+    out: str | None = None,
+    form: str = "text",
+    reach: float | None = None,
+    named: Sequence[str] = (),
+    everything: bool = False,
+    quantity: str | Sequence[str] | None = None,
+    baseline: str | None = None,
+    by: str | None = None,
+    same_days: bool = False,
+    workers: int | None = None,
+    where: Sequence[str] = (),
+    runs: int | None = None,
+    why: bool = False,
+    answer_paths: Sequence[str] = (),
+) -> None:
+    """Run ``ceasefire effects``: print the summary of a results folder, or the selected sections.
+
+    An option that only one section uses also selects that section. The answer about a `quantity` replaces the summary.
+    """
+    quantities = quantity_names(quantity)
+    if answer_paths and (out or named or everything or outcome or reach):
+        raise BadInput("--save", answer_paths[0], "no --out, --section, --all, --outcome or --reach with it")
+    saved = _check_saved(folder, answer_paths)
+    if why:
+        if len(quantities) > 1:
+            raise BadInput("--quantity", quantities, "a single quantity with --why")
+        if by or same_days or named or everything or outcome or reach:
+            raise BadInput(
+                "--why", "given", "no --by, --same-days, --section, --all, --outcome or --reach with it"
+            )
+        further = {"where": _chosen_cases(where), "runs": runs, "workers": workers}
+        _save(_explain(folder, next(iter(quantities), None), baseline, form, out, **further), saved, form)
+        return
+    outputs = [*table_names(*SECTIONS), *figure_names(*FIGURES), WORKBOOK, *ANSWER_FILES]
+    options = {"by": by or "", "same_days": same_days, "where": _chosen_cases(where), "runs": runs}
+    is_asked = bool(quantities) or baseline is not None or any(options.values())
+    target = check_out(out, Path(folder), [*outputs, *QUANTITY_FILES] if is_asked else outputs)
+    implied = {
+        "reach": reach is not None,
+        "precision": precision != PRECISION,
+        "contrasts": contrast == CONTRASTS[0],
+        "differences": contrast == CONTRASTS[1] or "pairs" in named,
+        "pairs": contrast == CONTRASTS[1],
+    }
+    printed = SECTIONS if everything else [name for name in SECTIONS if name in named or implied.get(name)]
+    chosen = None
+    if is_asked:
+        chosen = _asked_answer(folder, quantities, baseline, workers=workers, **options)
+    cases = [word for each in where for word in ("--where", each)]
+    if saved or (not (printed or (outcome and not chosen)) and _has_no_effect_tables(Path(folder))):
+        answer = chosen or open_result(folder)
+        _show_answer(folder, answer, form, target)
+        if form == "text" and not _has_no_effect_tables(Path(folder)):
+            offer_explanation(folder, answer, *cases)
+        _save(answer, saved, form)
+        return
+    excluded = {CONTRASTS[0]: ["differences", "pairs"], CONTRASTS[1]: ["contrasts"]}.get(contrast, [])
+    excluded += [] if "reach" in printed else ["reach"]
+    complete = form == "json" or target is not None
+    names = [name for name in (SECTIONS if complete else printed) if name not in excluded]
+    if chosen and form == "text":
+        print(chosen.displayed().text(everything))
+        offer_explanation(folder, chosen, *cases)
+        if not names:
+            return
+        print()
+    results = Results(folder)
+    outcome = None if outcome is None else column_of(outcome)
+    sections = build_sections(results, names, outcome, precision, reach or HALF)
+    if form == "json":
+        study = {"folder": folder, "study": results.study.name, "seed": results.study.seed}
+        about: dict[str, object] = {
+            "made_by": results.made_by,
+            "basis": results.basis,
+            "caveats": study_caveats(results.study),
+            "estimates": json_rows(results.estimates),
+        }
+        if results.what_if_note:
+            about["what_if"] = results.what_if_note
+        if chosen:
+            about["about"] = chosen.to_dict()
+        tables = {section.name: section.records() for section in sections}
+        print_json(study | about | tables)
+    elif not (printed or chosen):
+        again = f"ceasefire effects {shell_quote(folder)}"
+        print(*summary_lines(results, outcome, precision), "", sep="\n")
+        print(
+            f"For more, add --all or choose a section: {again} --section NAME",
+            f"  {', '.join(SECTIONS)}",
+            sep="\n",
+        )
+    elif printed:
+        print(
+            results.study.title,
+            results.study.question,
+            results.made_by,
+            *study_caveats(results.study),
+            sep="\n",
+        )
+        print(for_terminal(f"All numbers are from runs {results.wording.basis_words}."))
+        if results.failed:
+            print(
+                for_terminal(
+                    f"{results.failed} runs failed; comparisons leave their replications out at every point."
+                )
+            )
+        if not results.compensated:
+            print(for_terminal(NO_RESIDUALS))
+        print(*(f"\n{section.text()}" for section in sections if section.name in printed), sep="\n")
+    if form == "text" and results.what_if_note:
+        print(for_terminal(results.what_if_note))
+    if target is not None:
+        files = chosen.export_files() if chosen else {}
+        for section in sections:
+            files |= {section.name + ending: content for ending, content in exported(section.frame).items()}
+        for name in FIGURES:
+            files |= results.figure(name, outcome).files
+        _export(target, chosen or results, files, _sheets(results, sections), form)

@@ -1,0 +1,76 @@
+"""Deliver a command's result as ``--out`` and ``--format`` ask."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Collection, Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ceasefire.commands.options import check_out
+from environment.support.platforms import prints_unicode, shell_quote
+from environment.support.user_files import write_files
+
+if TYPE_CHECKING:
+    from analysis.answers.result import Result
+
+
+class Output:
+    """The folder and the format of a command. Create it before the work, so that a bad folder is refused at once.
+
+    The methods take functions, so that only what was asked for is rendered.
+
+    Parameters
+    ----------
+    form, out
+        The values of ``--format`` and ``--out``.
+    names
+        The files that will be written into the folder.
+    escaped
+        As for `print_json`.
+    """
+
+    def __init__(
+        self, form: str, out: str | None = None, names: Collection[str] = (), escaped: bool = True
+    ) -> None:
+        self.folder = check_out(out, names=names)
+        self._form, self._escaped = form, escaped
+
+    def write(self, files: Callable[[], Mapping[str, str | bytes]]) -> None:
+        """Write files, given by name, into the folder if there is one."""
+        if self.folder is not None:
+            write_files(self.folder, files(), "--out")
+
+    def save(self, save: Callable[[Path], object]) -> None:
+        """Let a result save itself into the folder if there is one."""
+        if self.folder is not None:
+            save(self.folder)
+
+    def show(self, values: Callable[[], object], text: Callable[[], object]) -> None:
+        """Print the values as JSON, or else the text."""
+        if self._form == "json":
+            print_json(values(), self._escaped)
+        else:
+            print(text())
+
+
+def print_place(folder: Path, result: Result, everything: bool) -> None:
+    """Print the last lines of a sweep, which say where its answer is stored."""
+    from analysis.documents.stored_answer.answer_files import describe_place, stored_chart
+
+    if not everything:
+        print("Add --all to print every note and table.")
+    offer_explanation(folder, result)
+    print(describe_place(folder, stored_chart(folder, result)))
+
+
+def offer_explanation(folder: str | Path, result: Result, *options: str) -> None:
+    """Print the command that explains an answer whose outcomes disagree. `options` are those that chose its cases."""
+    if quantity := result.answer().to_explain:
+        words = ["ceasefire", "effects", str(folder), *options, "--quantity", quantity, "--why"]
+        print(f"The outcomes disagree. To learn why, run: {' '.join(map(shell_quote, words))}")
+
+
+def print_json(values: object, escaped: bool = True) -> None:
+    """Print values as JSON. Unless `escaped`, characters beyond ASCII stay readable if the output can encode them."""
+    print(json.dumps(values, indent=2, ensure_ascii=escaped or not prints_unicode()))

@@ -1,0 +1,117 @@
+"""``ceasefire report``: write the report of a results folder and print a summary of its contents."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ceasefire.commands.options import check_out
+from ceasefire.commands.output import Output
+from environment.errors import BadInput
+from environment.support.extras import as_typed, how_to_install
+from environment.support.user_files import check_suffix, output_file, write_file, write_new_file
+
+if TYPE_CHECKING:
+    from analysis.documents.report.report_files import ReportFiles
+
+
+def announce_missing_pdf() -> None:
+    """Warn on standard error if Typst is not installed, and print the command that would produce the PDF."""
+    from importlib.util import find_spec
+
+    if find_spec("typst") is None:
+        again = how_to_install("report", as_typed())
+        print(
+            f"No PDF will be written, because the extra `report` is not installed: {again}", file=sys.stderr
+        )
+
+
+def report_command(
+    folder: str,
+    out: str | None,
+    partial: bool,
+    licence: str,
+    form: str,
+    memo: str | None = None,
+    tidy: str | None = None,
+) -> None:
+    """Write the report of a results folder, or else its memo or tidy table, and print the location."""
+    place = Path(folder)
+    if not place.is_dir():
+        raise BadInput("DIR", folder, "a results folder written by `ceasefire sweep` or `ceasefire compare`")
+    if memo is not None or tidy is not None:
+        for option, given in (("--out", out), ("--partial", partial), ("--licence", licence)):
+            if given:
+                raise BadInput(option, "given", "a full report, without --memo FILE and --tidy FILE")
+        _write_extracts(place, memo, tidy, form)
+        return
+    announce_missing_pdf()
+    from analysis.documents.report.report_files import write_report
+    from experiments.storage.manifest import REPORT
+
+    own = out is None or Path(out).resolve() == (place / REPORT).resolve()
+    try:
+        built = write_report(place, None if own else check_out(out, place), partial, licence)
+    except OSError as error:
+        error.filename = error.filename or out or str(place / REPORT)  # a full disk names no file
+        raise
+    Output(form).show(lambda: _as_json(built), lambda: _as_text(built))
+
+
+def _write_extracts(folder: Path, memo: str | None, tidy: str | None, form: str) -> None:
+    """Write the memo, the tidy table or both, after checking both paths. An empty name selects a new file."""
+    from analysis.answers.exports.memo import memo_path
+    from analysis.formats.table_files import TABLE_SUFFIXES, table_file
+    from analysis.opening import open_result
+
+    if memo:
+        output_file(memo_path(memo, "--memo"), "--memo")
+    if tidy:
+        output_file(check_suffix(tidy, "--tidy", *TABLE_SUFFIXES), "--tidy")
+    for option, name in (("--memo", memo), ("--tidy", tidy)):
+        if name is not None and Path(name).resolve().is_relative_to(folder.resolve()):
+            raise BadInput(option, name or str(Path.cwd()), "a file outside the results folder")
+    results = open_result(folder)
+    paths = {}
+    if memo is not None:
+        paths["memo"] = results.memo(memo or None)
+    if tidy:
+        paths["tidy"] = write_file(tidy, table_file(results.tidy(), Path(tidy).suffix), "--tidy")
+    elif tidy is not None:
+        paths["tidy"] = write_new_file("tidy.csv", table_file(results.tidy(), ".csv"), "--tidy")
+    written = {name: str(path) for name, path in paths.items()}
+    Output(form).show(lambda: written, lambda: f"Wrote {' and '.join(written.values())}.")
+
+
+def _as_text(built: ReportFiles) -> str:
+    from analysis.documents.printed_sweep import wrapped
+    from analysis.documents.report.report_files import HTML, PDF
+
+    text = built.content
+    lines = [text.title, text.question, "", *wrapped(text.lead)]
+    lines += wrapped(text.basis) if text.basis else []
+    lines += [f"Note: {text.warning}"] if text.warning else []
+    lines += [
+        "",
+        f"{len(text.figures)} figures (SVG, PDF, PNG): {', '.join(figure.name for figure in text.figures)}",
+        f"{len(text.tables)} tables (LaTeX, Markdown, CSV): {', '.join(table.name for table in text.tables)}",
+        f"{len(built.numbers)} named numbers (numbers.json), also as LaTeX macros (numbers.tex)",
+        "Read it:  " + "  or  ".join(str(built.folder / name) for name in (HTML, PDF) if name in built.files),
+    ]
+    trace = next((command for _, command in text.again if command.startswith("ceasefire trace")), "")
+    lines += [f"Where a number comes from:  {trace}"] if trace else []
+    return "\n".join([*lines, f"Report: {built.folder}"])
+
+
+def _as_json(built: ReportFiles) -> dict[str, object]:
+    return {
+        "report": str(built.folder),
+        "title": built.content.title,
+        "answer": built.content.lead,
+        "warning": built.content.warning,
+        "figures": [figure.name for figure in built.content.figures],
+        "tables": [table.name for table in built.content.tables],
+        "numbers": len(built.numbers),
+        "files": sorted(built.files),
+    }

@@ -1,0 +1,168 @@
+"""``ceasefire talks``, and the output of ``ceasefire sweep`` for a study of talks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from packaging_support.deferred import deferred
+
+DEFERRED_MODULES = (
+    "pandas", "scipy.special", "mesa.space", "mesa.discrete_space", "mesa.experimental.continuous_space",
+)  # fmt: skip
+"""Modules that take two seconds to import, and that printing a negotiation does not need."""
+
+with deferred(*DEFERRED_MODULES):
+    import mesa  # noqa: F401 - first, since it searches all modules that are loaded
+
+    from analysis.formats.tables import json_rows
+    from analysis.talks.agreement import format_talks
+    from analysis.talks.answer import assumption_notes, setting_warnings
+    from analysis.talks.negotiation import about
+    from ceasefire.api.talks import Negotiation, sweep_talks, talks
+    from ceasefire.commands.options import Options, figure_names
+    from ceasefire.commands.output import Output, print_json, print_place
+    from ceasefire.commands.stopping import resumable, stoppable
+    from environment.errors import BadInput
+    from environment.frameworks.framework import caveats
+    from environment.log import write
+    from environment.talks.parameters import schema
+    from experiments.designs.study import Study
+    from experiments.settings.explaining import explain_parameters, meanings_of
+    from experiments.talks.setting import explained, guarantees_of
+
+if TYPE_CHECKING:
+    from analysis.talks.study_results import TalksResults
+
+
+def talks_command(
+    scenario: str,
+    settings: Mapping[str, Any],
+    seed: int,
+    replication: int,
+    engine: str,
+    without_guarantees: bool,
+    days: float | None,
+    log_file: str | None,
+    everything: bool,
+    explain: str | None,
+    out: str | None,
+    form: str,
+    rounds: bool = False,
+    package: str | None = None,
+    runs: int | None = None,
+) -> None:
+    """Simulate one negotiation and print it. The arguments are the options of ``ceasefire talks``."""
+    if explain is not None:
+        print(_explained(explain))
+        return
+    if package is not None:
+        others = {
+            "--replication": replication,
+            "--engine": engine != "compiled",
+            "--without-guarantees": without_guarantees,
+            "--days": days is not None,
+            "--log": log_file,
+            "--all": everything,
+            "--rounds": rounds,
+        }
+        for flag in filter(others.get, others):
+            raise BadInput(flag, "given", "nothing with --package, which simulates no negotiation")
+        _print_package(package, scenario, settings, out, form, seed=seed, **{"runs": runs} if runs else {})
+        return
+    if runs is not None:
+        raise BadInput(
+            "--runs", runs, "--runs only with --package; for many negotiations, use ceasefire sweep"
+        )
+    output = Output(form, out, figure_names("space"))
+    with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
+        result = talks(
+            scenario,
+            settings,
+            without_guarantees=without_guarantees,
+            days=days,
+            seed=seed,
+            replication=replication,
+            engine=engine,
+        )
+    if log_file:
+        write(result.course.rows, log_file)
+    output.write(lambda: _figure_files(result))
+    place = "" if output.folder is None else f"The figure is in {output.folder}. "
+    hint = f"{place}Add --rounds to print every round, or --all to print every event."
+    output.show(
+        result.as_json, lambda: result.rounds(everything) if rounds or everything else f"{result}\n\n{hint}"
+    )
+
+
+def _print_package(
+    package: str, scenario: str, settings: Mapping[str, Any], out: str | None, form: str, **sample: Any
+) -> None:
+    from ceasefire.api.packages import evaluate_package
+
+    output = Output(form, out, figure_names("package"))
+    with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
+        result = evaluate_package(package, scenario, settings, **sample)
+    output.write(result.figure_files)
+    place = f"The figure is in {output.folder}." if output.folder else "Add --out DIR to write a figure."
+    output.show(result.as_json, lambda: f"{result}\n\n{place}")
+
+
+def _figure_files(result: Negotiation) -> dict[str, bytes]:
+    from analysis.talks.space_chart import draw_talks_space, talks_space
+
+    caption = " ".join(
+        [
+            f"First talks of {result.identity}. {about(result.setting)}.",
+            *assumption_notes(result.setting),
+            *setting_warnings(result.setting.values),
+        ]
+    )
+    return draw_talks_space(talks_space(result.setting, result.course), caption)
+
+
+def _explained(word: str) -> str:
+    """Return the ``--explain`` text: the description of a negotiation parameter, or those that match a word."""
+    return explain_parameters(word, meanings_of(schema()), explained, "ceasefire talks --explain")
+
+
+def run_talks(study: Study, options: Options) -> Path:
+    """Run a study of talks with the options of ``ceasefire sweep``, print it, and return its results folder."""
+    from ceasefire.api.sweeps import check_complete
+    from experiments.sweep import claimed_folder
+
+    with claimed_folder(options.out, study, options.resume) as folder, resumable(folder):
+        results = sweep_talks(
+            study,
+            out=folder,
+            workers=options.workers,
+            resume=options.resume,
+            cluster=options.cluster,
+            engine=options.engine,
+        )
+    print_talks_sweep(results, options.form, options.everything)
+    return check_complete(results.folder, results.failed)
+
+
+def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> None:
+    """Print a study of talks as JSON or as its short answer; `everything` adds the full table."""
+    from analysis.storage.stored_tables import first_failure
+
+    study, folder = results.study, results.folder
+    if form == "json":
+        head = {"study": study.name, "folder": str(folder), "seed": study.seed, "runs": study.runs}
+        rest = {
+            "failed": results.failed,
+            "notes": caveats(guarantees_of(study)),
+            "rows": json_rows(results.table),
+        }
+        answer = {"about": results.chosen.to_dict()} if results.chosen else {}
+        print_json(head | rest | answer)
+    elif form == "text":
+        if results.failed:
+            print(first_failure(folder), end="\n\n")
+        print(results, end="\n\n")
+        if everything:
+            print(study.title, format_talks(results.table), sep="\n", end="\n\n")
+        print_place(folder, results, everything)

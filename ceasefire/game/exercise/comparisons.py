@@ -1,0 +1,132 @@
+"""Sentences and tables that compare regimes and orders, for the debriefs of both versions of the exercise."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from analysis.estimation.reported import Estimate
+from analysis.wording import phrases
+from ceasefire.game.exercise import content
+from ceasefire.game.exercise.facts import CeasefireFacts, Play
+from ceasefire.game.exercise.figures import cell, figure_words
+from ceasefire.game.exercise.story import ORDERS, ORDERS_GIVEN
+from ceasefire.game.treaties import RESPONSES, Regime
+from environment.support.formatting import format_points, listed
+
+SHOWN = {"survival": 1, "war_risk": -1, "cost": -1}
+"""The measures of a comparison, each with the sign that makes more of it better."""
+LASTS = "Lasts"
+NOUNS = {
+    "survival": "three-year survival",
+    "war_risk": "the risk of direct war",
+    "cost": "the yearly cost",
+    "lesser_violations": "the yearly number of lesser violations",
+}
+
+
+def survival_of(facts: CeasefireFacts, regime: Regime) -> float:
+    """Return the share of a regime's cease-fires that last three years."""
+    return facts.measures(regime)["survival"].value
+
+
+def level_words(facts: CeasefireFacts, regime: Regime, measure: str = "survival") -> str:
+    """Format one measure of a regime, without its margin."""
+    return figure_words(measure, facts.measures(regime)[measure].value)
+
+
+def points_words(change: Estimate) -> str:
+    """Format the size of a difference in survival, with its margin."""
+    return (
+        f"{format_points(abs(change.value))} ±{format_points(change.high - change.value)} percentage points"
+    )
+
+
+def is_rise(change: Estimate) -> bool:
+    """Return whether a paired difference is clear and positive."""
+    return change.is_clear and change.value > 0
+
+
+def change_words(facts: CeasefireFacts, before: Regime, after: Regime, measure: str) -> str:
+    """Return a clause on what a change of regime does to a measure."""
+    change, noun = facts.change(before, after, measure), NOUNS[measure]
+    if measure == "survival":
+        return phrases.change(noun, survival_of(facts, before), survival_of(facts, after), change)
+    clause = f"{noun} {phrases.amount_trend(change)}"
+    if not change.is_clear:
+        return clause
+    old, new = (level_words(facts, each, measure) for each in (before, after))
+    if old == new:
+        return f"{clause} slightly"
+    unit = " deliveries of military support" if measure == "cost" else ""
+    return f"{clause} from {old} to {new}{unit}"
+
+
+def ranked_rows(
+    facts: CeasefireFacts, own: Regime | None, regimes: Mapping[str, Regime]
+) -> list[content.Row]:
+    """Return the rows of a table of regimes, the most durable first."""
+    return [
+        {
+            "mine": regimes[label] == own,
+            "label": label,
+            "cells": [cell(name, facts.measures(regimes[label])[name]) for name in SHOWN],
+        }
+        for label in sorted(regimes, key=lambda label: -survival_of(facts, regimes[label]))
+    ]
+
+
+def _outcome(facts: CeasefireFacts, play: Play) -> str:
+    end = facts.situation(play)
+    kind, _, war_after = end["ending"]
+    verb = {"collapse": "Collapses", "abrogation": "Renounced", "direct_war": "Direct war"}.get(kind)
+    if verb is None:
+        return LASTS
+    return f"{verb} on day {end['day']}, then direct war" if war_after else f"{verb} on day {end['day']}"
+
+
+def replayed_orders(facts: CeasefireFacts, play: Play) -> content.Section:
+    """Replay each crisis with each order on the player's own random numbers."""
+    rows: list[content.Row] = []
+    days_by_order: dict[str, list[str]] = {}
+    lasts, decisive_days = _outcome(facts, play) == LASTS, []
+    for number, given in enumerate(play.orders):
+        before = play._replace(orders=play.orders[:number])
+        day = facts.situation(before)["day"]
+        outcomes = {order: _outcome(facts, facts.finished(before.then(order))) for order in RESPONSES}
+        days_by_order.setdefault(given, []).append(f"day {day}")
+        same_fate = [order for order in RESPONSES if (outcomes[order] == LASTS) == lasts]
+        if given in same_fate and len(same_fate) < len(RESPONSES):  # without `given`, a later order decided
+            decisive_days.append(f"day {day}")
+        outcomes[given] = _outcome(facts, play)
+        rows += [
+            {
+                "mine": order == given,
+                "label": f"Day {day}: {ORDERS[order].lower()}",
+                "cells": [{"text": text}],
+            }
+            for order, text in outcomes.items()
+        ]
+    if not decisive_days:
+        title = "No single order decided whether the cease-fire lasted"
+    elif lasts:
+        title = (
+            f"Your choice on {listed(decisive_days)} mattered: another order would have ended the cease-fire"
+        )
+    else:
+        title = (
+            f"Your choice on {listed(decisive_days)} mattered: another order would have saved the cease-fire"
+        )
+    return {
+        "key": "orders",
+        "step": "Your orders",
+        "title": title,
+        "text": [
+            " ".join(f"{ORDERS_GIVEN[order]} on {listed(days)}." for order, days in days_by_order.items()),
+            "A replay is hindsight about one cease-fire.",
+            "It does not show which order had the best odds. An order comes after an attack has begun, "
+            "whereas a promise can also deter attacks and a return to war.",
+        ],
+        "heads": ["Order", "Your cease-fire, replayed"],
+        "rows": rows,
+        "note": "Each other order is replayed with the same luck. Your promise then replaces any later orders.",
+    }

@@ -1,0 +1,188 @@
+"""The exercise's debrief: its lessons, and the other orders, treaties, guarantees and habits behind them."""
+
+from __future__ import annotations
+
+from itertools import cycle
+
+from analysis.wording.limits import BROKEN_PROMISE
+from ceasefire.game.exercise import content, lessons
+from ceasefire.game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_orders, survival_of
+from ceasefire.game.exercise.facts import Facts, Figure, Play
+from ceasefire.game.exercise.figures import COST, LABELS, cell, runs_note
+from ceasefire.game.exercise.lessons import DOES, Habit
+from ceasefire.game.exercise.story import ORDER_CAVEATS, PROMISES
+from ceasefire.game.guarantees import GUARANTEES, Draft, guarantee_words
+from ceasefire.game.replies import reply_with_guarantee
+from ceasefire.game.talks_game import ROUNDS
+from ceasefire.game.treaties import RESPONSES
+from environment.support.formatting import counted, format_points, listed
+
+HEADS = [LABELS[name] for name in SHOWN]
+AVERAGES = {"survival": "Lasts, on average", "war_risk": "Risk of direct war, on average"}
+MOST_PER_GUARANTEE = 6
+"""The largest number of signable drafts with one guarantee that a table lists, apart from the player's own."""
+NOTE = (
+    "The stakes, and what each term does to the defence, are assumptions. So is a Russia that weighs costs and can be "
+    "deterred, and so are partners who keep their promises and arrive within about a day, which is optimistic. "
+    "The model counts no casualties."
+)
+
+
+def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debrief:
+    """Return the debrief of a play that has reached its ending."""
+    signable = facts.signable(play.seed, firm)
+    found = [
+        *lessons.conduct_lessons(facts, draft, play),
+        lessons.guarantee_lesson(facts, draft, signable),
+        lessons.treaty_lesson(facts, draft, signable),
+    ]
+    sections = [
+        _orders(facts, play),
+        _endings(facts, play),
+        _habits(facts, draft, play),
+        _guarantees(facts, draft, play.seed, firm),
+        signable_drafts(facts, play.seed, firm, draft),
+    ]
+    return {"sections": sections, "lessons": [each._asdict() for each in found], "note": NOTE}
+
+
+def _share(figure: Figure) -> str:
+    return cell("survival", figure)["text"]
+
+
+def _orders(facts: Facts, play: Play) -> content.Section:
+    """Replay the player's orders beside their average results, and say how the cease-fire was picked."""
+    survey, section = facts.survey(play.regime), replayed_orders(facts, play)
+    if facts.pick(play).is_decisive:
+        picked = [
+            "Your cease-fire was picked because an order is decisive in it: for a player who otherwise keeps the "
+            "promise, one changed order changes whether it lasts."
+        ]
+    else:
+        picked = [
+            "Your cease-fire was picked only because it reaches a crisis, without looking at its ending.",
+            "Other games get one in which an order is decisive: it changes whether the cease-fire lasts.",
+        ]
+    decisive = Figure(*survey["shares"]["decisive"])
+    rarity = (
+        f"Of {survey['ceasefires']} cease-fires under your treaty that were chosen at random, "
+        f"{_share(decisive) if decisive.value else 'none'} had a decisive order."
+    )
+    for row, order in zip(section["rows"], cycle(RESPONSES)):
+        row["cells"] += [cell(measure, Figure(*survey["levels"][order][measure])) for measure in AVERAGES]
+    notes = [
+        section["note"],
+        f"The averages are over {survey['crises']} simulated crises under your treaty, on any day, so they are not "
+        "the odds of your own crisis. ± is the 95% margin of error.",
+    ]
+    if play.regime.doctrine.major == "decline":
+        notes.append(ORDER_CAVEATS["decline"])
+    deeds, *hindsight = section["text"]
+    return {
+        **section,
+        "text": [deeds, *picked, rarity, *hindsight],
+        "heads": [*section["heads"], *AVERAGES.values()],
+        "note": " ".join(notes),
+    }
+
+
+def _endings(facts: Facts, play: Play) -> content.Section:
+    share, failures, end = survival_of(facts, play.regime), facts.failures(play.regime), facts.situation(play)
+    shares = {name: _share(Figure(*pair)) for name, pair in facts.survey(play.regime)["shares"].items()}
+    return {
+        "key": "luck",
+        "step": "How cease-fires usually end",
+        "title": f"About {format_points(share)} of 100 cease-fires under your treaty last three years",
+        "text": [
+            "Yours lasted." if end["ending"][0] == "survived" else f"Yours ended on day {end['day']}.",
+            f"In the model, {_share(failures['renounced'])} end because a side renounces the treaty and returns to "
+            f"war, and {_share(failures['collapsed'])} collapse under a major attack.",
+            f"The game shows only cease-fires that reach a crisis, as {shares['crisis']} do. It leaves out the quiet "
+            f"ones, and the {shares['early']} that are renounced or otherwise end before you could give any order.",
+        ],
+        "share": round(100 * share) / 100,
+        "heads": [],
+        "rows": [],
+        "note": "Every promise is kept in these cease-fires.",
+    }
+
+
+def _habits(facts: Facts, draft: Draft, play: Play) -> content.Section:
+    """Compare bluffing and doing more with kept promises. A promise of support shows what the player's rules out."""
+    habits = [Habit(draft, conduct) for conduct in RESPONSES if conduct != draft.guarantee]
+    if draft.guarantee != "support":
+        habits.append(Habit(draft.with_term("guarantee", "support"), draft.guarantee))
+    regimes = {}
+    for habit in habits:
+        promise, kind = PROMISES[habit.draft.guarantee], "bluff" if habit.is_bluff else "do more"
+        regimes[f"keep your word: promise {promise}, and {DOES[habit.draft.guarantee]}"] = habit.draft.regime
+        regimes[f"{kind}: promise {promise}, but {DOES[habit.conduct]}"] = habit.regime
+    own = lessons.own_habits(draft, play)
+    examples = [
+        each for each in habits if each not in own and "support" in (each.conduct, each.draft.guarantee)
+    ]
+    rows = ranked_rows(facts, draft.regime, regimes)
+    return {
+        "key": "habits",
+        "step": "Words and deeds",
+        "title": "What if you always bluffed, or always did more than you promised?",
+        "text": [". ".join(lessons.habit_lesson(facts, habit)) for habit in examples],
+        "heads": ["Response to every major attack", *HEADS],
+        "rows": [{**row, "mine": row["mine"] and not own} for row in rows],
+        "note": "A bluff can deter because Russia is assumed to give a promise some credit until it sees it broken. "
+        "Lesser violations still get the promised response. The model leaves out what a bluff costs your other "
+        f"alliances. Both sides judge a draft as if its guarantee will be kept. {BROKEN_PROMISE}",
+    }
+
+
+def _rounds_words(rounds: list[int]) -> str:
+    return f"only in {'rounds' if len(rounds) > 1 else 'round'} {listed([*map(str, rounds)])}"
+
+
+def _guarantees(facts: Facts, draft: Draft, seed: int, firm: bool) -> content.Section:
+    signable, regimes = facts.signable(seed, firm), {}
+    _, gains = facts.rounds(seed, firm)[signable[draft][0] - 1]
+    for guarantee in GUARANTEES:
+        other = Draft(draft.treaty, guarantee)
+        if other not in signable:
+            verdicts = reply_with_guarantee(other, gains).all_verdicts
+            reply = f"refused by {listed([each.side for each in verdicts if not each.accepts])}"
+        elif len(signable[other]) < ROUNDS:
+            reply = f"accepted {_rounds_words(signable[other])}"
+        else:
+            reply = "accepted"
+        regimes[f"{guarantee_words(guarantee)}: {reply}"] = other.regime
+    return {
+        "key": "guarantees",
+        "step": "Your guarantee",
+        "title": "Who would have signed your terms with another guarantee?",
+        "text": [],
+        "heads": ["Guarantee", *HEADS],
+        "rows": ranked_rows(facts, draft.regime, regimes),
+        "note": "All rows have your other four terms, and every promise is kept.",
+    }
+
+
+def signable_drafts(facts: Facts, seed: int, firm: bool, own: Draft | None = None) -> content.Section:
+    """Return the table of the drafts that could be signed. There must be at least one."""
+    signable, shown = facts.signable(seed, firm), [own]
+    ranked = sorted(signable, key=lambda draft: -survival_of(facts, draft.regime))
+    for guarantee in GUARANTEES:
+        shown += [draft for draft in ranked if draft.guarantee == guarantee][:MOST_PER_GUARANTEE]
+    regimes = {
+        draft.words if len(rounds) == ROUNDS else f"{draft.words} ({_rounds_words(rounds)})": draft.regime
+        for draft, rounds in signable.items()
+        if draft in shown
+    }
+    span = " to ".join(dict.fromkeys(level_words(facts, each.regime) for each in (ranked[-1], ranked[0])))
+    return {
+        "key": "treaties",
+        "step": "Your treaty",
+        "title": f"{counted(len(signable), 'draft')} could be signed, with {span} survival",
+        "text": ["The table lists the most durable for each guarantee."]
+        if len(regimes) < len(signable)
+        else [],
+        "heads": ["Draft", *HEADS],
+        "rows": ranked_rows(facts, own.regime if own else None, regimes),
+        "note": f"{runs_note(facts)} {COST}",
+    }

@@ -1,0 +1,160 @@
+"""The exercise's stored numbers, with which it can be played without a server.
+
+``python -m ceasefire.game.exercise.precomputed [RUNS [STAKES]]`` regenerates the file; smaller numbers make a quick
+trial. An interrupted call resumes. The file holds no sentences, so a change of wording outdates nothing.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Collection, Iterator
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from ceasefire.game.crises import LEARNING_DAYS, MOST_CRISES
+from ceasefire.game.exercise import seeds
+from ceasefire.game.exercise.facts import RUSSIAS, Facts, Play, draft_digits
+from ceasefire.game.exercise.parts import VERSION, Exercise
+from ceasefire.game.guarantees import DRAFTS, GUARANTEES, Draft, guarantee_values, values_file
+from ceasefire.game.order_effects import CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, seeks_decisive
+from ceasefire.game.talks_game import ROUNDS, WEEKS_APART
+from ceasefire.game.treaties import MEASURES, RUNS, TREATIES, setting_of
+from experiments.running.progress import bar
+from experiments.storage.journal import journal, write_whole
+from experiments.versioning.identity import SEMANTICS
+from experiments.versioning.outdated import Key, current_key, describe
+
+FILE = Path(__file__).with_name("precomputed.json")
+STAKES = len(seeds.ALLOWS_FORCE)
+
+
+def _read(path: Path) -> dict[str, Any]:
+    found: dict[str, Any] = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    return found
+
+
+def stakes(path: Path = FILE) -> list[int]:
+    """Return the seeds of the stored stakes."""
+    return list(_read(path).get("stakes", ()))
+
+
+def firm_seed(path: Path = FILE) -> int:
+    """Return the stored seed under which a firm Russia can sign."""
+    return int(_read(path).get("firm_seed") or seeds.firm_seed())
+
+
+@cache
+def lone_ceasefires() -> dict[str, int]:
+    """Return the cease-fire of a lone player's new game for each stored seed, and for any other "even" or "odd" one.
+
+    Of those that are picked for a decisive order, a stored seed gets the one whose first crisis comes earliest on
+    average over its treaties. Any other seed gets the first, because comparing them would take minutes.
+    """
+    facts = Facts(_read(FILE)["facts"])
+
+    def earliest(seed: int, drafts: Collection[Draft] = ()) -> int:
+        days = {
+            number: sum(facts.situation(Play(seed, number, draft.regime))["day"] for draft in drafts)
+            for number in CEASEFIRES
+            if seeks_decisive(seed, number)
+        }
+        return min(days, key=lambda number: days[number])
+
+    is_firm = dict.fromkeys(stakes(), False) | {firm_seed(): True}
+    stored = {str(seed): earliest(seed, facts.signable(seed, firm)) for seed, firm in is_firm.items()}
+    return stored | {"even": earliest(0), "odd": earliest(1)}
+
+
+def lone_ceasefire(seed: int) -> int:
+    """Return a seed's entry in `lone_ceasefires`."""
+    return lone_ceasefires().get(str(seed)) or lone_ceasefires()["odd" if seed % 2 else "even"]
+
+
+def stored_facts(path: Path = FILE, model_version: int = SEMANTICS) -> dict[str, Any]:
+    """Return the stored numbers for `Exercise`, or none if they are outdated or of another model version."""
+    if model_version != SEMANTICS:
+        return {}
+    stored = _read(path)
+    return {} if _key(RUNS, STAKES).why_outdated(stored.get("key")) else dict(stored["facts"])
+
+
+def why_outdated(path: Path = FILE) -> str:
+    """Return why the stored numbers are outdated; an empty string if they are current."""
+    return _key(RUNS, STAKES).why_outdated(_read(path).get("key"))
+
+
+def _key(runs: int, count: int) -> Key:
+    choice = [
+        count,
+        seeds.ALLOWS_FORCE,
+        seeds.FEWEST_SIGNABLE,
+        seeds.MOST_SIGNABLE,
+        seeds.MOST_IF_FIRM,
+        seeds.MOST_SHARED,
+    ]
+    rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, CEASEFIRES, DECISIVE_IF_ODD, SEARCHED]
+    talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
+    values = values_file(SEMANTICS).is_file() and guarantee_values(SEMANTICS).round(6).tolist()
+    ceasefires = [describe(Draft(TREATIES[0], each).regime.scenario(SEMANTICS)) for each in GUARANTEES]
+    return current_key([choice, rules, MEASURES, talks, values, ceasefires], runs)
+
+
+def _paths(exercise: Exercise, flexible: list[int], firm: int) -> Iterator[str]:
+    """Yield every path of the precomputed games. A seed that a firm Russia cannot sign still has its replies."""
+    yield from (f"{VERSION}/draft/{draft_digits(draft)}" for draft in DRAFTS)
+    for seed in flexible:
+        for russia in RUSSIAS:
+            yield from exercise.paths(seed, russia)
+    yield from exercise.paths(firm, "firm")
+
+
+def renew(path: Path = FILE, runs: int = RUNS, count: int = STAKES) -> None:
+    """Simulate everything that a play with one of `count` stakes can show, and replace the file."""
+    flexible, firm = seeds.flexible_seeds(count), seeds.firm_seed()
+    with journal(f"exercise-{runs}-{count}") as facts:
+        exercise = Exercise(facts, runs)
+        with bar(len(DRAFTS) + len(RUSSIAS) * count + 1, "simulating the exercise", "step") as shown:
+            for each in _paths(exercise, flexible, firm):
+                exercise.part(each)
+                if each.split("/")[1] in ("draft", "key"):  # a seed's key is its last part
+                    shown.update()
+        head = json.dumps({"key": _key(runs, count)._asdict(), "stakes": flexible, "firm_seed": firm})[:-1]
+        entries = ",\n".join(f"{json.dumps(name)}:{_compact(facts[name])}" for name in sorted(facts))
+        write_whole(path, f'{head}, "facts": {{\n{entries}\n}}}}\n')
+
+
+def _compact(value: Any) -> str:
+    return json.dumps(value, separators=(",", ":"), allow_nan=False)
+
+
+def exported(path: Path = FILE) -> dict[str, Any]:
+    """Return every part that the stored stakes can reach, with equal values shared, without simulating.
+
+    Returns
+    -------
+    dict
+        ``stakes`` are the seeds, and ``parts`` maps each path to an index of ``values``. A list or mapping in
+        ``values`` holds the indices of its items.
+    """
+    stored = _read(path)
+    exercise, places, values = Exercise(stored["facts"], stored["key"]["runs"]), dict[str, int](), list[Any]()
+
+    def shared(value: Any) -> int:
+        if isinstance(value, dict):
+            value = {key: shared(item) for key, item in value.items()}
+        elif isinstance(value, list):
+            value = [*map(shared, value)]
+        if places.setdefault(text := repr(value), len(values)) == len(values):
+            values.append(value)
+        return places[text]
+
+    paths = _paths(exercise, stored["stakes"], stored["firm_seed"])
+    parts = {each: shared(exercise.part(each)) for each in paths}
+    return {"stakes": stored["stakes"], "parts": parts, "values": values}
+
+
+if __name__ == "__main__":
+    renew(FILE, *map(int, sys.argv[1:3]))
+    print(FILE)

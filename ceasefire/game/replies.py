@@ -1,0 +1,110 @@
+"""The parties' replies to a draft, and their wording."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from agents.talks.preferences import Floats
+from agents.talks.verdicts import Verdict, verdict
+from ceasefire.game.decision import wrapped
+from ceasefire.game.guarantees import DRAFT_ISSUES, Draft, europe_verdict, side_verdict, wanted_change
+from ceasefire.game.treaties import RESPONSES, TREATIES, Treaty, treaty_space
+from environment.support.formatting import listed
+from environment.talks.packages import PRINCIPALS
+
+EUROPE_REASONS = {
+    None: "It is willing to do what this draft asks of it.",
+    "deployment": "The troops would be its own, and it prefers the same draft without them.",
+    "guarantee": "It would share the risk of direct war, and prefers to promise support instead of force.",
+}
+
+
+@dataclass(frozen=True, repr=False)
+class Reply:
+    """The replies to a draft. Printing it shows them in words.
+
+    Attributes
+    ----------
+    treaty : Treaty
+        The draft, as a named tuple of its four options.
+    verdicts : tuple of Verdict
+        Russia's and Ukraine's, each with ``accepts``, the issue of its ``objection``, whether a change to that issue
+        alone would do (``close``), and the issues on which the draft crosses its ``red_lines``.
+    guarantee : str or None
+        The draft's guarantee, if it has one.
+    europe : Verdict or None
+        Europe's verdict on a draft with a guarantee. It may object to ``"deployment"`` or ``"guarantee"``.
+    want_stronger : tuple of str
+        The sides that object to the guarantee because they want a stronger one, and not a weaker one.
+    """
+
+    treaty: Treaty
+    verdicts: tuple[Verdict, ...]
+    guarantee: str | None = None
+    europe: Verdict | None = None
+    want_stronger: tuple[str, ...] = ()
+
+    @property
+    def draft(self) -> Draft | Treaty:
+        """The treaty with its guarantee, or the treaty alone if none was proposed."""
+        return Draft(self.treaty, self.guarantee) if self.guarantee else self.treaty
+
+    @property
+    def all_verdicts(self) -> tuple[Verdict, ...]:
+        """Both sides' verdicts, followed by Europe's if it was asked."""
+        return (*self.verdicts, self.europe) if self.europe else self.verdicts
+
+    @property
+    def agreed(self) -> bool:
+        """Whether both sides accept, and Europe does not object."""
+        return all(each.accepts for each in self.all_verdicts)
+
+    @property
+    def words(self) -> list[str]:
+        """Each verdict and its reason, as sentences."""
+        return [". ".join(verdict_words(self, each)) for each in self.all_verdicts]
+
+    def __repr__(self) -> str:
+        return wrapped(self.words)
+
+
+def reply_to(treaty: Treaty, gains: Floats) -> Reply:
+    """Return the replies to a draft, given the parties' gains from the `TREATIES` with shape (81, parties)."""
+    place = TREATIES.index(treaty)
+    return Reply(treaty, tuple(verdict(treaty_space(), gains[:, side], place, side) for side in PRINCIPALS))
+
+
+def reply_with_guarantee(draft: Draft, gains: Floats) -> Reply:
+    """Return the replies to a draft, given the parties' gains from the `DRAFTS` with shape (243, parties)."""
+    verdicts = tuple(side_verdict(draft, gains, side) for side in PRINCIPALS)
+    stronger = RESPONSES[RESPONSES.index(draft.guarantee) + 1 :]
+    want_stronger = tuple(
+        said.side
+        for side, said in zip(PRINCIPALS, verdicts, strict=True)
+        if said.objection == "guarantee" and wanted_change(draft, gains, side).option in stronger
+    )
+    return Reply(draft.treaty, verdicts, draft.guarantee, europe_verdict(draft, gains), want_stronger)
+
+
+def verdict_words(reply: Reply, said: Verdict) -> tuple[str, str]:
+    """Return one of a reply's verdicts as a title without a full stop, and its reason."""
+    if said == reply.europe:
+        title = f"objects to {DRAFT_ISSUES[said.objection].topic}" if said.objection else "accepts"
+        return f"Europe {title}", EUROPE_REASONS[said.objection]
+    if said.accepts or said.objection is None:
+        reason = "It prefers this draft to more war."
+        if said.red_lines:
+            noun = "red lines" if len(said.red_lines) > 1 else "red line"
+            topics = listed([DRAFT_ISSUES[issue].topic for issue in said.red_lines])
+            reason = f"It prefers this draft to more war, despite its {noun} on {topics}."
+        return f"{said.side} accepts", reason
+    if said.close:
+        reason = "A change on this issue alone would win its signature."
+    else:
+        reason = "No single change would be enough."
+    if said.objection == "guarantee":
+        wanted = "stronger" if said.side in reply.want_stronger else "weaker"
+        return f"{said.side} objects to the guarantee", f"It wants a {wanted} one. {reason}"
+    if said.objection in said.red_lines:
+        reason = f"This crosses its red line. {reason}"
+    return f"{said.side} objects to the term on {DRAFT_ISSUES[said.objection].topic}", reason

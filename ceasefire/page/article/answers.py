@@ -1,0 +1,328 @@
+"""The web app's precomputed answers, and the answer for a visitor's own settings.
+
+Every estimate is that of ``ceasefire compare`` with the same settings and its default runs and seed.
+`page.article.grid` adds the data of the charts, and `page.article.deterrence` the values of Russia's options.
+
+``python -m ceasefire.page.article.answers [RUNS]`` regenerates the precomputed answers, as does
+``ceasefire findings --all``.
+``python -m ceasefire.page.article.answers texts`` rewrites only their sentences, without simulating.
+"""
+
+from __future__ import annotations
+
+import json
+import math
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from analysis.answers.without_effect import asked_keys, scenario_notes, simulated_settings
+from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
+from analysis.estimation.quantities import LASTS, YEAR, describe_period
+from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
+from analysis.one_run.history import simulate_history
+from analysis.storage.atomic_folder import place_whole
+from analysis.wording.limits import limit_notes, scenario_caveats
+from analysis.wording.setting_words import describe_setup
+from ceasefire.page.article.deterrence import SETS, deterrence_data
+from ceasefire.page.article.first_section import DAYS
+from ceasefire.page.article.grid import picture_data, positions
+from ceasefire.page.article.texts import VARIANTS, doubts, first_reply, own_reply, reply
+from ceasefire.page.document import DATA
+from ceasefire.page.estimates import RUNS as RUNS
+from ceasefire.page.estimates import (
+    Known,
+    arm_estimates,
+    arms_of,
+    as_json,
+    compared,
+    framework_estimates,
+    intervals,
+    main_estimates,
+    yearly_violations,
+)
+from ceasefire.page.replay.stored import stored_replays
+from ceasefire.page.request import CeasefireRequest, own_framework
+from ceasefire.page.tools.seat import stored_crisis
+from environment.frameworks.framework import load, shipped, short_title
+from environment.frameworks.names import PLAN
+from environment.frameworks.text import differences
+from environment.parameters import defaults
+from experiments.compiled import simulate_many
+from experiments.designs.study import DEFAULT_SEED
+from experiments.storage.journal import journal
+from experiments.uncertainty.parameter_sets import (
+    BLOCK,
+    ordered_draws,
+    over_sets,
+    replication_scenario,
+)
+from experiments.versioning.model_record import digest_of
+from experiments.versioning.outdated import Key, current_key, describe
+
+QUICK = RUNS
+"""Runs per arm for a visitor's own settings."""
+TEMPTED = ("hardly", "strongly")
+LONG_YEARS = 7
+"""Horizon of the Minsk scenario in years: the time from the first Minsk agreement to its collapse."""
+CRISIS_RUNS = 400
+"""Runs per option of the precomputed crisis, as in the debrief of a game."""
+STORED = 4
+"""Number of precomputed replays, which can be watched while the model is still loading."""
+
+
+def questions() -> Mapping[str, Mapping[str, Any]]:
+    """Return the settings of each "What if" question by its key; ``plan`` has the default settings."""
+    usual = defaults()
+    small = {}
+    for level in ("harassing_fire", "sustained_shelling"):
+        small[f"ladder.{level}.gain"] = 2 * float(usual[f"ladder.{level}.gain"])
+        small[f"ladder.{level}.loss"] = float(usual[f"ladder.{level}.loss"]) / 2
+    return {
+        "plan": {},
+        "us": {"settings": {"us.initial_stance": "disengaged", "us.returns_per_year": 0}},
+        "europe": {"framework": "multi-tier-europe"},
+        "small": {"settings": small},
+        "minsk": {"scenario": "minsk"},
+        "kept": {"settings": {"reliability.coalition": 0.9, "reliability.usa": 0.9}},
+        "broken": {"settings": {"reliability.coalition": 0.2, "reliability.usa": 0.2}},
+        "cautious": {"settings": {"rules.ukraine": "cautious"}},
+        "hawkish": {"settings": {"rules.ukraine": "hawkish"}},
+    }
+
+
+@lru_cache(maxsize=2)
+def _usual(runs: int) -> tuple[EstimateTable, Mapping[str, bytes]]:
+    """Return the plan's estimates with its usual settings, and its runs, whose baselines many settings share."""
+    known: dict[str, bytes] = {}
+    return compared(CeasefireRequest.parse({}), runs, known), known
+
+
+def quick_answer(data: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the estimates for a visitor's own settings and for the usual ones, with a text that compares them."""
+    request = replace(CeasefireRequest.parse(data), seed=DEFAULT_SEED, replication=0, fixed_parameters=False)
+    return _quick_answer(json.dumps(request.as_json()), QUICK)
+
+
+@lru_cache(maxsize=64)
+def _quick_answer(request: str, runs: int) -> dict[str, Any]:
+    """Cache answers, so that a class that opens one link waits for one simulation."""
+    asked = CeasefireRequest.parse(json.loads(request))
+    days = float(asked.undrawn.values["scenario.days"])
+    usual, shared = _usual(runs) if days >= YEAR else (None, {})
+    known = dict(shared)
+    usual = usual or compared(CeasefireRequest.parse({}), runs, known, days)
+    own, before = arm_estimates(compared(asked, runs, known), usual), arm_estimates(usual, usual)
+    framework, name, changed_clauses = asked.undrawn.framework, "", []
+    if asked.text:
+        name = f"your own framework “{framework.name}”"
+        changed_clauses = differences(own_framework(asked.text), load(asked.framework))
+    elif asked.framework != PLAN:
+        name = f"the framework “{short_title(framework)}”"
+    settings = describe_setup(
+        {**asked.fitted, **simulated_settings(asked.undrawn, asked.settings)}, asked.scenario
+    )
+    text = [own_reply(own, before, runs, describe_period(days), settings, name)]
+    if changed_clauses:
+        text.append(f"Changed clauses: {' '.join(changed_clauses)}")
+    text += scenario_notes(asked.undrawn)
+    text += limit_notes(asked_keys(asked.undrawn, CeasefireRequest.parse({}).undrawn))
+    text += scenario_caveats(asked.undrawn)
+    return {"runs": runs, **own, "usual": before, "text": " ".join(text)}
+
+
+def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
+    """Return all precomputed numbers with their sentences; `known` keeps what is simulated with this many runs."""
+    known = {} if known is None else known
+    (usual, shared), stored = _usual(runs), dict[str, dict[str, Any]]()
+    known.update({name: shard for name, shard in shared.items() if name not in known})
+    for key, question in questions().items():
+        print(f"ceasefire: answers of the web app: {key}", file=sys.stderr, flush=True)
+        table = compared(CeasefireRequest.parse(question), runs, known)
+        stored[key] = {
+            "asked": question,
+            **arm_estimates(table, usual),
+            "best": main_estimates(table, usual),
+            "likely": intervals(table),
+        }
+    long = compared(CeasefireRequest.parse(questions()["minsk"]), runs, known, LONG_YEARS * YEAR)
+    plan, monitors = as_json(long.row(LASTS, 0).value, long.row(LASTS, 0, arm=MONITORING_ONLY).value)
+    stored["minsk"]["lasting"] = {"years": LONG_YEARS, "plan": plan, "monitors": monitors}
+    tempted = {
+        kind: main_estimates(
+            compared(CeasefireRequest.parse({"settings": {"violator": kind}}), runs, known), usual
+        )
+        for kind in TEMPTED
+    }
+    numbers = {
+        "model": fingerprint(),
+        "key": _key(runs)._asdict(),
+        "runs": runs,
+        "questions": stored,
+        "tempted": tempted,
+    }
+    numbers |= {
+        "date": date.today().isoformat(),
+        "basis": usual.basis,
+        "parameter_sets": len(ordered_draws()),
+    }
+    for name, count in (("saves", count_saved), ("breaches", count_breaches)):
+        if name not in known:
+            known[name] = count(runs)
+        numbers[name] = known[name]
+    grid = picture_data(runs, known)
+    charts = {
+        "grid": grid,
+        "frameworks": framework_estimates(runs, known),
+        "deterrence": {name: _deterrence(name, runs, known) for name in grid["positions"]},
+    }
+    return with_texts(numbers | charts)
+
+
+def _deterrence(position: str, runs: int, known: Known) -> Any:
+    """Return Russia's best options for one set of assumptions, from `known` if they are there."""
+    name = f"deterrence {position}"
+    if name not in known:
+        print(f"ceasefire: Russia's options for the web app: {position}", file=sys.stderr, flush=True)
+        known[name] = deterrence_data(positions()[position], min(SETS, math.ceil(runs / BLOCK)))
+    return known[name]
+
+
+def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the precomputed numbers together with the sentences that are generated from them."""
+    stored, tempted = numbers["questions"], numbers["tempted"]
+    usual = stored["plan"]
+    first = first_reply(usual["best"], tempted["strongly"])
+    said = {
+        key: {**answer, "text": first if key == "plan" else reply(key, answer, usual)}
+        for key, answer in stored.items()
+    }
+    return {**numbers, "questions": said, "variants": VARIANTS, "doubts": doubts(usual, tempted)}
+
+
+def count_saved(runs: int) -> dict[str, Any]:
+    """Count the plan's runs that end within a year, and how many of them each single change saves."""
+    usual = CeasefireRequest.parse({}).undrawn
+    lost = _replications(runs, held=False)
+    tried = {each.key: each.settings for each in counterfactuals(usual)}
+    tried["trifle"] = negligible_change(usual)
+
+    def saved(settings: Mapping[str, Any]) -> int:
+        changed = with_settings(usual, settings)
+        again = (over_sets(simulate_many, changed, DEFAULT_SEED, range(k, k + 1))["ending"][0] for k in lost)
+        return sum(ending == "survived" for ending in again)
+
+    return {"lost": len(lost), "saved": {key: saved(settings) for key, settings in tried.items()}}
+
+
+def count_breaches(runs: int) -> dict[str, Any]:
+    """Count, in the plan's runs, the first and last violators, endings, Ukraine's violations and missed deadlines."""
+    usual, plan = CeasefireRequest.parse({}).undrawn, arms_of(_usual(runs)[0])["plan"]
+    month = with_settings(usual, {"scenario.days": DAYS[0]})
+    begun, ended = (
+        [simulate_history(replication_scenario(each, DEFAULT_SEED, k), DEFAULT_SEED, k) for k in numbers]
+        for each, numbers in ((month, range(runs)), (usual, _replications(runs, held=False)))
+    )
+    met, missed = (float(plan.column(f"deadlines_{name}").sum()) for name in ("met", "missed"))
+    return {
+        "first": Counter(each.violations[0].side if each.violations else "nobody" for each in begun),
+        "fatal": Counter(each.fatal.side if each.fatal else "nobody" for each in ended),
+        "endings": Counter(each.ending for each in ended),
+        "ukraine": yearly_violations(plan, "_ukraine"),
+        "missed": round(missed / (met + missed), 4),
+    }
+
+
+def _replications(runs: int, held: bool) -> list[int]:
+    endings = arms_of(_usual(runs)[0])["plan"].runs["ending"]
+    return [k for k, ending in enumerate(endings) if (ending == "survived") == held]
+
+
+def _key(runs: int) -> Key:
+    asked = [*questions().values(), *({"framework": name} for name in shipped())]
+    asked += [{"settings": {"violator": kind}} for kind in TEMPTED]
+    requests = (*map(CeasefireRequest.parse, asked), *positions().values())
+    scenarios = [describe(request.undrawn) for request in requests]
+    return current_key([DAYS, SETS, LONG_YEARS, STORED, [*questions()], [*positions()], scenarios], runs)
+
+
+def fingerprint() -> str:
+    """Return a digest of the key that precomputed answers would have now (`experiments.versioning.outdated`)."""
+    return digest_of(_key(RUNS))
+
+
+def write_stories(folder: Path, count: int, with_reruns: bool, runs: int = RUNS) -> None:
+    """Write precomputed replays, with explanations of their endings, and their index ``runs.json``.
+
+    Parameters
+    ----------
+    folder
+        The web app's ``data`` folder.
+    count
+        Number of cease-fires.
+    with_reruns
+        Whether to include the first cease-fire's counterfactual reruns, so that they can be watched without a server.
+    runs
+        Number of replications to choose the cease-fires from.
+    """
+    for name, content in stored_replays(count, with_reruns, runs):
+        write_json(folder / f"{name}.json", content)
+
+
+def write_json(path: Path, content: Any) -> None:
+    """Write content to a compact JSON file."""
+    text = json.dumps(content, ensure_ascii=False, separators=(",", ":"), allow_nan=False)
+    path.write_text(text + "\n", encoding="utf-8", newline="\n")
+
+
+def why_outdated() -> str:
+    """Return why the precomputed answers are outdated; an empty string if they are current."""
+    path = DATA / "answers.json"
+    stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    return _key(RUNS).why_outdated(stored.get("key"))
+
+
+def stale() -> bool:
+    """Return whether the precomputed answers are outdated."""
+    return bool(why_outdated())
+
+
+def renew(folder: Path = DATA, runs: int = RUNS) -> None:
+    """Regenerate the web app's precomputed data and replace the old files. An interrupted call resumes.
+
+    Parameters
+    ----------
+    folder
+        The web app's ``data`` folder, which is created if necessary.
+    runs
+        Runs per arm behind each estimate.
+    """
+    with journal(f"answers-{runs}") as kept, tempfile.TemporaryDirectory() as made:
+        aside = Path(made)
+        write_json(aside / "answers.json", answers(runs, kept))
+        write_stories(aside, STORED, with_reruns=False, runs=runs)
+        write_json(aside / "seat.json", stored_crisis(min(runs, CRISIS_RUNS)))
+        files = {path.name: path.read_bytes() for path in aside.iterdir()}
+        place_whole(folder, files, folder.absolute().parent, ".answers-")
+
+
+def renew_texts(folder: Path = DATA) -> None:
+    """Rewrite the sentences of the precomputed answers from their stored numbers."""
+    path = folder / "answers.json"
+    write_json(path, with_texts(json.loads(path.read_text("utf-8"))))
+
+
+if __name__ == "__main__":
+    if sys.argv[1:] == ["texts"]:
+        renew_texts()
+    else:
+        from experiments.running.warmup import warm
+
+        warm()
+        renew(runs=int(sys.argv[1]) if len(sys.argv) > 1 else RUNS)

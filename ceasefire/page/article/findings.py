@@ -1,0 +1,110 @@
+"""Select the numbers that ``findings.html.j2`` quotes from the committed estimates of the findings."""
+
+from __future__ import annotations
+
+import csv
+from pathlib import Path
+from typing import Any
+
+from analysis.estimation.reported import ROW_COLUMNS, Estimate
+from ceasefire.page.article.texts import rate_trend
+from environment.frameworks.names import PLAN, UKRAINE_ACTS
+
+ALONE = "Ukraine alone"
+VIOLATIONS = {
+    "attacks": "Major attacks",
+    "lesser": "All lesser violations",
+    "incursions": "local incursions",
+    "strikes": "deep strikes",
+    "shelling": "fire and shelling",
+}
+PARTS = {
+    "The whole plan": ("on time", "as assumed"),
+    "Only the timely response": ("on time", "almost none"),
+    "Only help in an open war": ("after 20 days", "as assumed"),
+}
+"""The response to breaches and the help in an open war, as the study ``parts`` names them."""
+
+
+class CommittedTable:
+    """A study's file in ``docs/findings``, read without the libraries that load after the first page is served."""
+
+    def __init__(self, path: Path) -> None:
+        with path.open(encoding="utf-8", newline="") as file:
+            self.rows = [*csv.DictReader(file)]
+
+    def levels(self, factor: str) -> list[str]:
+        """Return the values of a numeric factor in ascending order, as the file spells them."""
+        return sorted({row[factor] for row in self.rows}, key=float)
+
+    def estimate(self, key: str, *, is_versus: bool = False, **columns: str) -> Estimate:
+        """Return the estimate whose row has some `columns`; with `is_versus`, its change from the reference case."""
+        wanted = {"incentive": "calibrated", "quantity_key": key, "under": "", "baseline": ""} | columns
+        [row] = (
+            each
+            for each in self.rows
+            if wanted.items() <= each.items() and bool(each["minus_point"]) == is_versus
+        )
+        return Estimate.from_row({column: float(row[column]) for column in ROW_COLUMNS if row[column]})
+
+
+def findings(folder: Path) -> dict[str, Any]:
+    """Return the estimates of each finding, by the name of its subject."""
+    violations, parts, help_in_war, monitoring, arming = (
+        CommittedTable(folder / f"{name}.csv")
+        for name in ("violations", "parts", "help-in-war", "monitoring", "arming")
+    )
+    [war] = (row for row in CommittedTable(folder / "all-assumptions.csv").rows if row["quantity"] == "war")
+    return {
+        "varied_war": {column: float(war[column]) for column in ("mean", "p05", "p95")},
+        "violations": {key: _violation(violations, key) for key in VIOLATIONS},
+        "parts": {
+            label: parts.estimate(
+                "holds", baseline=ALONE, response_to_breaches=response, help_in_an_open_war=aid
+            )
+            for label, (response, aid) in PARTS.items()
+        },
+        "slow": [
+            help_in_war.estimate("holds", baseline=ALONE, case="slow", help=aid)
+            for aid in ("with", "without")
+        ],
+        "committed": [
+            help_in_war.estimate("holds", is_versus=True, case="committed", help=aid)
+            for aid in ("with", "without")
+        ],
+        "monitoring": [
+            monitoring.estimate("intensity-change", is_versus=True, arrangement=name, assumptions="defaults")
+            for name in ("US high-tech monitoring", "no monitors")
+        ],
+        "arming": _arming(arming),
+    }
+
+
+def _violation(table: CommittedTable, key: str) -> dict[str, Any]:
+    alone, added = (
+        table.estimate(key, case="defaults", under=ALONE),
+        table.estimate(key, case="defaults", baseline=ALONE),
+    )
+    return {
+        "label": VIOLATIONS[key],
+        "alone": alone,
+        "plan": table.estimate(key, case="defaults"),
+        "added": added,
+        "trend": rate_trend(added, alone.value),
+    }
+
+
+def _arming(table: CommittedTable) -> dict[str, Any]:
+    """Return the simulated values of ``war_denial`` around the break-even value, and survival at the higher one."""
+    shares = table.levels("war_denial")
+    alone, plan = (
+        [table.estimate("holds", framework=name, war_denial=share) for share in shares]
+        for name in (UKRAINE_ACTS, PLAN)
+    )
+    first = next(k for k, each in enumerate(alone) if each.value >= plan[0].value)
+    return {
+        "below": float(shares[first - 1]),
+        "above": float(shares[first]),
+        "alone": alone[first],
+        "plan": plan[first],
+    }

@@ -1,0 +1,249 @@
+"""Generate the web app's sentences from estimates. The wording follows the sign and size of each effect."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from analysis.estimation.reported import ONE_POINT, Estimate
+from analysis.wording import phrases
+from ceasefire.page.replay.map import PLACES as PLACES
+from ceasefire.page.replay.map import at as at
+from ceasefire.page.replay.map import label as label
+from environment.support.formatting import format_points, percent_digits
+
+VARIANTS = {
+    "us": [["us", "nobody replaces it"], ["europe", "European states replace it"]],
+    "kept": [["kept", "reliable partners"], ["broken", "unreliable partners"]],
+    "cautious": [["cautious", "more cautious"], ["hawkish", "more combative"]],
+}
+"""Keys and labels of the "What if" questions that have two answers, as the released ``answers.json`` lists them."""
+MEANING = {
+    "us": "The United States never takes part, nobody replaces it, and Russia knows it. "
+    "Without its sensors, monitoring is weaker in all three cases.",
+    "europe": "Without the United States: it stays out, and European states take over the last tier.",
+    "unaided": "The partners respond to violations, but would hardly ever join an open war, and Russia knows it.",
+    "small": "Harassing fire and shelling gain Russia twice as much and cost it half as much.",
+    "minsk": "As in Donbas before 2022: a shorter front, poor monitoring at night, and a truce that wears off.",
+    "kept": "The coalition states and the United States each have a reliability of 90%.",
+    "broken": "The coalition states and the United States each have a reliability of 20%.",
+    "cautious": "Ukraine sees less to gain from breaking the cease-fire, and more to lose.",
+    "hawkish": "Ukraine sees more to gain from breaking the cease-fire, and less to lose.",
+}
+ARMS = {"plan": "With the plan", "acts": "With Ukraine alone", "monitors": "With monitoring only"}
+INTERVAL = "90% interval "
+SMALL = 0.015
+"""Size of a difference in survival below which it is shown with a decimal."""
+SLIGHT = 0.03
+"""A rate hardly changes if the whole interval of its relative change is closer to zero than this."""
+
+type Answer = Mapping[str, Any]
+
+
+def in_hundred(share: float, other: float | None = None) -> str:
+    """Format a share as a count out of 100, adding decimals if it would round to 0, to 100 or to `other`."""
+    return format_points(share, percent_digits(share, other))
+
+
+def between(ends: Sequence[float]) -> str:
+    """Format an interval of shares as counts out of 100, such as ``86 to 92``."""
+    return " to ".join(map(in_hundred, ends))
+
+
+def more(guess: Sequence[float | None], of: str = "", name: str = "") -> str:
+    """Return a difference in survival, given with the ends of its 90% interval, as ``9 more (0 to 21)``."""
+    value, low, high = guess
+    if not value:
+        return f"no more{of}"
+    digits = int(abs(value) < SMALL)
+    if not float(format_points(value, digits)):  # "0.0 fewer" would claim a loss
+        value = abs(value)
+    text = f"{format_points(abs(value), digits)} {'more' if value > 0 else 'fewer'}{of}"
+    if low is None or high is None:
+        return text
+    least, most = (format_points(end, digits) for end in ((low, high) if value > 0 else (-high, -low)))
+    if float(least) < 0:
+        return f"{text} ({name}{format_points(-low, digits)} fewer to {format_points(high, digits)} more)"
+    return f"{text} ({name}{least} to {most})"
+
+
+def risk(estimate: Sequence[float | None]) -> str:
+    """Return a risk, given with the ends of its 90% interval, as ``0.7% (0.5 to 2.0)``."""
+    value, low, high = (None if each is None else format_points(each, 1) for each in estimate)
+    shown = "<0.1" if estimate[0] and not float(value or 0) else value
+    return f"{shown}%" + (f" ({low} to {high})" if low != high else "")
+
+
+def paired_change(row: Estimate, digits: int) -> str:
+    """Return a paired difference of shares in percentage points, with its Monte Carlo interval."""
+    if row.is_clear:  # a clear difference must not read as zero
+        digits = percent_digits(abs(row.value), least=digits, most=digits + 2)
+    value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
+    return f"{value} percentage points" + (
+        f" (95% Monte Carlo interval {low} to {high})" if low != high else ""
+    )
+
+
+def rate_trend(difference: Estimate, before: float) -> str:
+    """Return what some violations do, such as "fall by 33%", given the paired difference from their rate `before`."""
+    relative = difference.monte_carlo.times(1 / before)
+    if relative.low > -SLIGHT and relative.high < SLIGHT:
+        return "hardly change"
+    if not relative.is_clear:
+        return f"show {phrases.NO_CLEAR_DIFFERENCE}"
+    return f"{'rise' if relative.value > 0 else 'fall'} by {format_points(abs(relative.value))}%"
+
+
+def moved(
+    name: str,
+    answer: Answer,
+    usual: Answer,
+    period: str = "a year",
+    arms: Mapping[str, str] = ARMS,
+    runs: int = 0,
+) -> str:
+    """Return a sentence on survival in one arm, and on whether it differs from that with the usual settings."""
+    now, before = answer[name]["holds"][0], usual[name]["holds"][0]
+    value, low, high = answer[name]["more"]
+    change = Estimate.from_row({"estimate": value, "low": low, "high": high, "runs": runs})
+    if now == before:
+        return f"{arms[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
+    if not change.is_clear and not change.is_level:
+        usually = f"{phrases.NO_CLEAR_DIFFERENCE} from the default of {in_hundred(before)}"
+        return f"{arms[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
+    lasting = f"{arms[name]}, {in_hundred(now, before)} in 100 last {period}"
+    if change.is_substantial:
+        return f"{lasting} instead of {in_hundred(before, now)}."
+    return f"{lasting}, compared with {in_hundred(before, now)} by default{phrases.qualifier(change)}."
+
+
+def own_reply(
+    answer: Answer,
+    usual: Answer,
+    runs: int | None = None,
+    period: str = "a year",
+    settings: str = "",
+    framework: str = "",
+) -> str:
+    """Return sentences that name a visitor's own settings and compare them with the usual ones.
+
+    Parameters
+    ----------
+    settings
+        The changed settings, as clauses that fit after "What if".
+    framework
+        A noun phrase for the framework, unless it is the plan.
+    """
+    if framework and settings:
+        question = f"What if {framework} replaces the plan, and {settings}?"
+    elif framework:
+        question = f"What if {framework} replaces the plan?"
+    elif settings:
+        question = f"What if {settings}?"
+    else:
+        question = "These are the default settings."
+    arms = {**ARMS, "plan": "With this framework"} if framework else ARMS
+    size = "" if runs is None else f" ({runs:,} runs each)"
+    method = f"These estimates were simulated on request over calibrated parameter sets{size}."
+    return " ".join(
+        [question, *(moved(name, answer, usual, period, arms, runs or 0) for name in arms), method]
+    )
+
+
+def first_reply(best: Answer, often: Answer) -> str:
+    """Return the plan's gains and its risk of direct war; `often` has the estimates for a high incentive to attack."""
+    added = more(best["added"], " of 100 cease-fires last a year than with Ukraine alone", INTERVAL)
+    return (
+        f"With the plan, {added}; if Russia's incentive to attack is high, {more(often['added'])}. "
+        f"Compared with monitoring only, {more(best['gained'])} last a year. "
+        f"The risk of direct war between Russia and the partners is {risk(best['war'])} per year."
+    )
+
+
+def reply(key: str, answer: Answer, usual: Answer) -> str:
+    """Return the answer to a question: what its settings mean, then their effect.
+
+    Parameters
+    ----------
+    key
+        The question's key.
+    answer, usual
+        The precomputed numbers of the question, and of the plan with its usual settings.
+    """
+    best, before = answer["best"], usual["best"]
+    parts = [MEANING[key]]
+    if key in ("kept", "broken"):
+        kept, usually = (in_hundred(each["plan"]["kept"]) for each in (best, before))
+        parts.append(f"They keep {kept} of 100 commitments ({usually} by default).")
+    parts.append(
+        f"The partners' response makes {more(best['added'], ' of 100 last a year', INTERVAL)}, "
+        f"compared with {more([before['added'][0], None, None])} by default."
+    )
+    others = (name for name in ARMS if name != "plan" and abs(best[name]["more"][0]) >= ONE_POINT)
+    parts += [moved(name, best, before, runs=best.get("runs", 0)) for name in ("plan", *others)]
+    if key == "small":
+        now, was = (each["plan"]["small"] for each in (answer, usual))
+        parts.append(
+            f"Russia commits {now:.0f} such small violations a year with the plan ({was:.0f} by default)."
+        )
+    if key in ("kept", "broken"):
+        now, was = (each["plan"]["attacks"] for each in (best, before))
+        parts.append(f"Russia launches {now:.1f} major attacks a year with the plan ({was:.1f} by default).")
+    if lasting := answer.get("lasting"):
+        parts.append(minsk_note(lasting))
+    return " ".join(parts)
+
+
+def minsk_note(lasting: Answer) -> str:
+    """Return the sentences that compare the scenario's long-run survival with the real Minsk cease-fire."""
+    return (
+        "Minsk had monitors and no agreed response, so compare it with monitoring only: "
+        f"{in_hundred(lasting['monitors'])} in 100 last {lasting['years']} years, and "
+        f"{in_hundred(lasting['plan'])} with the plan. The real Minsk cease-fire collapsed."
+    )
+
+
+def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, str]]:
+    """Return a heading and a text for each uncertainty of the answer."""
+    best = usual["best"]
+
+    def survival_if(name: str) -> str:
+        plan, ukraine_alone, monitoring = (in_hundred(tempted[name][arm]["holds"][0]) for arm in ARMS)
+        return (
+            f"{plan} in 100 last a year with the plan, {ukraine_alone} with Ukraine alone "
+            f"and {monitoring} with monitoring only"
+        )
+
+    return [
+        (
+            "Much is not known about the parties",
+            f"The model was run with {best['draws']} calibrated parameter sets, which differ in Russia's incentive to "
+            "attack, among other things. An estimate is the mean over the sets, and 9 of 10 sets lie in its 90% "
+            "interval. The sets do not vary what forces can halt, how reliable partners are, or what a question sets.",
+        ),
+        (
+            "Nobody can measure Russia's incentive to attack",
+            f"If an attack hardly ever pays, {survival_if('hardly')}. "
+            f"If it often pays, {survival_if('strongly')}.",
+        ),
+        (
+            "Nobody knows what a new war is worth to Russia",
+            "Each run draws that value from an assumed range. A Russia that prefers war may renounce the cease-fire "
+            "without attacking first, unless the response that it expects deters it.",
+        ),
+        (
+            "Nobody has measured how far Ukraine alone halts an attack",
+            "How Ukraine and its partners share the gain rests on that assumption.",
+        ),
+        (
+            "Monte Carlo error",
+            f"Each estimate comes from {best['runs']:,} simulated cease-fires. The 95% Monte Carlo interval is "
+            f"{between(best['plan']['holds'][1:])} in 100 with the plan, and {between(best['monitors']['holds'][1:])} "
+            "with monitoring only.",
+        ),
+        (
+            "Some cease-fires are signed only to gain a pause",
+            "These numbers assume that Russia values the peace, although it may value war more. Many agreed "
+            "cease-fires end within a month. If the peace is worth nothing to Russia, far fewer last.",
+        ),
+    ]

@@ -1,0 +1,156 @@
+"""Word the precomputed estimates of the screen *Ask*, so that the browser only has to show them."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from analysis.estimation.reported import Estimate
+from analysis.wording import phrases
+from analysis.wording.limits import limit_notes
+from analysis.wording.rounding import agreeing, change_digits
+from ceasefire.page.article.explainer import survival_text
+from ceasefire.page.article.first_section import ARM_LABELS
+from ceasefire.page.article.texts import MEANING, SMALL, minsk_note, rate_trend, risk
+from ceasefire.page.ask.controls import FURTHER_QUESTIONS, PRESETS, combinations, overrides
+from environment.support.formatting import between, fixed, format_points, told_apart
+from experiments.settings.plain_names import PLAIN_LEVELS
+
+ESTIMATES = Path(__file__).with_name("estimates.json")
+DIGITS = {"attacks": 1, "lesser": 0}
+"""The decimals of each yearly rate."""
+RATE_NAMES = {"attacks": "Major attacks", "lesser": "Lesser violations"}
+MINSK_LIMIT = "Both Minsk agreements lie outside the model's range."
+DOWNLOADED = {
+    **{arm: (arm, "survival") for arm in ARM_LABELS},
+    "war": ("plan", "war_risk"),
+    **{f"attacks_{arm}": (arm, "major_attacks") for arm in ARM_LABELS},
+    **{f"lesser_{arm}": (arm, "lesser") for arm in ARM_LABELS},
+}
+"""The case and the quantity of each row of the data file, by its stored column."""
+
+type Numbers = Mapping[str, Sequence[Any]]
+"""The result of `page.ask.estimates.estimates_of`."""
+
+
+def screen_data(answers: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what *Ask* shows, given the stored `answers` to `page.article.answers.questions`.
+
+    Returns
+    -------
+    dict
+        The ``rows`` of the ``fields`` by the key of a preset or a combination, and what describes all of them.
+    """
+    stored = json.loads(ESTIMATES.read_text("utf-8"))
+    estimates, runs = stored["estimates"], stored["key"]["runs"]
+    asked = {key: answer["asked"] for key, answer in answers.items()} | FURTHER_QUESTIONS | combinations()
+    rows = {key: {"asked": asked[key], **wording(estimates[key], estimates["plan"], runs)} for key in asked}
+    return {
+        "runs": runs,
+        "levels": PLAIN_LEVELS,
+        "overrides": overrides(),
+        "presets": {
+            key: preset._asdict() | {"meaning": _meaning(key, asked[key], answers.get(key, {}))}
+            for key, preset in PRESETS.items()
+        },
+        "downloaded": [*DOWNLOADED.values()],
+        "fields": [*rows["plan"]],
+        "rows": {key: [*row.values()] for key, row in rows.items()},
+    }
+
+
+def _meaning(key: str, asked: Mapping[str, Any], answer: Mapping[str, Any]) -> str:
+    """Return what a preset assumes, and the limits that apply to it."""
+    history = [minsk_note(answer["lasting"]), MINSK_LIMIT] if "lasting" in answer else []
+    return " ".join([MEANING.get(key, ""), *history, *limit_notes(asked.get("settings", ()))])
+
+
+def wording(numbers: Numbers, default: Numbers, runs: int) -> dict[str, Any]:
+    """Return the texts for one question, the filled ``squares`` of each case, and the ``data`` to download."""
+    rates = {f"{name}_{arm}": digits for name, digits in DIGITS.items() for arm in ARM_LABELS}
+    return {
+        **{arm: survival_text(numbers[arm]) for arm in ARM_LABELS},
+        **{column: _rate(numbers[column], digits) for column, digits in rates.items()},
+        "squares": [int(format_points(numbers[arm][0])) for arm in ARM_LABELS],
+        "data": [numbers[column] for column in DOWNLOADED],
+        "war": risk(numbers["war"]),
+        "withheld": numbers["plan"][1] is None,
+        "effect": _effect(numbers, runs),
+        "change": "" if numbers == default else _change(numbers, default, runs),
+    }
+
+
+def _rate(estimate: Sequence[Any], digits: int) -> str:
+    """Format a yearly rate with its 90% interval on a second line. Small rates get two decimals."""
+    digits = 2 if estimate[0] < 1 else digits
+    value = fixed(estimate[0], 2 if estimate[0] < 10 else digits)
+    low, high = (None if each is None else fixed(each, digits) for each in estimate[1:])
+    return value if low == high else f"{value}\n({low} to {high})"
+
+
+def _paired(difference: Sequence[Any], runs: int = 0) -> Estimate:
+    value, low, high = difference
+    return Estimate.from_row({"estimate": value, "low": low, "high": high, "runs": runs})
+
+
+def _monte_carlo(difference: Estimate, digits: int) -> str:
+    """Return the Monte Carlo interval of a difference of shares in square brackets; empty if there is none."""
+    ends = between(difference.low, difference.high, change_digits(difference, digits), style=format_points)
+    return f" {ends}" if difference.low < difference.high else ""
+
+
+def _size(change: Estimate, digits: int) -> str:
+    """Return a change in a share with its Monte Carlo interval: "+12.8 points [11.5, 14.1]"."""
+    return f"{format_points(change.value, digits, signed=True)} points{_monte_carlo(change, digits)}"
+
+
+def _violations(numbers: Numbers, kind: str, before: Numbers, arm: str) -> str:
+    """Return a line on each stored difference of a `kind`, relative to the rates of an `arm` in `before`.
+
+    The interval is that of the difference. One for the ratio would need a covariance that is not stored.
+    """
+    lines = []
+    for name, noun in RATE_NAMES.items():
+        change = _paired(numbers[f"{name}_{kind}"])
+        digits = change_digits(change.times(0.01), DIGITS[name] + 1)  # it expects a share
+        interval = f" {between(change.low, change.high, digits)}" if change.low < change.high else ""
+        trend = rate_trend(change, before[f"{name}_{arm}"][0])
+        lines.append(f"{noun} {trend}: {fixed(change.value, digits, signed=True)} a year{interval}.")
+    return "\n".join(lines)
+
+
+def _effect(numbers: Numbers, runs: int) -> str:
+    """Return the sentences on how survival and violations differ from those with Ukraine alone."""
+    survival = _paired(numbers["survival_effect"], runs)
+    lasting = f"Survival {phrases.trend(survival)}."
+    if survival.is_substantial:
+        digits = int(abs(survival.value) < SMALL)
+        added, low, high = (
+            None if each is None else format_points(each, digits) for each in numbers["added"]
+        )
+        interval = _monte_carlo(survival, digits) if low == high else f" ({low} to {high})"
+        lasting = f"The partners add {added} percentage points{interval} to survival."
+    return f"{lasting}\n{_violations(numbers, 'effect', numbers, 'acts')}"
+
+
+def _change(numbers: Numbers, default: Numbers, runs: int) -> str:
+    """Return the sentences on how survival, violations and the risk of direct war differ from the default's."""
+    survival, war = _paired(numbers["survival_change"], runs), _paired(numbers["war_change"])
+    old, new = default["plan"][0], numbers["plan"][0]
+    is_slight = survival.is_clear and not survival.is_substantial
+    rounding = agreeing(old, survival, change_digits(survival, 1), least=int(is_slight))
+    size = _size(survival, rounding.change)
+    if is_slight:
+        before, after = told_apart(old, new, rounding.levels)
+        lasting = f"Survival {phrases.trend(survival, size)}, from {before} to {after}"
+    else:
+        lasting = f"{phrases.change('Survival', old, new, survival, rounding.levels)}: {size}"
+    danger = f"The risk of direct war {phrases.amount_trend(war)}"
+    rounding = agreeing(default["war"][0], war, change_digits(war, 2), least=1, most=3)
+    if war.is_clear:
+        before, after = told_apart(default["war"][0], numbers["war"][0], rounding.levels)
+        danger = f"{danger} from {before} to {after} a year"
+    danger += f": {_size(war, rounding.change)}"
+    return f"{lasting}.\n{_violations(numbers, 'change', default, 'plan')}\n{danger}."

@@ -1,0 +1,176 @@
+"""Render the components of the Mesa dashboard as HTML and SVG, styled by mesa.css."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from html import escape
+
+from agents.doing import COMPLIES, VIOLATES, Activity, Snapshot
+from analysis.one_run.history import DEEP_STRIKES, EXPANDED_ATTACK
+from ceasefire.game.news import when
+from ceasefire.page.dashboard.chart import course as course
+from ceasefire.page.dashboard.decisions import BAR_NOTES, russias_options
+from ceasefire.page.dashboard.ending import explain_ending, response_to_war
+from ceasefire.page.dashboard.model import (
+    current_hour,
+    fatal_violation,
+    final_rows,
+    latest_events,
+    recent_rows,
+    renunciation,
+)
+from ceasefire.page.dashboard.tiles import TILE_NOTE, response_text, state_tiles, with_tip
+from ceasefire.page.replay.map import CREDIT, at, map_svg, positions
+from ceasefire.page.replay.playback import LEVELS, Playback, breaches_of, idle, self_defence_sentence
+from environment.data import tables
+from environment.engine.compiled_scenario import SIDES
+from environment.frameworks.framework import caveats
+from environment.log import Event, record
+from environment.model import CeasefireModel
+from environment.narration.sentences import DESCRIPTIONS
+from environment.support.formatting import counted
+
+PICKED = {"seed": 1, "replication": 149672}
+"""Seed and replication of the dashboard's first cease-fire."""
+WHY_PICKED = (
+    "A simulated cease-fire, picked for an early attack and an ending that you can change. With the opening settings "
+    "it ends on day 44, unless you first raise reliability to 70% or commit the US. It is not typical."
+)
+
+
+def _hours(count: float) -> str:
+    return counted(round(count), "hour", spec="d")
+
+
+def everybody(model: CeasefireModel) -> str:
+    """Return HTML that shows all agents: the two sides, the map, Russia's options and the partners' choices."""
+    snapshot, now = Snapshot(model), current_hour(model)
+    russia, ukraine = (snapshot.leadership(side) for side in range(len(SIDES)))
+    forces = response_text(snapshot.responder(model.world.ukraine_state)[0], now).removeprefix("<br>")
+    return f"""<div class="everybody">{_heading(model, now)}{russias_options(model)}
+        {_map([each for each in (*russia, *ukraine) if each.what == VIOLATES])}
+        <div class="sides">{_leadership(model, russia, now)}{_leadership(model, ukraine, now)}
+        <div class="party ukraine"><h3>Ukraine’s forces</h3><p>{_self_defence(model, russia) or forces}</p></div>
+        {_war_risk(model)}</div>{state_tiles(model, snapshot, now)}</div>"""
+
+
+def notes() -> str:
+    """Return the folded notes on `everybody`."""
+    risk = "The risk of direct war comes from clashes between Russia and the partners."
+    paragraphs = "".join(f"<p>{note}</p>" for note in (CREDIT, *BAR_NOTES, risk, TILE_NOTE))
+    return f'<details class="notes"><summary>Notes and sources</summary>{paragraphs}</details>'
+
+
+def _war_risk(model: CeasefireModel) -> str:
+    """Return HTML with the risk of direct war that the run has accumulated."""
+    risk = min(1.0, model.totals.war_risk)
+    shown = "under 0.01%" if 0.0 < risk < 0.0001 else f"{risk:.2%}"
+    return f'<div class="risk"><h3>Risk of direct war so far: {shown}</h3></div>'
+
+
+def _latest(model: CeasefireModel) -> str:
+    """Return a sentence on the latest notable event, with its own time."""
+    events = [record(row) for row in latest_events(model)]
+    text = escape("; ".join(DESCRIPTIONS[event["event"]](event) for event in events))
+    return f"Latest event, {when(events[0]['t'])}: {text}." if events else "Nothing has happened yet."
+
+
+def _heading(model: CeasefireModel, now: float) -> str:
+    note = "A simulated cease-fire."
+    if {"seed": model.live.seed, "replication": model.live.replication} == PICKED:
+        note = WHY_PICKED
+    note += " Fixed parameters." if model.parameter_set is None else f" Parameter set {model.parameter_set}."
+    note = " ".join([note, *caveats([model.world.framework.name])])
+    news = explain_ending(model) if model.over else f'<p class="latest">{_latest(model)}</p>'
+    return f'<div class="when"><h2>{when(now).capitalize()}</h2> <small>{note}</small>{news}</div>'
+
+
+def _self_defence(model: CeasefireModel, russia: Sequence[Activity]) -> str:
+    """Return a sentence on Ukraine's self-defence against each major attack that is under way."""
+    attacked = {each.sector for each in russia if each.what == VIOLATES and each.level == EXPANDED_ATTACK}
+    events = (record(row) for row in recent_rows(model) if row.event == Event.SELF_DEFENCE)
+    latest = {event["sector"]: event for event in events if event["sector"] in attacked}
+    return " ".join(map(self_defence_sentence, latest.values()))
+
+
+def _leadership(model: CeasefireModel, doing: Sequence[Activity], now: float) -> str:
+    first, more = doing[0], doing[1:]
+    tip = " ".join(f"<b>{_violation(model, each, now)}</b> {each.why}" for each in more)
+    others = f" Also under way: {counted(len(more), 'violation')}." if more else ""
+    what = _violation(model, first, now)
+    text = f'<h3>{first.who}</h3><p>{what}{others} <span class="quiet">{first.why}</span></p>'
+    return f'<div class="party {first.who.lower()}">{with_tip(text, first.who, tip) if tip else text}</div>'
+
+
+def _violation(model: CeasefireModel, doing: Activity, now: float) -> str:
+    if doing.level is None:
+        return "Complies with the cease-fire." if doing.what == COMPLIES else "Renounces the cease-fire."
+    place = "" if doing.level == DEEP_STRIKES else f" {at(doing.sector or '')}"
+    what, age = f"{LEVELS[doing.level].capitalize()}{place}", _hours(now - (doing.since or 0.0))
+    if (first := _first_level(model, doing)) < doing.level:
+        return f"{what}; began as {LEVELS[first]} {age} ago."
+    return f"{what}; began {age} ago."
+
+
+def _first_level(model: CeasefireModel, violation: Activity) -> int:
+    """Return the level at which an ongoing violation began."""
+    sector = [each.name for each in tables.sectors()].index(violation.sector or "")
+    reached = model.live.state["v_reached"][SIDES.index(violation.who) * model.world.sectors + sector]
+    return next(level for level in range(1, len(reached)) if reached[level] >= 0)
+
+
+def _map(violations: Sequence[Activity]) -> str:
+    """Return the map with a circle for each current violation on the line. The model gives partners no location."""
+    on_line, marks = [each for each in violations if each.level != DEEP_STRIKES], ""
+    for each in on_line:
+        (x, y), radius = positions()[each.sector or ""], 8 + 4 * (each.level or 0)
+        x += 8 if each.who == "Russia" else -8
+        marks += f'<circle class="{each.who.lower()}" cx="{x}" cy="{y}" r="{radius}"/>'
+    words = "; ".join(f"{LEVELS[each.level or 0]} by {each.who} {at(each.sector or '')}" for each in on_line)
+    return map_svg(marks, f"Violations on the line: {words or 'none'}.")
+
+
+def tiers(model: CeasefireModel) -> str:
+    """Return HTML with each tier's deadline and status for the fatal or most severe open breach, or for the war."""
+    agreed, now = model.world.framework.tiers, current_hour(model)
+    going = (
+        list(breaches_of(Playback(map(record, recent_rows(model))), agreed, since=math.inf)) if agreed else []
+    )
+    is_renounced, fatal = renunciation(model) is not None, fatal_violation(model)
+    war_answers = {row.tier: row for row in final_rows(model, Event.WAR_ANSWERED)}
+    if is_renounced:
+        going = []
+    elif fatal:
+        going = [each for each in going if each["sector"] == tables.sectors()[fatal[1]].name]
+    breach = max(going, key=lambda each: (each["weight"], each["from"]), default=None)
+    since = max(0.0, now - breach["from"]) if breach else 0.0
+    head = "No breach is open." if agreed else "Nobody is bound to respond."
+    if breach:
+        head = f"Open: the breach {at(breach['sector'])}, {_hours(since)} ago."
+        head += f" It is the most severe of {len(going)}." if len(going) > 1 else ""
+    elif war_answers:
+        head = "The response to the war, after the cease-fire ended."
+    html = ""
+    end = max([1.0, since, *(tier.deadline_hours.value for tier in agreed)])
+    for k, tier in enumerate(agreed):
+        opens, due = tier.opens_hours.value, tier.deadline_hours.value
+        clock = f'<i style="left:{opens / end:.1%};width:{(due - opens) / end:.1%}"></i>'
+        state, text = "", idle(tier)
+        if breach:
+            states = breach["tiers"][k]["states"]
+            _, state, text, until = [states[0], *(each for each in states if each[0] <= now + 0.005)][-1]
+            text = text.replace("{hours} hours", _hours((until or now) - now))
+            clock += f'<b style="left:{since / end:.1%}"></b>'
+        if answer := war_answers.get(k + 1):
+            before_war = (
+                text if breach and "at" in breach["tiers"][k] else ""
+            )  # if it was called in the breach
+            state = "done" if answer.y else "failed"
+            text = f"{before_war} <b>In the war:</b> {response_to_war(model, answer)}"
+        elif is_renounced:
+            text = "Not called in this war."
+        html += f"""<div class="tier {state}"><h4>{k + 1}. {escape(tier.name)}<span>within {due:g} h</span></h4>
+            <div class="clock">{clock}</div><p>{text}</p></div>"""
+    return f"""<div class="title-row"><h3>Tiers of the response</h3><p class="quiet">{head}</p></div>
+        <div class="tiers">{html}</div>"""

@@ -1,0 +1,65 @@
+"""Select and precompute the cease-fires that the web app can replay without a server."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from ceasefire.page.request import CeasefireRequest, explanation, playback
+from experiments.compiled import simulate_many
+from experiments.uncertainty.parameter_sets import over_sets
+
+CANDIDATES = 10
+"""Number of short cease-fires from which the opening replay is chosen."""
+
+
+def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[str, Any]]:
+    """Yield the file name and content of each precomputed replay, and then their index, ``runs``.
+
+    Parameters
+    ----------
+    count : int
+        Number of cease-fires. The first is short and eventful; about half of the others last a year.
+    with_reruns : bool
+        Whether to include the counterfactual reruns of the first cease-fire.
+    runs : int
+        Number of replications to choose from.
+    """
+    usual = CeasefireRequest.parse({})
+    outcomes = over_sets(simulate_many, usual.undrawn, usual.seed, range(runs))
+    endings = outcomes["ending"]
+    lost = [k for k, ending in enumerate(endings) if ending != "survived"]
+    held = [k for k, ending in enumerate(endings) if ending == "survived"]
+    # The shortest cease-fires are renounced before the plan's response can be seen.
+    collapsed = [k for k in lost if endings[k] == "collapse"]
+    shortest = sorted(collapsed or lost or held, key=lambda k: float(outcomes["days_survived"][k]))[
+        :CANDIDATES
+    ]
+    opening = min(shortest, key=lambda k: _dullness(playback(replace(usual, replication=k))))
+    others = (k for k in lost if k != opening)
+    chosen = [opening, *held[: count // 2], *others][:count]
+    listed: list[dict[str, Any]] = []
+    for request in (replace(usual, replication=k) for k in chosen):
+        story = {**playback(request), "why": explanation(request)}
+        name = f"{request.seed}-{request.replication}"
+        reruns = story["why"].get("reruns", ()) if with_reruns and not listed else ()
+        for rerun in reruns:
+            other = replace(request, settings=rerun["settings"])
+            yield f"run-{name}-{rerun['key']}", {**playback(other), "why": explanation(other)}
+        yield f"run-{name}", story
+        changes = {rerun["key"]: rerun["settings"] for rerun in reruns}
+        listed.append({"run": name, "ending": story["ending"], "reruns": changes})
+    yield "runs", listed
+
+
+def _dullness(story: Mapping[str, Any]) -> float:
+    """Score a replay for the opening; lower is better: short, with one major attack, and with every party acting."""
+    attacks = sum(any(level == 5 for _, level in spell["steps"]) for spell in story["spells"])
+    complete = any(all(row["notes"] for row in breach["rows"]) for breach in story["breaches"])
+    score = float(story["days"])
+    if not attacks:
+        score += 100
+    if not complete:
+        score += 40
+    return score + 5 * attacks

@@ -1,0 +1,28 @@
+// The visitor's assumptions: the controls of "Ask", and what is precomputed for each combination of them.
+
+import { all, json } from "./dom.js";
+
+const { fields, rows, levels, overrides, presets, downloaded } = await json("data/ask.json");
+export { presets as PRESETS, downloaded as DOWNLOADED };
+export const SURVIVAL = "survival";
+
+/**
+ * Each control's `name`, `question`, `usual` value, `words` by value, and the `keys` and `scenarios` that set it too.
+ * A browser may have translated the visible words.
+ */
+export const CONTROLS = all("#ask-controls fieldset").map((group) => ({
+  name: group.name, ...group.dataset, ...overrides[group.name], words: Object.fromEntries(all("[data-words]", group).map((each) => [each.value, each.dataset.words])),
+}));
+export const DEFAULTS = Object.fromEntries(CONTROLS.map(({ name, usual }) => [name, usual]));
+
+export const combinationKey = (view) => CONTROLS.map(({ name }) => view[name]).join(" ");
+/** Return what "Ask" shows for a preset or a combination (ceasefire/page/ask/screen.py). */
+export const precomputed = (key) => Object.fromEntries(fields.map((field, k) => [field, rows[key][k]]));
+/** Return the framework and the settings that the controls stand for. */
+export const assumptions = (view) => precomputed(combinationKey(view)).asked;
+export const differing = (first, second) => CONTROLS.filter(({ name }) => first[name] !== second[name]);
+export const assumptionsText = (view, controls = CONTROLS) => controls.map(({ name, question, words }) => `${question}: ${words[view[name]]}.`).join(" ");
+
+/** Return the names that visitors read for a framework, and for a setting's key and value. */
+export const plainFramework = (name) => (name === "multi-tier" ? "plan" : name);
+export const plainSetting = ([key, value]) => (key === "violator" ? ["incentive", levels[value]] : [key, value]);

@@ -1,0 +1,127 @@
+// A play of the exercise: its address, and the content that it reaches (see ceasefire/game/exercise/parts.py).
+
+import { api, embedded, files } from "./dom.js";
+
+const { opening, stakes: seeds, firmSeed, lone, model, packed } = embedded("exercise");
+const bytes = new Blob([Uint8Array.from(atob(packed ?? ""), (letter) => letter.charCodeAt(0))]);
+const stored = packed && new Response(bytes.stream().pipeThrough(new DecompressionStream("gzip"))).json();
+export { opening };
+/** The current model version. A play of an earlier one keeps its own, and is simulated by the server. */
+export const MODEL = String(model);
+export const STAKES = seeds.map(String);
+/** The precomputed seed under which a firm Russia can sign. */
+export const FIRM_SEED = String(firmSeed);
+/** The version of the rules. In version 1, whose links name none, the doctrine is chosen after the signing. */
+export const VERSION = "2";
+export const CEASEFIRES = 6;
+
+/** Each field of an address, with its default and its allowed form. */
+const FIELDS = {
+  v: [VERSION, /^[1-9]\d{0,3}$/],
+  model: [MODEL, /^[1-9]\d{0,3}$/],
+  seed: ["", /^(0|[1-9]\d{0,19})$/],
+  russia: ["flexible", /^(flexible|firm)$/],
+  table: ["", /^.{0,60}$/],
+  drafts: ["", new RegExp(`^([012]{4,5}(\\.[012]{4,5}){0,${opening.rounds - 1}})?$`)],
+  doctrine: ["", /^([012]{2})?$/],
+  guess: ["", /^(100|\d{0,2})$/],
+  ceasefire: ["", /^[1-6]?$/],
+  orders: ["", /^[012]{0,3}$/],
+  at: ["brief", /^(brief|draft|reply|doctrine|guess|story|debrief)$/],
+};
+
+export function write(play) {
+  const changed = Object.entries(FIELDS).filter(([key, [usual]]) => key in play && play[key] !== usual).map(([key]) => [key, play[key]]);
+  const always = play.drafts || (play.model ?? MODEL) !== MODEL ? { model: MODEL, v: VERSION } : {}; // replies depend on both, so their link always names them
+  return String(new URLSearchParams({ ...always, ...Object.fromEntries(changed) }));
+}
+export const linkTo = (play) => `${location.href.split("#")[0]}#${write(play)}`;
+
+/** Return the play of a URL fragment, or throw an error that says what is wrong with it. */
+export function read(address) {
+  const given = new URLSearchParams(address);
+  if (!given.has("v") && (given.has("drafts") || given.has("model"))) given.set("v", "1");
+  return Object.fromEntries(Object.entries(FIELDS).map(([key, [usual, form]]) => {
+    const value = given.get(key) ?? usual;
+    if (!form.test(value)) throw new Error(key === "seed" ? "It needs a seed, which is a whole number." : `Its value for “${key}” is incomplete or not allowed.`);
+    return [key, value];
+  }));
+}
+
+const IMPOSSIBLE = "Its choices are not possible with these stakes.";
+
+async function storedPart(path) {
+  const { parts, values } = await stored;
+  function unpacked(place) {
+    const value = values[place];
+    if (Array.isArray(value)) return value.map(unpacked);
+    return value && typeof value === "object" ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, unpacked(item)])) : value;
+  }
+  if (!Object.hasOwn(parts, path)) throw new Error(IMPOSSIBLE);
+  return unpacked(parts[path]);
+}
+
+const fetched = new Map();
+export async function part(path, version = MODEL) {
+  const [key, request] = [`${version}/${path}`, { path, model_version: Number(version) }];
+  if (!fetched.has(key)) fetched.set(key, files ? await storedPart(path) : await api("exercise", request) ?? await api("exercise-estimates", request));
+  return fetched.get(key);
+}
+
+/** Return a part under a play's own rules and model. */
+export const partOf = (play, path) => part(play.v === "1" ? path : `${play.v}/${path}`, play.model);
+
+/** Return the number of a play's cease-fire. Tables 1 to 6 get different ones, as do six odd or even tables. */
+export function ceasefireOf({ v, ceasefire, table }) {
+  if (ceasefire || v === "1") return Number(ceasefire || 1);
+  const index = Number(table.match(/[1-9]\d{0,2}/)?.[0] ?? 1) - 1;
+  return (index + Math.floor(index / CEASEFIRES)) % CEASEFIRES + 1;
+}
+
+/** Return a new play. Without a table, its link names a cease-fire that was picked for a decisive order. */
+export function newGame(play) {
+  if (play.table || play.v === "1") return play;
+  return { ...play, ceasefire: String(lone[play.seed] ?? lone[play.seed.at(-1) % 2 ? "odd" : "even"]) };
+}
+
+const hasStoredSeed = ({ seed, russia }) => STAKES.includes(seed) || (seed === FIRM_SEED && russia === "firm");
+export const isPrecomputed = (play) => play.v === VERSION && play.model === MODEL && hasStoredSeed(play);
+
+/** Throw an error that says how to open a play, if this page cannot. */
+function checkPlayable(play) {
+  const other = play.model === MODEL ? "It was played with another version of the exercise’s rules."
+    : `It was played with another version of the model (${play.model}); this page has version ${MODEL}.`;
+  if (Number(play.model) > model || Number(play.v) > Number(VERSION)) throw new Error(`${other} Open it with a later release of Ceasefire.`);
+  if (files && (play.model !== MODEL || play.v !== VERSION)) throw new Error(`${other} An earlier version needs a server: run \`ceasefire app\`, open the exercise, and add the part of the link from “#” to its address, or paste the link into its class results.`);
+  if (files && !hasStoredSeed(play)) throw new Error(`This copy has only the seeds ${STAKES.join(", ")}. Run \`ceasefire app\` to play any other.`);
+}
+
+/** Return a play with the content that its choices reach: the talks, the last draft's estimates and, once signed, the story. */
+export async function load(play) {
+  checkPlayable(play);
+  const talks = await partOf(play, `talks/${play.russia}/${play.seed}`);
+  const replies = play.drafts.split(".").filter(Boolean).map((draft, k) => ({ draft, ...talks.rounds[k].replies[draft] }));
+  if (replies.some((each) => !each.sides)) throw new Error("Its value for “drafts” is incomplete or not allowed.");
+  const last = replies.at(-1);
+  const isSigned = Boolean(play.doctrine) || play.at === "doctrine";
+  const isReached = { draft: replies.length < opening.rounds, reply: last, doctrine: play.v === "1", guess: play.doctrine, story: play.doctrine, debrief: last };
+  if ((isSigned && !last?.agreed) || (play.at in isReached && !isReached[play.at])) throw new Error(IMPOSSIBLE);
+  const game = { play, talks, replies, last, isSigned, opening };
+  if (play.v === "1") {
+    game.opening = await partOf(play, "opening");
+    if (isSigned) game.treaty = await partOf(play, `doctrine/${last.draft}`);
+    if (play.doctrine) game.estimates = { ...game.treaty, ...game.treaty.doctrines[play.doctrine] };
+  } else {
+    for (const reply of replies) reply.outlook = await partOf(play, `draft/${reply.draft}`);
+    game.estimates = last?.outlook;
+    if (isSigned && play.doctrine !== last.outlook.doctrine) throw new Error(IMPOSSIBLE);
+  }
+  if (play.doctrine) {
+    game.path = `${play.seed}/${ceasefireOf(play)}/${last.draft.slice(0, 4)}/${play.doctrine}/${play.orders || "-"}`;
+    game.story = await partOf(play, `story/${game.path}`);
+  }
+  return game;
+}
+
+export const capital = (text) => text[0].toUpperCase() + text.slice(1);
+export const termsOf = (draft) => [...draft].map((digit, k) => opening.issues[k].options[digit].short).join(", ");

@@ -1,0 +1,141 @@
+"""Answer from a results folder as `ceasefire.load` does, without writing to it or simulating."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from analysis.answers.changes import ChangeResults
+from analysis.answers.experiment_results import ExperimentResults
+from analysis.answers.result import Result
+from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS, YEAR
+from analysis.estimation.quantity_names import name_of
+from analysis.estimation.talks_quantities import TALKS_QUANTITIES, TOPIC
+from analysis.estimation.vocabulary import Measure
+from analysis.opening import open_result
+from analysis.results import Results
+from analysis.sensitivity.sampled_results import SampledResults
+from analysis.wording.labels import outcome_words
+from analysis.wording.phrases import capital
+from ceasefire.page.answer import answer_chart, answer_csv, answer_memo, answer_words
+from ceasefire.page.tools.folder_list import MOST_FOLDERS, folder_of
+from ceasefire.page.tools.folder_runs import replay_request, watchable_cases
+from ceasefire.page.tools.setting_list import SURVIVAL_LABELS
+from environment.errors import BadInput, CeasefireError
+from experiments.storage.folder import read_provenance
+from experiments.versioning.identity import describe_other_version
+from packaging_support.names import load_module
+
+type Topics = dict[str, dict[str, str]]
+"""The labels of quantities, by topic and name."""
+
+
+def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
+    """Return `stored_answer`. A request for only a ``folder`` of a sweep also gets the released keys of the route."""
+    found, folder = stored_answer(root, data), folder_of(root, data.get("folder"))
+    if data.keys() & {"about", "memo"}:
+        return found
+    results = _opened(folder, _last_change(folder))
+    if isinstance(results, SampledResults):
+        results = results.pooled or results
+    elif isinstance(results, ChangeResults):
+        results = Results(folder)
+    if not isinstance(results, Results):
+        return found
+    released: dict[str, Any] = load_module("compat.stored_route").stored_table(results, folder)
+    return found | released
+
+
+def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the answer of a ``folder``, or its answer ``about`` another quantity, and what else it offers.
+
+    With ``memo`` in the request, return only the ``memo``. If the runs allow no answer about the quantity, or no
+    chart, the result has the reason under ``refusal``.
+    """
+    folder = folder_of(root, data.get("folder"))
+    results, provenance = _opened(folder, _last_change(folder)), read_provenance(folder) or {}
+    quantities, about = _quantities(results, provenance), data.get("about")
+    found: dict[str, Any] = {
+        "quantities": quantities,
+        "cases": watchable_cases(results, provenance),
+        "report": (folder / "report" / "report.html").is_file(),
+    }
+    try:
+        result = _asked(results, about, quantities)
+    except BadInput as fault:
+        return found | {"refusal": f"This folder cannot answer about that. Choose {fault.allowed}."}
+    if data.get("memo"):
+        return {"memo": answer_memo(result)}
+    found |= answer_words(result) | {"csv": answer_csv(result), "code": _python_code(folder, about)}
+    found["notes"] += filter(None, [describe_other_version(provenance)])
+    try:
+        return found | answer_chart(result)
+    except CeasefireError as fault:
+        return found | {"refusal": f"There is no chart: {fault}"}
+
+
+def stored_question(root: Path, data: Mapping[str, Any]) -> str:
+    """Return the question that a ``folder`` answers; empty if it cannot be opened, which `stored_answer` explains."""
+    try:
+        folder = folder_of(root, data.get("folder"))
+        return _question(folder, _last_change(folder))
+    except CeasefireError:
+        return ""
+
+
+def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the `replay_request` for a run of a ``folder``."""
+    folder = folder_of(root, data.get("folder"))
+    return replay_request(_opened(folder, _last_change(folder)), read_provenance(folder) or {}, data)
+
+
+def _last_change(folder: Path) -> int:
+    return max(path.stat().st_mtime_ns for path in (folder, *folder.rglob("*")))
+
+
+@lru_cache(maxsize=3)
+def _opened(folder: Path, last_change: int) -> ExperimentResults:
+    return open_result(folder)
+
+
+@lru_cache(maxsize=MOST_FOLDERS)
+def _question(folder: Path, last_change: int) -> str:
+    return open_result(folder).answer().question
+
+
+def _asked(results: ExperimentResults, about: str | None, quantities: Topics) -> Result:
+    """Return the answer about one of the `quantities` or, without one, the folder's own."""
+    if not about:
+        return results
+    if not any(about in labels for labels in quantities.values()):
+        raise BadInput("quantity", about, "a quantity from the list")
+    return results.about(about)
+
+
+def _quantities(results: ExperimentResults, provenance: Mapping[str, Any]) -> Topics:
+    """Return the quantities that a visitor may ask about. They come from stored columns, and need no replay."""
+    if results.study.kind == "talks":
+        return {TOPIC: {name: capital(quantity.words) for name, quantity in TALKS_QUANTITIES.items()}}
+    days = results.study.days or YEAR
+    topics = {
+        topic: {name_of(key): _label(key, days) for key in keys if key not in (HOLDS, LASTS)}
+        for topic, keys in KEYS_BY_TOPIC.items()
+    }
+    if own := provenance.get("own_outcomes"):
+        return {"Your own outcomes": {name: capital(outcome_words(name)) for name in own}, **topics}
+    return topics
+
+
+def _label(key: str, days: float) -> str:
+    return capital(SURVIVAL_LABELS.get(key) or Measure.named(key, days=days).noun)
+
+
+def _python_code(folder: Path, about: str | None) -> str:
+    """Return a program that gives the same answer, table and memo."""
+    path = folder.relative_to(Path.cwd()) if folder.is_relative_to(Path.cwd()) else folder
+    call = f"ceasefire.load({path.as_posix()!r})"
+    if about:
+        call += f".about({about!r})"
+    return f"import ceasefire\n\nresults = {call}\nprint(results)\ntable = results.tidy()\nresults.memo()\n"

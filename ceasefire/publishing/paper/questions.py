@@ -1,0 +1,83 @@
+"""Answer the questions of ``paper.toml`` with `Results.about`, and keep the estimates as one small table per step.
+
+Many of them replay runs. The documents read the table, so that they need no engine.
+"""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator
+
+import pandas as pd
+
+from analysis.answers.asking.question import Asked
+from analysis.answers.experiment_results import ExperimentResults
+from analysis.estimation.event_counts import count
+from analysis.formats.named_numbers import NamedEstimate, name_of, number
+from analysis.formats.table_files import csv_text
+from analysis.opening import open_result
+from ceasefire.publishing.paper.plan import PaperQuestion, PaperResults
+from experiments.storage.folder import store_file
+
+
+def answers_file(step: str) -> str:
+    """Return the name of a step's table of answers, both in its results folder and among the committed estimates."""
+    return f"{step}-answers.csv"
+
+
+def unanswered(results: PaperResults) -> list[str]:
+    """Return the stored steps whose folders lack the answers to the current questions."""
+    return [step for step in filter(results.is_stored, results.plan.steps) if not _is_answered(results, step)]
+
+
+def _is_answered(results: PaperResults, step: str) -> bool:
+    file, questions = results.folder(step) / answers_file(step), results.plan.questions_of(step)
+    stored = pd.read_csv(file).set_index("question")["arguments"].to_dict() if file.is_file() else {}
+    return not questions or stored == {name: question.arguments for name, question in questions.items()}
+
+
+def answers_csv(results: PaperResults, step: str, workers: int | None = 1) -> bytes:
+    """Return a step's stored table of answers, or compute it from the runs if it lacks a current question."""
+    if _is_answered(results, step):
+        return (results.folder(step) / answers_file(step)).read_bytes()
+    swept = open_result(results.folder(step))
+    assert isinstance(swept, ExperimentResults)
+    rows = []
+    for name, question in results.plan.questions_of(step).items():
+        options = question.model_dump(include={"baseline", "by", "same_days", "where"})
+        for row in swept.about(_quantity(question), workers=workers, **options).estimate_rows():
+            place = {"question": name, "part": row.factors[question.by] if question.by else ""}
+            rows.append(place | row.estimate.as_row() | {"arguments": question.arguments})
+    return csv_text(pd.DataFrame(rows)).encode()
+
+
+def _quantity(question: PaperQuestion) -> Asked:
+    if not question.conditions:
+        return question.quantity
+    matching = count(question.quantity, **question.conditions)
+    return matching / count(question.quantity) if question.as_share else matching
+
+
+def store_answers(results: PaperResults, step: str, workers: int | None) -> None:
+    """Add the table of answers to a step's results folder, if the paper has questions about it."""
+    if results.plan.questions_of(step):
+        store_file(results.folder(step), answers_file(step), answers_csv(results, step, workers))
+
+
+def answer_numbers(results: PaperResults, step: str) -> Iterator[NamedEstimate]:
+    """Yield the answers about a step with their Monte Carlo intervals, named ``QUESTION[.PART]``."""
+    if not (questions := results.plan.questions_of(step)):
+        return
+    rows = pd.read_csv(io.BytesIO(answers_csv(results, step)), dtype={"part": str})
+    for row in rows.to_dict("records"):
+        name, question = row["question"], questions[row["question"]]
+        yield number(
+            name_of(name, row["part"]) if question.by else name,
+            row["estimate"],
+            low=row["low"],
+            high=row["high"],
+            digits=question.digits,
+            what=f"{question.what}, {question.by} {row['part']}" if question.by else question.what,
+            source=f"{answers_file(step)}: question={name}",
+            replay=(results.at_default().command(step),),
+        )

@@ -1,0 +1,78 @@
+"""Compute the key of each step behind the paper and the findings (`experiments.versioning.outdated`)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from analysis.evidence import other_ceasefires, pattern_runs, patterns, signs
+from ceasefire.publishing.paper.plan import LEARNING, SIGNS, VALIDATION, PaperResults, study_file
+from environment.support.platforms import shell_split
+from environment.support.toml_files import read_toml
+from experiments.designs.study import DEFAULT_SEED, load_study
+from experiments.settings.scenario import resolve, without_partners, without_response
+from experiments.versioning.model_record import digest_of
+from experiments.versioning.outdated import PROSE, Key, current_key, describe, describe_study
+
+
+def step_key(results: PaperResults, name: str, probe: str | None = None) -> Key:
+    """Return the key that a step's results would have if they were simulated now.
+
+    Parameters
+    ----------
+    probe
+        A digest to use instead of simulating the probe.
+    """
+    if name in results.plan.studies:
+        study = results.study(name)
+        return current_key(describe_study(study), study.runs, study.seed or 0, probe)
+    words = shell_split(results.at_default().command(name))[1:]
+    if words[0] == "sweep":
+        scenarios = describe_study(load_study(study_file(words[1].removeprefix("paper/"))))
+    else:
+        scenarios = SCENARIOS[name]()
+    command = results.plan.other_results[name].command
+    return current_key([command, scenarios], results.runs_of(name), DEFAULT_SEED, probe)
+
+
+def cited_digest(results: PaperResults, name: str) -> str:
+    """Return a digest of the quantities, contrasts and questions that ``paper.toml`` requests from a step."""
+    questions = [[key, each.arguments] for key, each in results.plan.questions_of(name).items()]
+    if name not in results.plan.studies:
+        return digest_of(questions) if questions else ""
+    sweep = results.plan.studies[name]
+    quantities = sweep.model_dump(include={"quantities", "by_type", "posterior"})
+    quantities |= sweep.model_dump(include={"versus", "reference"}, exclude_defaults=True)
+    contrasts = [each.model_dump(exclude={"what"}) for each in results.plan.contrasts_of(name).values()]
+    return digest_of([quantities, contrasts, *questions])
+
+
+def _validation() -> Any:
+    """Describe the targets and the scenarios that are compared with them."""
+    targets = [
+        {name: {field: row[field] for field in row if field not in PROSE} for name, row in table.items()}
+        for table in (read_toml(patterns.FILE), other_ceasefires.cases())
+    ]
+    groups = pattern_runs.tasks(1, DEFAULT_SEED).items()
+    return [targets, {name: describe(runs[0][0]) for name, runs in groups}]
+
+
+def _directional_tests() -> Any:
+    return [
+        [sign.name, sign.outcome, sign.expected, violator, *map(describe, sign.scenarios(violator))]
+        for sign in signs.signs()
+        for violator in sign.violators()
+    ]
+
+
+def _learning() -> Any:
+    plan = resolve()
+    return [*map(describe, (plan, without_response(plan), without_partners(plan)))]
+
+
+SCENARIOS: Mapping[str, Callable[[], Any]] = {
+    VALIDATION: _validation,
+    SIGNS: _directional_tests,
+    LEARNING: _learning,
+}
+"""For each step that is not a sweep, a function that describes what it simulates."""

@@ -1,0 +1,288 @@
+"""Read the paper's numbers on validation, sensitivity, talks and learning from their stored CSV tables."""
+
+from __future__ import annotations
+
+import math
+import tomllib
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import NamedTuple
+
+import pandas as pd
+
+from analysis.documents.report.measured_numbers import (
+    DECLARED,
+    Naming,
+    talks_columns,
+)
+from analysis.estimation.quantities import ENDS
+from analysis.formats.named_numbers import NamedEstimate, name_of, number
+from analysis.sensitivity.drivers import main_quantity
+from analysis.sensitivity.harm import MARGIN, RENOUNCED
+from ceasefire.publishing.paper.learning import learning_numbers
+from ceasefire.publishing.paper.plan import (
+    ALL_ASSUMPTIONS,
+    CONTRIBUTION_DRIVERS,
+    DRIVERS,
+    LEARNING,
+    SECOND_TALKS,
+    SIGNS,
+    TALKS,
+    VALIDATION,
+    PaperResults,
+    study_file,
+)
+from ceasefire.publishing.paper.questions import answer_numbers
+from ceasefire.publishing.paper.wording import DIGITS, WORDING
+from environment.engine.sources import ROOT
+from environment.frameworks.framework import load
+from environment.frameworks.names import PLAN
+from experiments.designs.sampling import Sample
+from experiments.designs.study import load_study
+
+SOBOL_ORDERS = ("total", "first")
+AGREEMENT_RATES = ["agreed", "agreed_with_troops"]
+UKRAINES_GAIN = "gain_ukraine"
+SEED_TOLERANCE = 0.05
+"""The most by which a published agreement rate may differ between two seeds of the package values."""
+
+
+def other_numbers(results: PaperResults) -> Iterator[NamedEstimate]:
+    """Yield the numbers from the stored validation, directional tests, talks, sensitivity and learning results."""
+    readers: dict[str, Callable[[Path], Iterator[NamedEstimate]]] = {
+        VALIDATION: _patterns,
+        SIGNS: _signs,
+        TALKS: lambda folder: _talks(publishable_talks(results)),
+        SECOND_TALKS: lambda folder: _second_seed(results),
+        DRIVERS: lambda folder: _drivers(stored_drivers(results)),
+        CONTRIBUTION_DRIVERS: lambda folder: _contribution_drivers(results),
+        ALL_ASSUMPTIONS: lambda folder: _all_assumptions(results.file(ALL_ASSUMPTIONS)),
+        LEARNING: learning_numbers,
+    }
+    for name in filter(results.is_stored, readers):
+        yield from readers[name](results.folder(name))
+    for name in filter(results.is_stored, results.plan.other_results):
+        yield from answer_numbers(results, name)
+
+
+def validation_rows(folder: Path, table: str) -> pd.DataFrame:
+    """Read a table of ``ceasefire validate``, and replace each row's description with the current wording."""
+    rows = pd.read_csv(folder / f"{table}.csv")
+    source = ROOT / "analysis" / "evidence" / f"{table.replace('-', '_')}.toml"
+    descriptions = {name: each["what"] for name, each in tomllib.loads(source.read_text("utf-8")).items()}
+    return rows.assign(what=rows["name"].map(descriptions).fillna(rows["what"]))
+
+
+def _patterns(folder: Path) -> Iterator[NamedEstimate]:
+    """Yield the model's value and the historical range for each validation target, and counts by verdict."""
+    rows, others = (validation_rows(folder, name) for name in ("patterns", "other-ceasefires"))
+    for row in rows.to_dict("records"):
+        name, digits = f"{VALIDATION}.{row['name']}", 0 if abs(row["target_high"]) >= 100 else 2
+        record = partial(number, digits=digits, what=row["what"], source=f"patterns.csv: name={row['name']}")
+        yield record(name, row["ours"], low=row["low"], high=row["high"], unit=row["unit"])
+        yield from (record(f"{name}.{end}", row[end]) for end in ("target_low", "target_high"))
+    use, verdict = rows["use"], rows["verdict"]
+    counts = {
+        "rows": len(rows),
+        "inside": (verdict == "inside").sum(),
+        "outside": (verdict == "outside").sum(),
+        "held-out": use.str.startswith("held").sum(),
+        "held-out-inside": (use.str.startswith("held") & (verdict == "inside")).sum(),
+        "fitted": use.isin(("fitted", "looked at")).sum(),
+        "implied": (use == "implied").sum(),
+        "by-construction": (use == "by construction").sum(),
+        "others": len(others),
+        "others-inside": (others["verdict"] == "inside").sum(),
+    }
+    yield from (
+        number(f"{VALIDATION}.{name}", n, digits=0, what=f"patterns: {name}") for name, n in counts.items()
+    )
+
+
+def _signs(folder: Path) -> Iterator[NamedEstimate]:
+    """Yield the number of directional tests, in total and by verdict."""
+    rows = pd.read_csv(folder / "signs.csv")
+    tested = rows[rows["difference"].notna()]
+    yield number("signs.predictions", rows["name"].nunique(), digits=0, what="predictions")
+    yield number("signs.tests", len(tested), digits=0, what="tests")
+    for name, verdict in WORDING["signs"].items():
+        yield number(
+            f"signs.{name}", (tested["verdict"] == verdict).sum(), digits=0, what=f"tests: {verdict}"
+        )
+
+
+def publishable_talks(results: PaperResults) -> pd.DataFrame:
+    """Return the table of the talks, without the agreement rates that a stored second seed does not confirm."""
+    rows = pd.read_csv(results.file(TALKS), dtype={"value": str})
+    if results.is_stored(SECOND_TALKS):
+        for rate, gaps in _gaps_between_seeds(results).items():
+            rows.loc[gaps > SEED_TOLERANCE, [f"{rate}{end}" for end in ENDS]] = math.nan
+    return rows
+
+
+def _gaps_between_seeds(results: PaperResults) -> pd.DataFrame:
+    first, second = (pd.read_csv(results.file(name))[AGREEMENT_RATES] for name in (TALKS, SECOND_TALKS))
+    return (first - second).abs().round(9)
+
+
+def _second_seed(results: PaperResults) -> Iterator[NamedEstimate]:
+    """Yield the tolerance for agreement rates, and how many of them exceed it."""
+    if results.is_stored(TALKS):
+        gaps = _gaps_between_seeds(results).to_numpy()
+        yield number(
+            f"{SECOND_TALKS}.tolerance", SEED_TOLERANCE, what="tolerated difference between two seeds"
+        )
+        yield number(f"{SECOND_TALKS}.rates", gaps.size, digits=0, what="agreement rates that were compared")
+        yield number(
+            f"{SECOND_TALKS}.confirmed",
+            int((gaps <= SEED_TOLERANCE).sum()),
+            digits=0,
+            what="agreement rates that were confirmed",
+        )
+
+
+def _talks(rates: pd.DataFrame) -> Iterator[NamedEstimate]:
+    """Yield the shares of talks that agree and of terms that each side accepts, and Ukraine's gain, by point."""
+    rows = rates.rename_axis("point").reset_index()
+    for table in DECLARED["talks"]:
+        columns = [column for column in talks_columns(table) if column.key in rows]
+        for row in Naming(TALKS).measured(rows, columns, table, file="talks.csv"):
+            for each in row:
+                released = each.name.removesuffix(".firm")  # earlier papers had a firm Russia only
+                names = dict.fromkeys([released, released.replace("_", "-")])
+                yield replace(each, former=tuple(name for name in names if name != each.name))
+    for point in rows.to_dict("records") if UKRAINES_GAIN in rows else ():
+        yield number(
+            f"{TALKS}.{UKRAINES_GAIN}.{point['value'].replace(';', '.')}",
+            point[UKRAINES_GAIN],
+            low=point[f"{UKRAINES_GAIN}_low"],
+            high=point[f"{UKRAINES_GAIN}_high"],
+            what="Ukraine's mean gain from an agreement, in years of war",
+            source=f"talks.csv: value={point['value']}",
+        )
+    pairs = Naming(TALKS).design({"pairs": int(rows["runs"].min())}, "courses")["pairs"]
+    yield replace(pairs, former=(f"{TALKS}.runs",))
+
+
+def _drivers(drivers: Drivers) -> Iterator[NamedEstimate]:
+    """Yield the total-order Sobol indices by rank, and the share of variance that is not Monte Carlo noise."""
+    yield number(f"{DRIVERS}.signal", drivers.signal, what=drivers.what, source="sensitivity.csv")
+    for rank, row in enumerate(drivers.rows.to_dict("records"), start=1):
+        about = {"what": row["parameter"], "source": f"sensitivity.csv: parameter={row['parameter']}"}
+        yield number(
+            f"{DRIVERS}.total.{rank}", row["total"], low=row["total_low"], high=row["total_high"], **about
+        )
+
+
+def _contribution_sample() -> Sample:
+    sample = load_study(study_file(f"{CONTRIBUTION_DRIVERS}.toml")).sample
+    assert sample is not None
+    return sample
+
+
+def contribution_indices(results: PaperResults) -> pd.DataFrame:
+    """Return each ``parameter`` with its ``range`` and its Sobol indices of the partners' contribution, by rank."""
+    rows = pd.read_csv(results.file(CONTRIBUTION_DRIVERS), index_col="parameter")
+    columns = {
+        order + end: rows.loc[rows["index"] == order, column]
+        for order in SOBOL_ORDERS
+        for end, column in zip(ENDS, ("estimate", "low", "high"), strict=True)
+    }
+    indices = pd.DataFrame(columns).sort_values("total", ascending=False).reset_index()
+    return indices.assign(range=indices["parameter"].map(_contribution_sample().keys))
+
+
+def _contribution_drivers(results: PaperResults) -> Iterator[NamedEstimate]:
+    """Yield the Sobol indices of the partners' contribution, by rank and by parameter, and the size of their study."""
+    name = partial(name_of, CONTRIBUTION_DRIVERS)
+    for rank, row in enumerate(contribution_indices(results).to_dict("records"), start=1):
+        key = row["parameter"]
+        for order in SOBOL_ORDERS:
+            value, low, high = (row[order + end] for end in ENDS)
+            about = {"what": key, "source": f"indices.csv: parameter={key}"}
+            yield from (number(name(order, each), value, low=low, high=high, **about) for each in (rank, key))
+    yield number(name("rows"), _contribution_sample().size, digits=0, what="rows of the Sobol sample")
+    yield number(name("runs"), results.runs_of(CONTRIBUTION_DRIVERS), digits=0, what="runs per sampled point")
+
+
+def _all_assumptions(file: Path) -> Iterator[NamedEstimate]:
+    """Yield the results of the study that varies all assumptions, including why the partners sometimes do harm.
+
+    ``mean.KEY`` has the Monte Carlo interval, and ``range.KEY`` is the same mean with the 90% interval over the sets.
+    """
+    rows = pd.read_csv(file).to_dict("records")
+    for row in rows:
+        key = row["quantity"]
+        what = f"{WORDING[ALL_ASSUMPTIONS].get(key, key)}, with all assumptions varied"
+        record = partial(number, digits=DIGITS.get(key, 2), source=f"uncertainty.csv: quantity={key}")
+        name = partial(name_of, ALL_ASSUMPTIONS)
+        yield record(name("mean", key), row["mean"], low=row["low"], high=row["high"], what=what)
+        yield record(
+            name("range", key),
+            row["mean"],
+            low=row["p05"],
+            high=row["p95"],
+            what=f"{what}, with its 90% interval",
+        )
+        yield record(name("median", key), row["median"], what=f"median of the {what}")
+    yield number(f"{ALL_ASSUMPTIONS}.sets", rows[0]["sets"], digits=0, what="parameter sets")
+    yield number(f"{ALL_ASSUMPTIONS}.margin", MARGIN, what="change in survival that counts as help or harm")
+    endings = pd.read_csv(file.with_name("harm-endings.csv"), index_col="ending").reindex(
+        [*WORDING["endings"]]
+    )
+    for ending, row in endings.to_dict("index").items():
+        yield number(
+            name_of(ALL_ASSUMPTIONS, "ending", ending),
+            row["difference"],
+            low=row["low"],
+            high=row["high"],
+            what=f"change in the share of cease-fires that {WORDING['endings'][str(ending)]}, where partners do harm",
+            source=f"harm-endings.csv: ending={ending}",
+        )
+    yield number(
+        f"{ALL_ASSUMPTIONS}.renounced-day",
+        endings["median_day"][RENOUNCED],
+        digits=0,
+        what="median day on which Russia renounces the cease-fire, where partners do harm",
+        source=f"harm-endings.csv: ending={RENOUNCED}",
+    )
+    yield number(
+        f"{ALL_ASSUMPTIONS}.half-deployed",
+        load(PLAN).deployment.half_life_days.value,
+        digits=0,
+        what="day on which half of the plan's force is deployed",
+    )
+
+
+class Drivers(NamedTuple):
+    """A sensitivity analysis: the outcome's name, the share of its variance that is not noise, and ranked indices."""
+
+    what: str
+    signal: float
+    rows: pd.DataFrame
+
+
+def sampled_runs(folder: Path) -> int:
+    """Return the number of runs per design point of a stored study."""
+    return int(tomllib.loads((folder / "study.toml").read_text("utf-8"))["runs"])
+
+
+def stored_drivers(results: PaperResults) -> Drivers:
+    """Return the sensitivity indices of results folders or of committed estimates."""
+    return main_drivers(results.folder(DRIVERS), results.provenance(DRIVERS).get("runs_per_point", 0))
+
+
+def main_drivers(folder: Path, runs: int = 0) -> Drivers:
+    """Return the Sobol indices of a stored sensitivity study's main outcome, at its first grid value.
+
+    `runs` is the number of runs per design point. By default it is read from the folder's ``study.toml``.
+    """
+    every = pd.read_csv(folder / "sensitivity.csv", dtype={"at": str}).fillna({"at": ""})
+    chosen = main_quantity(every)
+    rows = every[(every["at"] == every["at"].iloc[0]) & (every["outcome"] == chosen)]
+    rows = rows.sort_values(["rank", "parameter"])
+    pairs = runs or sampled_runs(folder)
+    variance, noise = max(0.0, float(rows["variance"].iloc[0])), float(rows["noise"].iloc[0]) / pairs
+    return Drivers(WORDING["drivers"][chosen], variance / (variance + noise) if variance else 0.0, rows)

@@ -1,8 +1,0 @@
-"""The optimal violator, a Russia that learns, games with strategic partners, and the search for frameworks.
-
-The solvers are frozen: they keep working, and refuse settings that are beyond them.
-"""
-
-from packaging_support.names import load_module
-
-load_module("analysis")  # installs the import hook, and loads Matplotlib if its backend needs checking
