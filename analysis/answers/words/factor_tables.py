@@ -146,6 +146,8 @@ class FactorTables:
             )
             effects = extremes(sorted(from_reference, key=lambda each: each.end), MOST_CHANGES)
             labels, start = factors[0].labels, factors[0].quoted(effects[0].start)
+            if factors[0].has_clauses:
+                start = f"“{start}”"
             return {f"compared with {start}": [self.row(x, labels[x.end]) for x in effects]}
         shown = self.shown_effects()
         if sum(map(len, shown)) > CROWDED_CHANGES and not self.factorial.compared_factors:
