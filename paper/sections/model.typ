@@ -29,7 +29,7 @@ its severity, on darkness and on jamming. A commission then tries to identify th
 #ppct("verification.success") of attempts are conclusive. This time counts towards the plan's deadlines. An inquiry into an incursion continues until it identifies the attacker. A major attack is attributed
 within #p("verification.attack_hours"), and Ukraine defends itself against it without waiting for the result.
 
-*A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Partners who use force may exchange fire with Russian forces.
+*A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Partners who use force may exchange fire with Russian forces, but coalition forces are assumed to do so only in a major attack or an open war.
 The base probability that an exchange becomes direct war is #ppct("war.per_exchange"), the historical rate for uses of force between states
 @gibler2016. We multiply it by assumed factors for the type of response, its strength and the severity of the breach. Ukraine's local action has only
 #ppct("halting.local_in_attack") of its usual effect against a major attack, because Ukraine would resist such an attack even without a plan.
