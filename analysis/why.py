@@ -1,4 +1,8 @@
-"""Explain an effect: run its cases again without each of the model's mechanisms, as an ordinary stored study."""
+"""Explain an effect: run its cases again without each of the model's mechanisms, as an ordinary stored study.
+
+The mechanisms are listed in ``effects/mechanisms.toml``. Storing a study with its tables and its answer needs
+`Results`, so the method ``why`` loads this module at run time.
+"""
 
 from __future__ import annotations
 

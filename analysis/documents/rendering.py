@@ -1,4 +1,9 @@
-"""Render HTML with Jinja and PDF with Typst, offline and reproducibly."""
+"""Render HTML with Jinja and PDF with Typst, offline and reproducibly.
+
+Typst's 20 MB wheel includes fonts, supports PDF/UA-1 and gives the same bytes everywhere. TeX takes gigabytes and dates
+its output, and browsers' PDFs vary by version. The paper's names are checked first, because Typst would not suggest
+corrections. HTML pages are self-contained, and their content security policy forbids scripts and requests.
+"""
 
 from __future__ import annotations
 

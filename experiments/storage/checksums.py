@@ -2,6 +2,9 @@
 
 Each line has a file's name, row count and SHA-256 digest, and a checksum of the line itself. A line is appended only
 after its file is completely on disk, so a file without a line counts as never stored.
+
+A later release may add files. `scan_ledger` keeps their entries apart, so only ``verify`` opens them, and only if their
+names are safe. Resuming keeps their lines, unread.
 """
 
 from __future__ import annotations

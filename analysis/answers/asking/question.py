@@ -1,4 +1,8 @@
-"""Check the arguments of ``about``, and take the shortest way from the runs to its answer."""
+"""Check the arguments of ``about``, and take the shortest way from the runs to its answer.
+
+Stored counts declare their events (`COUNTED_COLUMNS`), so a run is replayed only if they do not suffice. A breakdown or
+the same days copy the table of estimates with other counts and days, so the estimators know nothing of events.
+"""
 
 from __future__ import annotations
 

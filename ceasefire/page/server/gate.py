@@ -1,4 +1,7 @@
-"""Access control for the web app and the Mesa dashboard: Host, Origin and token checks on every request."""
+"""Access control for the web app and the Mesa dashboard: Host, Origin and token checks on every request.
+
+The dashboard needs them too, because Solara accepts WebSockets from any Origin and Host.
+"""
 
 from __future__ import annotations
 
