@@ -126,8 +126,10 @@ class StudyNotes(StudyFacts):
 
     @property
     def interval_limits(self) -> list[Note]:
-        """The notes for an answer that shows this study's intervals of survival."""
-        return survival_interval_notes(self._given_bad_faith) if self.shows_sets else []
+        """The notes on this study's 90% intervals of survival, if it has any."""
+        levels = [self.table.row(self.table.survival, point) for point in self.table.points]
+        is_shown = self.shows_sets and any(level.p05 < level.p95 for level in levels)
+        return survival_interval_notes(self._given_bad_faith) if is_shown else []
 
     @cached_property
     def limit_notes(self) -> list[str]:

@@ -11,7 +11,6 @@ from analysis.answers.answer import Answer
 from analysis.answers.exports.number_rows import PERCENT, Row
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
-from analysis.answers.words.effect_words import MONTE_CARLO
 from analysis.effects.mechanisms import (
     DETERRENCE,
     MORE_RUNS,
@@ -27,7 +26,7 @@ from analysis.figures.case_rows import Case
 from analysis.figures.colours import GREY, Colour
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.notes import Rank, definitions, ranked
-from analysis.wording.phrases import capital
+from analysis.wording.phrases import MONTE_CARLO, capital
 from environment.support.formatting import MISSING, counted, fixed
 
 if TYPE_CHECKING:

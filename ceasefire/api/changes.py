@@ -7,7 +7,8 @@ from concurrent.futures import Future
 from dataclasses import replace
 from typing import Any
 
-from analysis.answers.changes import CANDIDATES, CHANGE, ChangeResults, most_runs
+from analysis.answers.asking.change_estimates import CHANGE
+from analysis.answers.changes import CANDIDATES, ChangeResults, most_runs
 from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.estimation.vocabulary import vocabulary
 from analysis.results import Results

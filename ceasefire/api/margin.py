@@ -91,7 +91,7 @@ def run_to_margin(
 
 def _estimates(study: Study, execution: Execution, changes: Mapping[str, Any] | None) -> list[Estimate]:
     """Run a study, and return its levels of survival or, for a what-if or a ranking, their changes."""
-    from analysis.answers.changes import DIFFERENCE
+    from analysis.answers.asking.change_estimates import DIFFERENCE
     from analysis.estimation.estimate_table import FIRST_CASE
     from ceasefire.api.changes import changed_study, run_changes
 

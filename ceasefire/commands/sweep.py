@@ -65,7 +65,7 @@ def _run(study: Study, options: Options) -> Path:
     if changing and (options.part or options.posterior):
         allowed = "a comparison without --change and --assumptions"
         raise BadInput("--part" if options.part else "--posterior", "given", allowed)
-    quantity, *further = quantity_names(options.quantity) or [None]
+    quantities = quantity_names(options.quantity)
     study = configured(
         study,
         runs=options.runs,
@@ -76,8 +76,8 @@ def _run(study: Study, options: Options) -> Path:
         split=options.split,
         fixed_parameters=options.fixed_parameters or None,
         typed=options.settings,
-        quantity=quantity,
-        also=further,
+        quantity=quantities[0] if quantities else None,
+        also=quantities[1:],
         baseline=options.baseline,
     )
     if options.margin is not None:

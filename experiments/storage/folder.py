@@ -12,12 +12,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, FolderInUse
 from environment.support.platforms import flush_folder, move
 from environment.support.user_files import numbered, output_folder
-from experiments.designs.study import Study
 from experiments.storage.checksums import (
     LedgerEntry,
     append_entry,
@@ -40,6 +39,9 @@ from experiments.storage.lock import (
     lease_is_ours,
 )
 from experiments.versioning.identity import is_reproducible
+
+if TYPE_CHECKING:
+    from experiments.designs.study import Study
 
 RESULTS = Path("results")
 """The folder that contains the default results folders."""

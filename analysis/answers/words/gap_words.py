@@ -17,6 +17,9 @@ from analysis.estimation.vocabulary import Selection
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from environment.support.formatting import listed
 
+LONGEST_FINDING = 46
+"""The words and numbers beyond which the two ends of a finding get a sentence each."""
+
 
 class GapWords(EffectWords):
     """The words for a difference from a baseline that has no name of its own, and is often negative."""
@@ -114,6 +117,8 @@ class GapWords(EffectWords):
 
     def finding(self, with_interval: bool = False) -> str:
         """Return the differences at the two levels of the leading effect or, if that is unclear, over all cases."""
+        if self._gaps_at_ends:
+            return ", and ".join(self._clauses_at_ends)
         effect, baseline = self._strongest, self._measure.selection.baseline
         factor, subject, every = (
             self._factors[effect.factor],
@@ -125,24 +130,32 @@ class GapWords(EffectWords):
             if effect.change.is_clear:
                 return f"{claim}, although the estimate varies with {factor.noun}"
             return self._everywhere(claim)
-        if not self._gaps_at_ends:
-            claim = f"{subject} is {self._gap(every)} than with {baseline}"
-            if clear < len(every):
-                return f"{claim}, but the difference is clear in only {clear} of {len(every)} cases"
-            return self._everywhere(claim)
-        first, last = self._gaps_at_ends
+        claim = f"{subject} is {self._gap(every)} than with {baseline}"
+        if clear < len(every):
+            return f"{claim}, but the difference is clear in only {clear} of {len(every)} cases"
+        return self._everywhere(claim)
+
+    @property
+    def _clauses_at_ends(self) -> tuple[str, str]:
+        """The clause on the first of the `_gaps_at_ends`, and its continuation for the second."""
+        effect, baseline = self._strongest, self._measure.selection.baseline
+        factor, (first, last) = self._factors[effect.factor], self._gaps_at_ends
         start, end = self._at(effect.factor, effect.start), self._at(effect.factor, effect.end)
         if factor.axis:
             end = f"at {factor.labels[effect.end]}"
         elif end == f"if {factor.noun} is {factor.quoted(effect.end)}":
             end = f"if it is {factor.quoted(effect.end)}"
         return (
-            f"compared with {baseline}, {self._level_noun}{self._scope} is {first} {start}, and {last} {end}"
+            f"compared with {baseline}, {self._level_noun}{self._scope} is {first} {start}",
+            f"{last} {end}",
         )
 
     def leading(self, opening: str = "", previous: str = "") -> Statement:
         """Return the `finding`, and then how the difference changes."""
-        gaps, effects = sentence(opening, self.finding()), self._factorial.stated[0]
+        gaps, effects = [sentence(opening, self.finding())], self._factorial.stated[0]
+        if self._gaps_at_ends and not is_short(gaps[0], LONGEST_FINDING):
+            first, last = self._clauses_at_ends
+            gaps = [sentence(opening, first), f"It is {last}."]
         factor = self._factors[effects[0].factor]
         if factor.has_reference and self._gaps_at_ends:  # the first sentence names the change
             forms = self.statement(effects, [self.short_noun], course="with this change")
@@ -150,7 +163,7 @@ class GapWords(EffectWords):
             forms = self.statement(effects, [self.short_noun], "before rounding")
         else:
             forms = self.further(effects)
-        return [[gaps, *form] for form in forms]
+        return [[*gaps, *form] for form in forms]
 
 
 def words_for(factorial: Factorial, scope: str = "", most_digits: int = MOST_DIGITS) -> EffectWords:

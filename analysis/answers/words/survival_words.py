@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property, partial
 from statistics import fmean
 
-from analysis.answers.cases import Case, Cases
+from analysis.answers.cases import Cases
 from analysis.answers.exports.number_rows import Row
 from analysis.answers.study_notes import StudyNotes
 from analysis.answers.words.statements import Statement, sentence
@@ -15,6 +15,7 @@ from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, UK
 from analysis.estimation.quantities import HOLDS, YEAR
 from analysis.estimation.reported import ONE_POINT, Estimate
 from analysis.estimation.vocabulary import BASELINES, describe_horizon
+from analysis.figures.case_rows import Case
 from analysis.wording import phrases
 from analysis.wording.rounding import SMALL, change_digits, gain_digits
 from environment.support.formatting import BARE, between, format_percent, format_points, listed, told_apart

@@ -47,7 +47,8 @@ def main_tables(data: ReportContext) -> list[Table]:
             )
             cells.append(Cell(text, numbers[-1].name))
         rows.append(tuple(cells))
-    notes = " ".join(ranked([*wording.table_notes(wording.columns), *wording.shared_notes]))
+    of_answer = data.results.about("survival").notes(states_rates=True)
+    notes = " ".join(ranked([*wording.table_notes(wording.columns), *of_answer, *wording.shared_notes]))
     return [
         Table(
             tuple(" ".join(head.split()) for head in heads),

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from analysis.answers.changes import CHANGE
+from analysis.answers.asking.change_estimates import CHANGE
 from analysis.documents.report.content import Content
 from analysis.documents.report.page_tables import BARE
 from analysis.documents.report.report_data import ReportContext

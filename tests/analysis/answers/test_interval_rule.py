@@ -8,6 +8,7 @@ import pytest
 from analysis.answers.asking.old_values import old_values
 from analysis.answers.cases import Cases
 from analysis.answers.changes import ChangeResults
+from analysis.answers.quantity_results import WIDENED
 from analysis.documents.effect_summary import _differences_sentence
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
@@ -69,11 +70,12 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences
     what_if = ChangeResults(results, after.table, [change])
     _, _, moved, *_ = (row.estimate for row in what_if.selected("survival"))
     assert "90% instead of 41%" in what_if.answer().sentences[0]
+    assert WIDENED in what_if.answer().notes
     for answer, expected in (
         (results.answer(), results.table.between("holds", 0, 1)),
-        (what_if.answer(), moved),
+        (what_if.answer(), moved.corrected(2)),  # it states one change for each framework
     ):
-        [ends] = re.findall(r"Monte Carlo interval (\S+) to (\S+)\)", answer.sentences[1])
+        [ends] = re.findall(r"Monte Carlo interval (\S+) to (\S+)\)", " ".join(answer.sentences[:2]))
         digits = len(ends[0].partition(".")[2])
         assert [*map(float, ends)] == [round(100 * end, digits) for end in (expected.low, expected.high)]
         assert len(answer.sentences) <= 4 and " ".join(answer.notes).count("only simulation error") == 1

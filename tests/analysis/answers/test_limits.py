@@ -51,13 +51,19 @@ def test_every_prefix_in_the_table_names_a_setting():
 @pytest.mark.slow
 @pytest.mark.parametrize(("chance", "applies"), [(0, False), (0.3, True), (1, False)])
 def test_limits_on_what_is_shown_appear_only_with_it(chance, applies):
-    study = Study(frameworks=["plan"], settings={"bad_faith": chance}, runs=8, days=20)
+    study = Study(frameworks=["plan"], settings={"bad_faith": chance}, runs=80, days=60)
     results = results_in_memory(study)
     survival, retaliations = results.answer().notes, results.about("retaliations").answer().notes
     assert (
         limits.BAD_FAITH_INTERVAL in survival
     ) == applies and limits.BAD_FAITH_INTERVAL not in retaliations
     assert limits.RESTRAINT_LIMIT in retaliations and limits.RESTRAINT_LIMIT not in survival
+
+
+@pytest.mark.slow
+def test_too_few_runs_for_an_interval_give_no_limit_on_it():
+    results = results_in_memory(Study(frameworks=["plan"], settings={"bad_faith": 0.3}, runs=8, days=20))
+    assert limits.BAD_FAITH_INTERVAL not in [*results.answer().notes, *results.wording.shared_notes]
 
 
 def test_frameworks_that_differ_in_their_monitoring_get_the_limit(tmp_path):
@@ -71,7 +77,7 @@ def test_frameworks_that_differ_in_their_monitoring_get_the_limit(tmp_path):
 @pytest.mark.usefixtures("unrendered")
 def test_a_what_if_prints_the_limits_of_its_changes(tmp_path):
     what_if = compare(
-        changes={"verification.success": 0.9, "bad_faith": 0.3}, runs=4, days=40, workers=1, out=tmp_path
+        changes={"verification.success": 0.9, "bad_faith": 0.3}, runs=80, days=60, workers=1, out=tmp_path
     )
     assert {MONITORING_LIMIT, limits.BAD_FAITH_INTERVAL} <= {*what_if.answer().notes}
 

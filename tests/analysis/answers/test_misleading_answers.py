@@ -68,9 +68,9 @@ def test_files_with_one_name_are_told_apart_in_the_table_and_the_memo(tmp_path, 
         for hours in (60, 55)
     ]
     results = ceasefire.compare(*files, **SMALL)
-    assert [row[0] for row in results.answer().rows[-2:]] == ["draft, no. 1", "draft, no. 2"]
     memo = Document(str(results.memo()))
     first, second = (row.cells[0].text for row in memo.tables[0].rows[-2:])
+    assert [row[0] for row in results.answer().rows[-2:]] == [first, second]
     assert first.endswith("(draft, no. 1)") and second.endswith("(draft, no. 2)")
     assert any("(draft-2.toml)" in each.text and "55 hours" in each.text for each in memo.paragraphs)
 

@@ -334,7 +334,7 @@ def test_a_wrong_question_is_refused_before_any_replay(swept, replayed, asked, o
 
 
 def test_the_warning_about_rates_names_the_same_days_only_where_they_work(swept, monkeypatch):
-    monkeypatch.setattr(ceasefire.QuantityResults, "_reflects_survival", True)
+    monkeypatch.setattr(ceasefire.QuantityResults, "_survival_differs", True)
     names = "major_attacks", "tier_2_called", "cost"
     assert ["same_days=True" in repr(swept.about(name)) for name in names] == [True, True, False]
 

@@ -33,6 +33,7 @@ GRID = {"parameters": {"reliability": [0.0, 1.0], "arrival_hours": [18, 72]}}
 NUMBER = r"([-+<>]?\d+(?:\.\d+)?)"
 VERB = r"\b(rises|falls|grows|shrinks)\b"
 INTERVAL = re.compile(rf"Monte Carlo interval\D*?{NUMBER} to {NUMBER}")
+ACCOMPANYING = re.compile(r"major attacks|lesser violations|risk of direct war|violence during", re.I)
 RANGES = re.compile(rf"ranges from {NUMBER}%? to {NUMBER}")
 LEVELS = re.compile(
     rf"(?:{VERB}|moves)(?: only| by (\d+)%,)? from {NUMBER}%? to {NUMBER}(?:[^(]*\({NUMBER}[a-z ]*;)?"
@@ -64,13 +65,16 @@ def drawn_answer(seed):
     [0, *(pytest.param(k, marks=pytest.mark.slow if k < 30 else pytest.mark.long) for k in range(1, 80))],
 )
 def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
-    answer = drawn_answer(seed).answer()
+    result = drawn_answer(seed)
+    answer, is_survival = result.answer(), result.factorial.measure.is_survival
     cells = {cell.split()[0] for cell in chain(*answer.rows) if cell}
     assert len(answer.sentences) <= 4
     assert " ".join([*answer.sentences, *answer.notes]).count("only simulation error") == 1
     for sentence, following in pairwise([*answer.sentences, ""]):
         assert len(re.findall(r"\S*[A-Za-z]\S*", sentence)) <= 40, sentence
         assert len(INTERVAL.findall(sentence)) <= 1
+        if is_survival and ACCOMPANYING.search(sentence):
+            continue  # an outcome beside survival has only its levels, which the table of survival lacks
         if re.search(VERB, sentence):
             low, high = (INTERVAL.search(sentence) or INTERVAL.search(following)).groups()
             assert float(low) * float(high) > 0, sentence
@@ -82,9 +86,10 @@ def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
             assert {*ends} <= cells, sentence
         for verb, percentage, old, new, change in LEVELS.findall(sentence):
             assert {old, new} <= cells, sentence
+            half_a_unit = 0.501 * 10 ** -len(new.partition(".")[2])  # a change may have one more decimal
             old, new = float(old.strip("<>")), float(new.strip("<>"))
             assert verb != ("falls" if new > old else "rises")
-            assert not change or float(change) == pytest.approx(new - old), sentence
+            assert not change or float(change) == pytest.approx(new - old, abs=half_a_unit), sentence
             assert not percentage or int(percentage) == round(100 * abs(new / old - 1)), sentence
 
 

@@ -24,7 +24,7 @@ def two_years():
 
 @pytest.mark.slow
 def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
-    cases, (levels, _, risks, _) = ranking_of(two_years), two_years.answer().sentences
+    cases, (levels, _, risks, *_) = ranking_of(two_years), two_years.answer().sentences
     assert (cases.best, cases.ranked) == (1, [1, 2, 0])
     survival = [100 * two_years.estimate("lasts", point).value for point in cases.ranked]
     assert percentages(levels)[:3] == pytest.approx(survival, abs=0.5)
@@ -67,8 +67,8 @@ def test_two_factors_give_a_table_and_their_main_effects():
     results = simulated(parameters={"arrival_hours": [18, 19], "bad_faith": [0, 0.4, 0.8]}, runs=60, days=60)
     answer = results.answer()
     shares = results.tidy("survival").pivot(index="bad_faith", columns="arrival_hours", values="estimate")
-    assert [row[0] for row in answer.rows] == ["18 hours", "19 hours"]
-    assert [[cell.split()[0] for cell in row[1:]] for row in answer.rows] == (100 * shares.T).map(
+    assert [row[0] for row in answer.rows] == ["monitoring only", "Ukraine alone", "18 hours", "19 hours"]
+    assert [[cell.split()[0] for cell in row[1:]] for row in answer.rows[2:]] == (100 * shares.T).map(
         "{:.0f}".format
     ).to_numpy().tolist()
     loss = 100 * (shares.loc[0] - shares.loc[0.8]).mean()

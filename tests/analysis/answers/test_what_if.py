@@ -47,7 +47,7 @@ def test_the_answer_names_changes_and_settings_and_can_be_reopened(what_if, fold
 def test_the_chart_has_the_printed_intervals(what_if):
     axes = what_if.plot(Figure().subplots())
     rows = what_if.tidy("survival")[["p05", "p95"]].to_numpy()[:2]
-    for bar, (low, high), cells in zip(axes.collections, rows, what_if.answer().rows[:2], strict=True):
+    for bar, (low, high), cells in zip(axes.collections, rows, what_if.answer().rows[1:3], strict=True):
         assert bar.get_segments()[0][:, 0] == pytest.approx([low, high])
         assert cells[1].endswith(f"({100 * low:.0f} to {100 * high:.0f})")
 
