@@ -40,6 +40,12 @@ class Result(ABC):
     A subclass supplies its `estimate_rows`, its `answer` and its `plot`. From these it gets its printed form, its
     display in a notebook, and every export: `summary`, `tidy`, `memo`, `to_dict` and `export_files`.
     A memo says how to repeat the result if the function that returns it has the decorator `records_call`.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> isinstance(ceasefire.run(days=30), ceasefire.Result)
+    True
     """
 
     file_stem: ClassVar[str] = "result"

@@ -8,19 +8,9 @@ from matplotlib import pyplot
 
 import ceasefire
 
-SHOWN_ELSEWHERE = {
-    "Result",
-    "ExperimentResults",
-    "BriefingResult",
-    "Russia",
-    "Ukraine",
-    "State",
-    "UnitedStates",
-}
-"""Classes that users never call. Their examples are with the function that returns them, or in the tutorials."""
-PARTS = ("analysis.study.", "analysis.answers.experiment_results")
-"""The modules of the base classes whose examples run with those of `Results`."""
-NAMES = ["ceasefire", *(name for name in ceasefire.__all__ if name not in SHOWN_ELSEWHERE)]
+PARTS = "analysis.study."
+"""The package of the base classes whose examples run with those of `Results`."""
+NAMES = ["ceasefire", *ceasefire.__all__]
 QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}
 EXTRAS = {"design": "pymoo", "DesignResult": "pymoo", "learn": "cma", "LearningResult": "cma"}
 """The optional library that an example needs."""
