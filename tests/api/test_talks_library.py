@@ -27,8 +27,8 @@ def agreed():
 def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
     short, rounds, everything = (talks(*words).stdout for words in ([], ["--rounds"], ["--all"]))
     assert short.startswith(f"{agreed}\n") and "round 1" not in short
-    before, _, settings_and_rest = short.partition("assumes")  # the test's many settings are named in words
-    assert len((before + settings_and_rest[settings_and_rest.index("\n\n") :]).splitlines()) < 23
+    not_settings = [line for line in short.splitlines() if not line.startswith("- ")]  # the test has many
+    assert len(not_settings) < 23
     assert rounds == f"{agreed.rounds()}\n" and "round 1" in rounds and len(everything) > len(rounds)
     for text in (short, rounds, everything):
         assert "package values are simulated. All cease-fires use calibrated parameter sets" in text
