@@ -36,6 +36,13 @@ def test_a_study_answers_about_every_quantity_that_is_given(tmp_path, unrendered
     assert quantities.str.contains("cost").any() and quantities.str.contains("direct war").any()
 
 
+def test_a_study_and_a_folder_both_say_the_condition_of_several_quantities_once(tmp_path, unrendered):
+    printed("sweep", "--vary", "reliability=0.2,0.8", *BOTH, *SMALL, "--out", str(tmp_path / "runs"))
+    results = library.load(tmp_path / "runs")
+    for answer in (results.answer(), results.about(["cost", "war_risk"]).answer()):
+        assert answer.paragraph.count("from 20% to 80%") == 1 and "over the same range" in answer.paragraph
+
+
 def test_a_folder_answers_about_every_quantity_that_is_given(folder, tmp_path):
     text = printed("effects", folder, *BOTH, "--save", str(tmp_path / "both.csv"))
     assert str(library.load(folder).about(["cost", "war_risk"])) in text

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
+from itertools import pairwise
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exports.number_rows import Row
@@ -163,8 +164,9 @@ class Paragraph:
         )  # a grid needs it for its other factors
         if is_accompanied and has_room and not (risk and self.others.are_unchanged):
             offers += offer(Priority.VIOLATIONS, self.others.deterred_sentence)
+        words = [self.words, *(words_for(each, most_digits=0) for each in further if each.known)]
         offers += [
-            (Priority.ASKED, words_for(each, most_digits=0).leading()) for each in further if each.known
+            (Priority.ASKED, x.leading(previous=before.leading_course)) for before, x in pairwise(words)
         ]
         is_alone = len(offers) == 1
         comparisons = [
