@@ -29,6 +29,7 @@ ESTIMATES = {
     "own-class": ("russia_probes", [6, 12]),
     "copied": ("survival", [0.8975, 0.8930]),
     "baseline": ("cost", [18.217856, 22.951816]),
+    "several": ("major_attacks", [0.672334, 0.559984]),
     "talks": ("agreed", [0.25, 0.625, 0.25, 0.5, 0, 0]),
 }
 """What the release that wrote each folder answered about it."""
