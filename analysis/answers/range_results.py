@@ -27,7 +27,7 @@ from analysis.figures.colours import GREY, Colour
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
-from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note, definitions
+from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note, definitions, quantity_notes
 from analysis.wording.phrases import NO_CLEAR_DIFFERENCE, capital
 from analysis.wording.setting_words import describe_setup, setting_label, setting_name, value_words
 from environment.errors import BadInput
@@ -372,7 +372,7 @@ class RangeResults(Result):
 
     def notes(self) -> list[str]:
         """Return the notes on the method, and the caveats of the frameworks."""
-        return [*self.method_notes(), *self.measure.notes, *self.wording.caveats]
+        return [*self.method_notes(), *quantity_notes(self.measure), *self.wording.caveats]
 
     def method_notes(self) -> list[Note]:
         """Return the notes on the values and on their intervals."""

@@ -23,7 +23,7 @@ from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import RELIABILITY
-from analysis.wording.notes import ONLY_ERROR, Note, Rank
+from analysis.wording.notes import ONLY_ERROR, Note, Rank, quantity_notes
 from analysis.wording.phrases import RUNS_FOR_AN_INTERVAL, capital
 from analysis.wording.setting_words import is_share, setting_label, setting_name, value_words
 from environment.support.formatting import (
@@ -80,7 +80,7 @@ class ThresholdAnswer(MainTable):
                 [label, self._entry(line), *cells]
                 for line, (label, *cells) in zip(self.lines, rows, strict=True)
             ]
-            notes += self.measure.notes
+            notes += quantity_notes(self.measure)
         return Answer(
             self.question, self.sentences(), heads, rows, notes, self.settings, numbers=self._numbers
         )

@@ -26,7 +26,7 @@ from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.labels import framework_subject
 from analysis.wording.limits import failure_notes
-from analysis.wording.notes import NO_FORECAST, definitions
+from analysis.wording.notes import NO_FORECAST, definitions, quantity_notes
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import describe_study, setting_label, setting_name, value_words
 from environment.support.formatting import BARE, PARENTHESES, between, counted, fixed, listed
@@ -336,7 +336,7 @@ class SensitivityResults(Result):
             f"{marks}: 95% Monte Carlo intervals ({sample.points():,} sampled points, "
             f"{counted(study.runs, 'run')} each, seed {study.seed}). {noise}"
         )
-        scope = [*self._measure.notes, "Parameters that are not sampled are fixed."]
+        scope = [*quantity_notes(self._measure), "Parameters that are not sampled are fixed."]
         if len(self._keys) > MOST_PARAMETERS:
             scope.append(f"The strongest {MOST_PARAMETERS} of {len(self._keys)} parameters are shown.")
         fewest = min((each.rows for each in self._rankings if not each.table.empty), default=sample.size)

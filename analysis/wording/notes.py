@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from enum import IntEnum
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from analysis.estimation.vocabulary import Measure
 
 
 class Rank(IntEnum):
@@ -75,6 +79,13 @@ def definitions(texts: Iterable[str]) -> list[Note]:
     return [text if isinstance(text, Note) else Note(text, Rank.DEFINITION) for text in texts if text]
 
 
+def quantity_notes(measure: Measure) -> list[Note]:
+    """Return what a reader must know to interpret a quantity."""
+    quantity = measure.quantity
+    unit = PER_YEAR_IN_FORCE if measure.is_rate and quantity.yearly else ""
+    return definitions([unit, quantity.definition, quantity.note])
+
+
 NO_FORECAST = Note("This is not a forecast.", Rank.STANDING)
 GOOD_FAITH = Note(
     "Russia is assumed to sign in good faith, and not merely to gain a pause.",
@@ -100,3 +111,8 @@ SURVIVORS = Note(
     brief="These rates count only while a cease-fire lasts, so they can also reflect which cease-fires last.",
 )
 SAME_DAYS = Note("To allow for this, use same_days=True or `ceasefire effects --same-days`.")
+WHY_WITHHELD = Note(
+    "Where a Monte Carlo interval replaces the 90% interval, each parameter set has too few runs "
+    "to tell the differences between sets from chance.",
+    Rank.DETAIL,
+)

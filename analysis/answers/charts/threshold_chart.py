@@ -13,6 +13,7 @@ from analysis.figures.case_chart import WIDTH, add_heading, heading_height, head
 from analysis.figures.colours import BLACK, GREY, Colour
 from analysis.figures.frame import in_percent, label_ends, plain
 from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.notes import quantity_notes
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import axis_label, is_share
 
@@ -27,7 +28,7 @@ def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
     band = "Band" if answer.rival is None else "Band, for the difference between the frameworks"
     notes = [*assuming_briefly(answer.settings), answer.basis_note(band), *answer.method_notes]
     notes += [
-        *answer.measure.notes,
+        *quantity_notes(answer.measure),
         *answer.framework_definitions,
         *answer.limit_notes,
         *answer.caveats,

@@ -21,9 +21,8 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS, LASTS
-from analysis.estimation.withheld import WHY_WITHHELD
 from analysis.figures.case_rows import COLOURS, Case
-from analysis.wording.notes import BEFORE_ROUNDING, Note, Rank
+from analysis.wording.notes import BEFORE_ROUNDING, WHY_WITHHELD, Note, Rank
 from analysis.wording.phrases import MONTE_CARLO
 from analysis.wording.rounding import gain_digits
 from environment.support.formatting import (

@@ -14,7 +14,7 @@ from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial, Place
 from analysis.estimation.reported import Estimate
 from analysis.wording import phrases
-from analysis.wording.notes import Note, Rank
+from analysis.wording.notes import Note, Rank, quantity_notes
 from environment.support.formatting import fixed, format_percent, listed, told_apart
 
 VIOLENCE_NOTE = Note(
@@ -263,7 +263,12 @@ class OtherOutcomes:
     def notes(self, states_deterred: bool = False) -> list[Note]:
         """Return what the outcomes in the `disagreement` mean, and those that are `deterred` if they are stated."""
         stated = [*(self.deterred if states_deterred else []), *self.disagreement]
-        notes = [note for each in stated if each.outcome != VIOLENCE for note in each.factorial.measure.notes]
+        notes = [
+            note
+            for each in stated
+            if each.outcome != VIOLENCE
+            for note in quantity_notes(each.factorial.measure)
+        ]
         notes = [note.with_rank(Rank.DETAIL) if note.rank == Rank.DEFINITION else note for note in notes]
         return [*notes, VIOLENCE_NOTE] if self.disagreement else notes
 

@@ -12,8 +12,8 @@ from analysis.answers.quantity_results import WIDENED
 from analysis.documents.effect_summary import _differences_sentence
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
-from analysis.estimation.withheld import WHY_WITHHELD
 from analysis.figures.case_rows import Case
+from analysis.wording.notes import WHY_WITHHELD
 from analysis.wording.rounding import agreeing, change_digits
 from ceasefire.api.changes import changed_study
 from ceasefire.api.in_memory import results_in_memory

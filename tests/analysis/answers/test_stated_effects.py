@@ -17,9 +17,8 @@ from analysis.answers.exports.memo import write_memo
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import vocabulary
-from analysis.estimation.withheld import WHY_WITHHELD
 from analysis.figures.change_rows import ChangeRow, Forest
-from analysis.wording.notes import SURVIVORS
+from analysis.wording.notes import SURVIVORS, WHY_WITHHELD
 from tests.support.toy_designs import toy_results
 
 FACTORS = {
