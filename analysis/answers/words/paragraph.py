@@ -100,7 +100,8 @@ class Paragraph:
         elif self.frameworks:
             effect = self.frameworks.effect
             old, new = (self._subject(effect.points[level][0]) for level in (effect.start, effect.end))
-            yield Step(f"with {new} in place of {old}", effect)
+            is_pair = len(self._factorial.known) == 2  # the sentence before has named both
+            yield Step(f"under {new}" if is_pair else f"with {new} in place of {old}", effect)
         elif self.starts_alone and self._reported_place:
             yield Step(f"compared with {UKRAINE_ALONE}", place=self._reported_place, baseline=UKRAINE_ALONE)
         elif self._factorial.stated:
