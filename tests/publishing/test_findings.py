@@ -140,7 +140,10 @@ def test_the_answer_replaces_the_text_between_the_marks():
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model, the partners raise")
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
-    assert re.search(r"direct war .* nearly all assumptions vary", found) and "| The plan" not in found
+    assert re.search(
+        r"risk of direct war .*%\. It averages .*% if the assumptions are drawn at random", found
+    )
+    assert "| The plan" not in found
     assert found.count("\n| ") == 1 + 4, "the table of assumptions that lower the gain"
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
