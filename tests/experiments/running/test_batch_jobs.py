@@ -42,9 +42,9 @@ def stored(folder):
 def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     values = [step / 15 for step in range(16)]
     (tmp_path / "study.toml").write_text(STUDY.format(days=365, runs=120, values=values), "utf-8")
-    whole = printed(*sweep(tmp_path, "whole")[2:])
+    whole = printed(*sweep(tmp_path, "whole")[4:])
     for number in (1, 2):
-        printed(*sweep(tmp_path, "array", "--part", f"{number}/4")[2:])
+        printed(*sweep(tmp_path, "array", "--part", f"{number}/4")[4:])
 
     killed = start(sweep(tmp_path, "array", "--part", "3/4"), env)
     await_that(lambda: shards_in(tmp_path / "array/parts/3-of-4"), "no shard was stored")
@@ -57,7 +57,7 @@ def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     assert out_of_time.returncode == 143
     assert last.startswith("ceasefire: interrupted. Completed runs are kept") and "--part 4/4" in last
 
-    assert printed(*sweep(tmp_path, "array", "--resume")[2:]).replace("array", "whole") == whole
+    assert printed(*sweep(tmp_path, "array", "--resume")[4:]).replace("array", "whole") == whole
     assert stored(tmp_path / "array") == stored(tmp_path / "whole")
 
 

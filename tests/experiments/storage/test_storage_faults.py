@@ -517,7 +517,7 @@ def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path, env):
         assert last.startswith("ceasefire: No space left on device: ")
         assert last.endswith(f"--out {tmp_path}/disk/out --resume")
         remount("size=50m")
-        printed(*words[2:], "--resume")
+        printed(*words[3:], "--resume")
         printed("verify", words[-1])
 
 
@@ -580,7 +580,7 @@ def test_the_command_stops_by_precision_and_says_so(tmp_path):
     # With this seed, one design point first has an interval at 800 pairs, and the other has none at 1,000.
     chances = ("--seed", "14", "--set", "opportunities.russia_per_day=0.06")
     limits = ("--precision", "9", "--runs", "1000", "--fixed-parameters")
-    text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[2:])
+    text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[3:])
     assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in text
     assert "At the limit of 1000 pairs 1 row is still wider or without an interval" in text
     sizes = load(tmp_path / "out", ["arm", "point"]).groupby(["arm", "point"], observed=True).size()
