@@ -131,7 +131,8 @@ def test_a_built_in_study_has_a_valid_design(name: str, is_whole: bool) -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("name", shipped_studies())
 def test_a_built_in_study_runs_with_its_full_design(name: str, reader_folder) -> None:
-    assert printed("sweep", name, "--set", "scenario.days=5", "--runs", "2", "--workers", "1")
+    cheap = "worth.runs=2" if load_study(name).kind == "talks" else "scenario.days=5"
+    assert printed("sweep", name, "--set", cheap, "--runs", "2", "--workers", "1")
 
 
 @pytest.mark.parametrize("name", [name for name in DOCUMENTS if name.startswith(("docs/", "README"))])
