@@ -13,8 +13,8 @@ from analysis.wording.notes import SAME_DAYS
 
 
 def answer_words(result: Result) -> dict[str, Any]:
-    """Return the question, the sentences, the tables and the notes of a result."""
-    answer = result.answer()
+    """Return the question, the sentences, the tables and the notes of a result, as Python prints them."""
+    answer = result.displayed()
     return {
         "question": answer.question,
         "lead": answer.lead,

@@ -84,13 +84,11 @@ def snapshot(root):
 def check_shows(page, result):
     """Check that the page has a chart, and every sentence, cell and note that Python prints for a result."""
     page.wait_for_selector("#folder-answer img")
-    answer, printed = result.answer(), " ".join(repr(result).split())
+    answer, printed = result.displayed(), " ".join(repr(result).split())
     assert page.inner_text("#folder-answer h3") == answer.question
     assert page.inner_text("#folder-answer .lead") == answer.lead and answer.lead in printed
-    assert printed.endswith(page.inner_text("#folder-answer .note"))
-    assert page.inner_text("#folder-answer .note").startswith(
-        " ".join(note for note in answer.footnotes() if note != SAME_DAYS)
-    )
+    notes = " ".join(note for note in answer.footnotes() if note != SAME_DAYS)
+    assert page.inner_text("#folder-answer .note") == notes and printed.endswith(notes)
     cells = [cell for table in answer.tables for row in table for cell in row]
     assert page.locator("#folder-answer :is(th, td)").all_text_contents() == cells
 
@@ -182,6 +180,16 @@ def test_the_downloaded_program_gives_the_same_answer(root, tmp_path, monkeypatc
     found = folders.stored(root, {"folder": "own-class", "about": "russia_probes"})
     Path("program.py").write_text(found["code"], "utf-8")
     assert runpy.run_path("program.py")["results"].answer().lead == found["lead"]
+
+
+@pytest.mark.parametrize("about", ["", "violations"])
+def test_an_old_folder_names_its_model_version_once_and_where_python_does(root, about, monkeypatch):
+    monkeypatch.setattr(folders, "answer_chart", lambda result: {})
+    results = ceasefire.load(root / "old")
+    printed = " ".join(repr(results.about(about) if about else results).split())
+    notes = " ".join(folders.stored(root, {"folder": "old", "about": about})["notes"])
+    assert notes.count("Made by model version 3") == 1
+    assert notes in printed.replace(f"{SAME_DAYS} ", "")
 
 
 def test_a_quantity_that_the_runs_lack_is_refused_with_the_librarys_reason(root):

@@ -25,7 +25,6 @@ from ceasefire.page.tools.folder_runs import replay_request, watchable_cases
 from ceasefire.page.tools.setting_list import SURVIVAL_LABELS
 from environment.errors import BadInput, CeasefireError
 from experiments.storage.folder import read_provenance
-from experiments.versioning.identity import describe_other_version
 from packaging_support.names import load_module
 
 type Topics = dict[str, dict[str, str]]
@@ -69,7 +68,6 @@ def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
     if data.get("memo"):
         return {"memo": answer_memo(result)}
     found |= answer_words(result) | {"csv": answer_csv(result), "code": _python_code(folder, about)}
-    found["notes"] += filter(None, [describe_other_version(provenance)])
     try:
         return found | answer_chart(result)
     except CeasefireError as fault:
