@@ -7,12 +7,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from functools import partial
+from functools import partial, partialmethod
 from pathlib import Path
 from typing import Any
 
 import solara
 from mesa.visualization import Slider, SolaraViz
+from mesa.visualization.user_param import UserParam
 from mesa.visualization.utils import force_update, update_counter
 
 from ceasefire.page.dashboard import pictures
@@ -68,6 +69,7 @@ CONTROLS: dict[str, Any] = {
     },
 }
 """The dashboard's inputs, as Mesa's ``model_params``. Reset applies them. Any key of ``--set`` can be added."""
+_MESA_PARAMETERS = (UserParam, dict, int, float, str)
 
 
 def _show(draw: Callable[[CeasefireModel], str], model: CeasefireModel) -> None:
@@ -147,14 +149,25 @@ def toolbar(model: DashboardModel) -> None:
         solara.HTML("p", notice, attributes={"role": "status"})
 
 
+def _opening() -> tuple[DashboardModel, dict[str, Any]]:
+    """Return the first model and those `CONTROLS` that Mesa accepts as ``model_params``.
+
+    Mesa refuses other values, such as an agent's class. They become defaults of the model, so Reset keeps them.
+    """
+    controls = {key: value for key, value in CONTROLS.items() if isinstance(value, _MESA_PARAMETERS)}
+    defaults = {key: value for key, value in CONTROLS.items() if key not in controls}
+    constructor = partialmethod(DashboardModel.__init__, **defaults)  # keeps the signature that Mesa inspects
+    return type("DashboardModel", (DashboardModel,), {"__init__": constructor})(**OPENING), controls
+
+
 @solara.component
 def Page() -> None:
     """Show the Mesa dashboard, with a separate model for each visitor."""
-    model = solara.use_memo(lambda: DashboardModel(**OPENING), [])
+    model, controls = solara.use_memo(_opening, [])
     components = solara.use_memo(lambda: [toolbar, front, clocks, chart, *loaded_panels()], [])
     with solara.Sidebar():
         solara.Button("Open the web app", href="page/", text=True, style="text-transform: none")
-    SolaraViz(model, components=components, model_params=CONTROLS, name="Cease-fire")
+    SolaraViz(model, components=components, model_params=controls, name="Cease-fire")
 
 
 @solara.component
