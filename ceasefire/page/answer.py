@@ -6,6 +6,7 @@ import base64
 from typing import Any
 
 from analysis.answers.result import Result
+from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.figures.frame import words_in
 from analysis.formats.table_files import signed_csv
 from analysis.wording.assumptions import long_list
@@ -32,9 +33,12 @@ def answer_chart(result: Result) -> dict[str, str]:
     return {"chart": chart.decode(), "title": words_in(chart)[0]}
 
 
-def answer_csv(result: Result) -> str:
-    """Return the tidy table of a result as CSV."""
-    return signed_csv(result.tidy()).decode()
+def answer_tables(result: Result) -> dict[str, str]:
+    """Return two CSV files: the ``numbers`` on the screen, as ``answer.csv`` has them, and the tidy table (``csv``)."""
+    return {
+        "numbers": signed_csv(answer_table(result.displayed())).decode(),
+        "csv": signed_csv(result.tidy()).decode(),
+    }
 
 
 def answer_memo(result: Result) -> str:

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 from docx import Document
+from PIL import Image
 
 import ceasefire
 from analysis.wording.notes import SAME_DAYS
@@ -109,11 +110,16 @@ def test_the_menu_leads_to_the_newest_folder_another_quantity_and_its_chart(cont
     page = open_page(context.new_page(), server.address)
     page.click("nav a[href='#folders']")
     check_shows(page, ceasefire.load(root / "sweep"))
+    assert page.get_by_role("button", name="CSV").first.inner_text() == "This answer (CSV)"
+    assert downloaded(page, "This answer (CSV)") == (root / "sweep" / "answer.csv").read_bytes()
     page.get_by_label("What to measure").select_option("violations")
     violations = ceasefire.load(root / "sweep").about("violations")
     check_shows(page, violations)
     assert page.url.endswith("#folder=sweep&about=violations")
     assert downloaded(page, "Chart (SVG)") == violations.figure_files(["svg"])[f"{violations.file_stem}.svg"]
+    picture = Image.open(io.BytesIO(downloaded(page, "Chart (PNG)")))
+    assert picture.format == "PNG" and picture.width > 1200
+    assert picture.convert("L").getextrema() == (0, 255)  # it is not blank
     page.set_viewport_size({"width": 390, "height": 844})
     assert page.evaluate("() => document.documentElement.scrollWidth") <= 390
     assert not Axe().run(page).response["violations"]
@@ -123,7 +129,7 @@ def test_the_menu_leads_to_the_newest_folder_another_quantity_and_its_chart(cont
 def test_a_link_gives_downloads_the_questions_of_all_folders_and_a_replay(context, server, root):
     page = open_page(context.new_page(), f"{server.address}#folder=sweep&about=violations")
     violations = ceasefire.load(root / "sweep").about("violations")
-    assert downloaded(page, "Table (CSV)") == violations.export_files()[f"{violations.file_stem}.csv"]
+    assert downloaded(page, "Tidy data (CSV)") == violations.export_files()[f"{violations.file_stem}.csv"]
     memo = Document(io.BytesIO(downloaded(page, "Memo (Word)")))
     assert memo.paragraphs[0].text == violations.answer().question
     page.wait_for_selector("#folder :last-child[data-named]", state="attached")

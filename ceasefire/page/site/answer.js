@@ -1,9 +1,10 @@
 // Show an answer of the library, as ceasefire/page/answer.py sends it. "Ask" and the results folders share this.
 
 import { files, make, save, table } from "./dom.js";
+import { png } from "./download.js";
 
 /** `memo()` fetches the Word file in Base64, and `failed(error)` says why it could not. */
-function downloads({ chart, csv, code }, { memo, failed }) {
+function downloads({ chart, numbers, csv, code }, { memo, failed }) {
   const button = (textContent, onclick, className = "") => make("button", { textContent, onclick, className });
   async function saveMemo({ target }) {
     target.textContent = "Writing the memo …";
@@ -14,8 +15,13 @@ function downloads({ chart, csv, code }, { memo, failed }) {
     }
     target.textContent = "Memo (Word)";
   }
-  return make("p", { className: "row" }, "Download:", files || !chart ? "" : button("Memo (Word)", saveMemo, "main"), button("Table (CSV)", () => save("ceasefire-table.csv", csv)),
-    chart ? button("Chart (SVG)", () => save("ceasefire-chart.svg", chart)) : "", button("Python code", () => save("ceasefire_question.py", code)));
+  return make("p", { className: "row" }, "Download:",
+    files || !chart ? "" : button("Memo (Word)", saveMemo, "main"),
+    button("This answer (CSV)", () => save("answer.csv", numbers)),
+    button("Tidy data (CSV)", () => save("ceasefire-table.csv", csv)),
+    chart ? button("Chart (PNG)", async () => save("ceasefire-chart.png", await png(chart))) : "",
+    chart ? button("Chart (SVG)", () => save("ceasefire-chart.svg", chart)) : "",
+    button("Python code", () => save("ceasefire_question.py", code)));
 }
 
 /** Return the elements of an answer. A provisional one has no `csv`, and so gets no downloads. */

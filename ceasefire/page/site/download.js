@@ -90,7 +90,8 @@ function picture({ title, note, charts }) {
     shape("title", {}, title), shape("rect", { ...size, fill: backgroundColor }), ...heading, body, ...notes));
 }
 
-async function png(svg) {
+/** Return a PNG file of an SVG text, at twice its size. */
+export async function png(svg) {
   const image = make("img", { src: `data:image/svg+xml,${encodeURIComponent(svg)}` });
   await image.decode();
   const canvas = make("canvas", { width: 2 * image.width, height: 2 * image.height });

@@ -19,7 +19,7 @@ from analysis.results import Results
 from analysis.sensitivity.sampled_results import SampledResults
 from analysis.wording.labels import outcome_words
 from analysis.wording.phrases import capital
-from ceasefire.page.answer import answer_chart, answer_csv, answer_memo, answer_words
+from ceasefire.page.answer import answer_chart, answer_memo, answer_tables, answer_words
 from ceasefire.page.tools.folder_list import MOST_FOLDERS, folder_of
 from ceasefire.page.tools.folder_runs import replay_request, watchable_cases
 from ceasefire.page.tools.setting_list import SURVIVAL_LABELS
@@ -67,7 +67,7 @@ def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         return found | {"refusal": f"This folder cannot answer about that. Choose {fault.allowed}."}
     if data.get("memo"):
         return {"memo": answer_memo(result)}
-    found |= answer_words(result) | {"csv": answer_csv(result), "code": _python_code(folder, about)}
+    found |= answer_words(result) | answer_tables(result) | {"code": _python_code(folder, about)}
     try:
         return found | answer_chart(result)
     except CeasefireError as fault:
