@@ -6,7 +6,7 @@ package values and the exercise each store their key.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any, NamedTuple
 
 from environment.parameters import DATA
@@ -58,11 +58,15 @@ class Key(NamedTuple):
     runs: int
     seed: int
 
-    def why_outdated(self, stored: Any) -> str:
-        """Return why a result with a stored key, as read from JSON, is outdated; an empty string if it is current."""
+    def why_outdated(self, stored: Any, ignored: Collection[str] = ()) -> str:
+        """Return why a result with a stored key, as read from JSON, is outdated; an empty string if it is current.
+
+        `ignored` names the fields on which the result does not depend.
+        """
         if not isinstance(stored, Mapping):
             return "it has no key"
-        return next((REASONS[name] for name, now in self._asdict().items() if stored.get(name) != now), "")
+        changed = (name for name, now in self._asdict().items() if stored.get(name) != now)
+        return next((REASONS[name] for name in changed if name not in ignored), "")
 
 
 def current_key(scenarios: Any, runs: int, seed: int = DEFAULT_SEED, probe: str | None = None) -> Key:
