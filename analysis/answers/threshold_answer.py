@@ -198,8 +198,12 @@ class ThresholdAnswer(MainTable):
         return f"{value} {self.at(point)}" if point == self.rival else value
 
     def title(self, line: Line, as_stored: bool = False) -> str:
-        """Return the label of a line, which needs no other form in figures and memos."""
-        return line.label
+        """Return the label of a line, or else a name that tells its design point from all others."""
+        if line.label:
+            return line.label
+        if self.rival in (None, line.point):
+            return self.label(line.point)
+        return f"{self.label(line.point)} under {self.subject(line.point)}"
 
     def at(self, point: int, only: str = "") -> str:
         """Return a design point as a phrase."""

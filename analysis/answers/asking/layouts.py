@@ -47,7 +47,9 @@ def study_layout(wording: StudyFacts) -> Layout:
     )
     reasons = [factor.why_unused for factor in factors]
     why_unused = " ".join(reasons) if all(reasons) else ""
-    case = replace(case, head=", ".join(heads), has_reference=is_ranking, why_unused=why_unused)
+    case = replace(
+        case, head=", ".join(heads), has_reference=is_ranking, why_unused=why_unused, points=[*table.points]
+    )
     layout = Layout([case], {(level,): cell for level, cell in enumerate(cells.values())}, heads)
     return layout.with_factors([replace(case, labels=[*map(wording.title, lines)], stored=case)])
 
