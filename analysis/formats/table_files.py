@@ -116,11 +116,18 @@ def workbook(
     with pd.ExcelWriter(file, engine="xlsxwriter", engine_kwargs={"options": options}) as writer:
         writer.book.set_properties({"created": MADE})
         for number, (name, frame) in enumerate(sheets.items()):
+            writer.book.add_worksheet(name[:LONGEST_SHEET]).add_write_handler(str, _write_text)
             if above and not number:
                 _write_among_text(writer, name, frame, above, below)
             else:
                 frame.to_excel(writer, sheet_name=name[:LONGEST_SHEET], index=False, freeze_panes=(1, 0))
     return file.getvalue()
+
+
+def _write_text(sheet: Any, row: int, column: int, text: str, style: Any = None) -> Any:
+    """Write text as text. Despite their options, some versions of XlsxWriter take ``{=3+3}`` for a formula."""
+    write = sheet.write_string if text else sheet.write_blank
+    return write(row, column, text, style)
 
 
 def _write_among_text(
