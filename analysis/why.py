@@ -20,13 +20,16 @@ from analysis.answers.why_results import WhyResults, label_of_switch
 from analysis.conclusions.grid import Draft, write_outputs
 from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.effects.mechanisms import DETERRENCE, NONE, attribute, mechanisms
-from analysis.estimation.chosen_quantity import chosen_quantity
+from analysis.estimation.chosen_quantity import chosen_quantity, undeclared_outcomes
 from analysis.estimation.estimate_table import OWN, EstimateTable
+from analysis.estimation.event_counts import as_list
+from analysis.estimation.quantity_names import released_name
 from analysis.results import Results
 from analysis.storage.replays import groups_of
 from analysis.storage.stored_tables import first_failure
 from environment.errors import CeasefireError, RunFailed
 from environment.support.plain_values import plain, whole_number
+from environment.support.platforms import shell_join
 from experiments.designs.design import FRAMEWORK, OBSERVE_ONLY, Group
 from experiments.designs.study import Study, baseline_named, parse_study
 from experiments.designs.study_model import DEFAULT_RUNS, HEADLINE_RUNS
@@ -35,6 +38,7 @@ from experiments.running.warmup import warm
 from experiments.settings.combining import merged
 from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import DAYS
+from experiments.storage.explanation import WHY
 from experiments.storage.folder import RESULTS
 from experiments.sweep import design_of, run_sweep
 
@@ -93,7 +97,14 @@ def explain(
     ]
     untestable = [each.phrase for each in mechanisms().values() if each.defeated_by(values)]
     unexplained = replace(unexplained, untestable=untestable)
-    further = _study(results, effect, groups, tested, runs or _enough_runs(effect))
+    further = _study(
+        results,
+        effect,
+        groups,
+        tested,
+        runs=runs or _enough_runs(effect),
+        command=_command(results, arguments),
+    )
     distinct = [*dict.fromkeys(group.recipe.digest for group in groups.values())]
 
     def answer(table: EstimateTable, folder: Path) -> WhyResults:
@@ -155,8 +166,9 @@ def _study(
     groups: Mapping[Side, Group],
     tested: Sequence[str],
     runs: int,
+    command: str,
 ) -> Study:
-    """Return the study of every distinct side with all mechanisms, and then without each."""
+    """Return the study of every distinct side with all mechanisms, and then without each. `command` repeats it."""
     sides: dict[str, tuple[str, Group]] = {}
     for stage, case in zip(("before", "after"), effect.cases, strict=True):
         for side in case:
@@ -171,12 +183,33 @@ def _study(
     }
     original = results.study
     fields = original.model_dump(include={"scenario", "seed", "fixed_parameters"})
-    fields |= {"name": "why", "runs": runs, "named": {"case": cases}}
+    fields |= {"name": WHY, "question": effect.question, "runs": runs, "named": {"case": cases}}
+    fields["quantity"] = released_name(effect.measure.quantity.key)  # a level, since baselines are cases here
+    fields["answer"] = {"note": f"To repeat the explanation, run: {command}"}
+    if fields["quantity"] in undeclared_outcomes(original):
+        fields["outcomes"] = original.outcomes
     fields["files"] = {name: file for part in _parts(results) for name, file in part.study.files.items()}
     # The answer needs no baseline. Monitoring only is always run, so the cases share it as far as they can.
     unshared = [*original.framework_settings, *(key for off in switches.values() for key in off)]
     fields |= {"ukraine_alone": False, "comparison": OBSERVE_ONLY, "framework_settings": unshared}
-    return parse_study(fields, "why")
+    return parse_study(fields, WHY)
+
+
+def _command(results: Results | ChangeResults, arguments: Mapping[str, Any]) -> str:
+    """Return the command that repeats an explanation. It is stored, and so has no absolute path."""
+    folder = _parts(results)[0].source.folder
+    if folder.is_relative_to(Path.cwd()):
+        folder = folder.relative_to(Path.cwd())
+    name = folder.name if folder.is_absolute() else folder.as_posix()
+    words = ["ceasefire", "effects", name, "--why", "--quantity", arguments["quantity"]]
+    if arguments["baseline"]:
+        words += ["--baseline", arguments["baseline"].lower().replace(" ", "-")]
+    for key, values in (arguments["where"] or {}).items():
+        for value in as_list(values):
+            words += ["--where", f"{key}={value}"]
+    if arguments["runs"]:
+        words += ["--runs", str(arguments["runs"])]
+    return shell_join(words)
 
 
 def _run(
