@@ -23,8 +23,8 @@ def results(tmp_path_factory):
 def test_a_stored_study_keeps_its_reference_its_further_quantities_and_its_note(results):
     opened = ceasefire.Results(results.folder)
     answer, wrong = opened.answer(), [opened.estimate("wrong_findings", point).value for point in range(3)]
-    assert [len(row) for row in answer.rows] == [3, 3, 3]
-    assert [float(row[2].split()[0]) for row in answer.rows] == pytest.approx(wrong, abs=0.51)
+    assert [row[0] for row in answer.rows] == ["monitoring only", "Ukraine alone", "90%", "10%", "50%"]
+    assert [float(row[2].split()[0]) for row in answer.rows[2:]] == pytest.approx(wrong, abs=0.51)
     assert opened.tidy().query("quantity == 'wrong_findings'")["estimate"].tolist() == pytest.approx(wrong)
     assert opened.about("cost").main_effects()["start"].tolist() == [0.9]
     assert ANSWER["note"] in answer.notes and ANSWER["note"] in opened.caption()

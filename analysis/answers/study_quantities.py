@@ -1,0 +1,74 @@
+"""The answer of a study that names several quantities."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.quantity_results import ChartKind, QuantityResults
+from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import EstimateRow
+from analysis.answers.several_quantities import SeveralQuantities
+from analysis.estimation.vocabulary import Selection
+from environment.errors import BadInput
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+    from analysis.figures.axes import ChartAxes
+
+
+def study_answer(experiment: Experiment, quantities: Sequence[str], baseline: str) -> QuantityResults:
+    """Return the answer about a study's quantities; raise `BadInput` if the runs do not allow the first."""
+    first, *further = dict.fromkeys(quantities)
+    missing = [name for name in further if not _allows(experiment, name, "")]
+    notes = [
+        f"These runs allow no estimate of {experiment.factorial(name).measure.noun}." for name in missing
+    ]
+    experiment = experiment._replace(notes=[*experiment.notes, *notes])
+    leading = QuantityResults(experiment, first, baseline, also=further)
+    parts = [leading]
+    for name in further:
+        if name not in missing:
+            subtracted = baseline if _allows(experiment, name, baseline) else ""
+            parts.append(QuantityResults(experiment, name, subtracted))
+    return StudyQuantities(parts) if len(parts) > 1 else leading
+
+
+def _allows(experiment: Experiment, quantity: str, baseline: str) -> bool:
+    try:
+        return bool(experiment.factorial(quantity, baseline).known)
+    except BadInput:
+        return False
+
+
+class StudyQuantities(SeveralQuantities):
+    """The sentences, table and panels of `SeveralQuantities`, with the names and columns of a study's tables."""
+
+    @property
+    def selection(self) -> dict[str, Selection]:
+        """What the quantities select, by name. The name of a difference includes its baseline."""
+        return {name: selection for part in self._parts for name, selection in part.selection.items()}
+
+    def estimate_rows(self) -> Iterator[EstimateRow]:
+        """Yield each quantity at each design point. A comparison names its baseline."""
+        for part in self._parts:
+            yield from part.estimate_rows()
+
+    def plot(
+        self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False, kind: ChartKind = "auto"
+    ) -> ChartAxes:
+        """Plot a panel for each quantity, or a heat map of the first; see `QuantityResults.plot`."""
+        if kind == "auto":
+            return super().plot(ax, plain=plain, paired=paired)
+        return self._parts[0].plot(ax, plain=plain, paired=paired, kind=kind)
+
+    def caption(self, *, paired: bool = False, latex: bool = False, kind: ChartKind = "auto") -> str:
+        """Return the text that a plain figure leaves out; see `QuantityResults.caption`."""
+        if kind == "auto":
+            return super().caption(paired=paired, latex=latex)
+        return self._parts[0].caption(paired=paired, latex=latex, kind=kind)
+
+    def _reproduction(self) -> Reproduction:
+        return self._parts[0]._reproduction()
