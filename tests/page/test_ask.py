@@ -14,7 +14,6 @@ from docx import Document
 from analysis.formats.table_files import csv_text
 from analysis.wording.limits import BAD_FAITH_INTERVAL, WITHHELD_INTERVAL
 from analysis.wording.notes import SAME_DAYS
-from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from ceasefire.api.sweeps import compare
 from ceasefire.page.article.answers import questions
 from ceasefire.page.ask import estimates as ask_estimates
@@ -144,24 +143,29 @@ def test_only_a_clear_change_is_called_a_rise():
     changed = default | {"plan": [0.76, 0.5, 0.9], "war": [0.005, 0.001, 0.01]}
     clear = changed | {"survival_change": [0.02, 0.01, 0.03], "war_change": [0.001, 0.0005, 0.002]}
     unclear = changed | {"survival_change": [0.02, -0.01, 0.05], "war_change": [0.001, None, None]}
-    assert wording(clear, default, 2000)["change"].count("rises from") == 2
-    assert wording(unclear, default, 2000)["change"].count(NO_CLEAR_DIFFERENCE) == 2
-    assert not wording(default, default, 2000)["change"]
+    assert wording(clear, default)["change"].count("rises from") == 2
+    assert wording(unclear, default)["change"].count("These runs cannot tell") == 2
+    small = changed | {"plan": [0.745, 0.5, 0.9], "survival_change": [0.005, 0.003, 0.008]}
+    assert wording(small, default)["change"].startswith(
+        "Survival changes by less than one percentage point (74.0% by default, 74.5% here): +0.5 points [0.3, 0.8]."
+    )
+    assert not wording(default, default)["change"]
 
 
 @pytest.mark.parametrize(
     ("difference", "words"),
     [
-        ([-0.5, -0.6, -0.4], "fall by 25%: -0.50 a year [-0.60, -0.40]."),
-        ([0.2, 0.002, 0.3], "rise by 10%: +0.200 a year [0.002, 0.300]."),
-        ([0.02, 0.01, 0.03], "hardly change"),
-        ([0.02, -0.3, 0.3], f"show {NO_CLEAR_DIFFERENCE}"),
-        ([0.02, None, None], f"show {NO_CLEAR_DIFFERENCE}"),
+        ([-0.5, -0.6, -0.4], "attacks fall by 25%: -0.50 a year [-0.60, -0.40]."),
+        ([0.2, 0.002, 0.3], "attacks rise by 10%: +0.200 a year [0.002, 0.300]."),
+        ([0.08, 0.07, 0.09], "attacks change by less than 5%"),
+        ([0.08, 0.05, 0.11], "attacks rise by 4%"),
+        ([0.02, -0.3, 0.3], "These runs cannot tell whether major attacks change"),
+        ([0.02, None, None], "These runs cannot tell whether major attacks change"),
     ],
 )
 def test_the_effect_on_violations_is_relative_to_ukraine_alone(difference, words):
     numbers = STORED["plan"] | {"attacks_acts": [2, 1, 3], "attacks_effect": difference}
-    assert f"attacks {words}" in wording(numbers, STORED["plan"], 2000)["effect"]
+    assert words in wording(numbers, STORED["plan"])["effect"]
 
 
 @pytest.mark.slow_cases(1)

@@ -182,7 +182,7 @@ def test_from_a_preset_every_control_changes_only_its_own_assumption(context, ex
         asked = precomputed[" ".join(chosen.values())]
         expected = extra | asked | {"settings": extra["settings"] | asked["settings"]}
         if key := next((key for key, each in precomputed.items() if in_full(each) == expected), None):
-            texts = wording(STORED[key], STORED["plan"], ask_more.RUNS)
+            texts = wording(STORED[key], STORED["plan"])
             assert shown["plan"] == texts["plan"] and shown["effect"] == texts["effect"].replace("\n", "")
         else:
             assert not shown and in_full(in_address(address, "own")) == expected

@@ -9,7 +9,6 @@ import numpy as np
 import pytest
 
 from analysis.estimation.estimates import Estimate
-from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from ceasefire.page.article import explainer, labels
 from ceasefire.page.article.deterrence import option_values, summarise
 from ceasefire.page.article.findings import findings
@@ -90,13 +89,15 @@ def test_the_committed_estimates_support_the_articles_words(answers):
         assert 0 < without.value < with_help.value / 2
     better, absent = found["monitoring"]
     assert better.high < 0 < absent.low
+    better, absent = (each["change"] for each in found["monitored_survival"])
+    assert better.high < 0 < absent.low
     arming = found["arming"]
     assert arming["below"] < arming["above"] and arming["alone"].high < arming["plan"].low
 
 
 @pytest.mark.parametrize(
     ("lead", "words"),
-    [(0.2, "keeps its lead over Ukraine alone"), (0.001, NO_CLEAR_DIFFERENCE), (-0.2, "falls behind")],
+    [(0.2, "The plan keeps its lead over Ukraine alone"), (0.001, "cannot tell"), (-0.2, "falls behind")],
 )
 def test_the_title_of_the_curves_follows_the_lead(answers, lead, words):
     position = deepcopy(answers["grid"]["positions"][USUAL])
@@ -110,9 +111,12 @@ def test_the_title_of_the_scatter_plot_follows_survival_and_risk():
     def title(**other):
         return explainer.frameworks_chart({"multi-tier": plan, "ad-hoc": plan | other})["title"]
 
-    assert title(more=[0.1, 0, 0.2, -0.01, 0.2]) == "No alternative clearly outlasts the plan"
+    assert (
+        title(more=[0.1, 0, 0.2, -0.01, 0.2])
+        == "These runs cannot tell whether any alternative outlasts the plan"
+    )
     assert title(more=[0.1] * 5) == "One alternative saves 10 more of 100 cease-fires than the plan"
-    assert title(more=[0.005] * 5) == "The largest clear gain over the plan is only +0.5 percentage points"
+    assert title(more=[0.005] * 5) == "No alternative raises survival by as much as one percentage point"
     assert "4 times the plan’s risk" in title(war=[0.04] * 5)
 
 
@@ -133,9 +137,9 @@ def test_labels_in_a_column_keep_their_order():
 
 def test_a_designs_verdict_names_only_clear_differences():
     title = verdict(Estimate(0.02, low=-0.01, high=0.05), Estimate(0.02, low=0.01, high=0.03))
-    assert title.endswith(f"survival shows {NO_CLEAR_DIFFERENCE}, and the risk of direct war rises")
+    assert title.endswith("cannot tell whether survival changes, and the risk of direct war rises")
     small = Estimate(0.005, low=0.002, high=0.008)
-    assert "survival changes by only +0.5 percentage points, and the risk of direct war rises" in verdict(
+    assert "survival changes by less than one percentage point, and the risk of direct war rises" in verdict(
         small, small
     )
 
@@ -159,3 +163,12 @@ def test_both_sides_accept_a_proposal_only_when_the_talks_end_in_agreement(repli
 def test_the_page_links_to_the_dashboard_or_says_how_to_start_it():
     assert '<a href="../">Mesa dashboard' in served_page(dashboard=True)
     assert "ceasefire app --dashboard" in served_page()
+
+
+@pytest.mark.slow
+def test_the_article_opens_with_who_chose_its_assumptions_and_whose_count_the_coalition_is():
+    opening, _, article = served_page().partition("</header>")
+    assert "language model chose" in opening and "no expert has reviewed" in opening
+    assert opening.count("35 states") == opening.count("35 states, which is our own count") == 1
+    assert "41% chance of responding" in opening and ">Findings</a>" in opening
+    assert "survival rises without monitors (+2.4 points;" in article

@@ -11,7 +11,6 @@ import pytest
 
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
-from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.running import configured
 from ceasefire.api.sweeps import comparison
@@ -40,12 +39,20 @@ USUAL = answer(0.9, (0.0, 0.0, 0.0))
 @pytest.mark.parametrize(
     ("now", "more", "words"),
     [
-        (0.8, (-0.1, -0.12, -0.08), "80 in 100 last a year instead of 90"),
-        (0.95, (0.05, 0.03, 0.07), "95 in 100 last a year instead of 90"),
-        (0.902, (0.002, 0.001, 0.003), "compared with 90.0 by default, a difference of only +0.2"),
-        (0.902, (0.002, -0.001, 0.005), f"compared with 90.0 by default, which is {LEVEL}"),
-        (0.91, (0.01, -0.01, 0.03), f"{NO_CLEAR_DIFFERENCE} from the default of 90"),
-        (0.91, (0.01, None, None), f"{NO_CLEAR_DIFFERENCE} from the default of 90"),
+        (0.8, (-0.1, -0.12, -0.08), "80 in 100 last a year, compared with 90 by default. Survival falls"),
+        (0.95, (0.05, 0.03, 0.07), "95 in 100 last a year, compared with 90 by default. Survival rises"),
+        (
+            0.902,
+            (0.002, 0.001, 0.003),
+            "90.0 by default. Survival changes by less than one percentage point: +0.2",
+        ),
+        (
+            0.902,
+            (0.002, -0.001, 0.005),
+            "90.0 by default. Survival changes by less than one percentage point",
+        ),
+        (0.91, (0.01, -0.01, 0.03), "90 by default. These runs cannot tell"),
+        (0.91, (0.01, None, None), "90 by default. These runs cannot tell"),
         (0.9, (0.0, 0.0, 0.0), "the same as by default"),
     ],
 )

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from ceasefire.game.core import Game
 from ceasefire.game.records import VERSION
 from ceasefire.page.document import DATA
@@ -77,10 +76,10 @@ def test_equal_probabilities_are_shown_as_equal() -> None:
     ("value", "error", "runs", "words"),
     [
         (-0.05, 0.01, 400, "Fewer last than with “Decline”: -5.0 ±2.0 points."),
-        (0.005, 0.001, 4000, "is only +0.5 percentage points."),
-        (0.03, 0.01, 100, NO_CLEAR_DIFFERENCE),  # three runs
-        (0.0, 0.0, 8, NO_CLEAR_DIFFERENCE),
-        (0.0, 0.0, 400, LEVEL),
+        (0.005, 0.001, 4000, "changes by less than one percentage point: +0.5 ±0.2 points."),
+        (0.03, 0.01, 100, "cannot tell whether survival changes: +3.0 ±3.0 points."),  # three runs
+        (0.0, 0.0, 8, "cannot tell"),
+        (0.0, 0.0, 400, "less than one percentage point"),
     ],
 )
 def test_an_option_is_compared_by_the_shared_rule(value: float, error: float, runs: int, words: str) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from analysis.estimation.reported import Estimate
-from analysis.wording import phrases
+from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE, Verdict, verdict_of
 from ceasefire.page.article import labels
 from ceasefire.page.article.first_section import ARM_LABELS, DAYS, YEAR, Stored
 from ceasefire.page.article.texts import in_hundred, more, risk
@@ -71,8 +71,11 @@ def _survival_title(position: Stored) -> str:
     plan, alone = (position["shares"][arm][-1] for arm in ("plan", "acts"))
     lead = Estimate.around(plan - alone, position["chance_added"][-1] / 100, position["runs"])
     ended = f"{100 - round(100 * plan)} of 100 cease-fires end within five years"
-    if not lead.is_substantial:
-        return f"In the long run, {phrases.tie(lead, 'the plan', 'Ukraine alone')}: {ended}"
+    verdict = verdict_of(lead, SMALL_SHARE)
+    if verdict is Verdict.UNDECIDED:
+        return f"These runs cannot tell whether the plan keeps its lead over Ukraine alone: {ended}"
+    if verdict is Verdict.SMALL:
+        return f"In the long run, the partners change survival by less than {SMALL_SHARE.words}: {ended}"
     if lead.value > 0:
         return f"The plan keeps its lead over Ukraine alone, but {ended}"
     return f"The plan falls behind Ukraine alone, and {ended}"
@@ -84,9 +87,11 @@ def frameworks_chart(estimates: Stored) -> dict[str, Any]:
     plan = dots[[*estimates].index(PLAN)]
     riskiest = max(dots, key=lambda dot: dot["war"][0])
     alternatives = len(dots) - 1
-    title = _gains_title([_monte_carlo(dot["more"]).corrected(alternatives) for dot in dots])
+    title = _gains_title(
+        [_monte_carlo(dot["more"]).corrected(alternatives) for dot in dots if dot is not plan]
+    )
     added_risk = _monte_carlo(riskiest["war"]).minus(_monte_carlo(plan["war"])).corrected(alternatives)
-    if plan["war"][0] and added_risk.is_clear:
+    if plan["war"][0] and verdict_of(added_risk, SMALL_RISK) is Verdict.CHANGE:
         ratio = riskiest["war"][0] / plan["war"][0]
         times, _ = told_apart(ratio, 1, int(ratio < 3), fixed)
         title += f", and the riskiest has {times} times the plan’s risk of direct war"
@@ -113,14 +118,15 @@ def _monte_carlo(stored: Sequence[float | None]) -> Estimate:
 
 def _gains_title(gains: Sequence[Estimate]) -> str:
     """Describe the alternatives' gains over the plan. They are not paired with each other, so none is best."""
-    clear = [gain for gain in gains if gain.is_clear and gain.value > 0]
-    if not clear:
-        return "No alternative clearly outlasts the plan"
-    largest = max(clear, key=lambda gain: gain.value)
-    if not largest.is_substantial:
-        return f"The largest clear gain over the plan is only {phrases.signed_points(largest)}"
-    subject = "One alternative saves" if len(clear) == 1 else "Some alternatives save up to"
-    return f"{subject} {more([largest.value, None, None], ' of 100 cease-fires')} than the plan"
+    rises = [
+        gain.value for gain in gains if gain.value > 0 and verdict_of(gain, SMALL_SHARE) is Verdict.CHANGE
+    ]
+    if not rises:
+        if any(verdict_of(gain, SMALL_SHARE) is Verdict.UNDECIDED for gain in gains):
+            return "These runs cannot tell whether any alternative outlasts the plan"
+        return f"No alternative raises survival by as much as {SMALL_SHARE.words}"
+    subject = "One alternative saves" if len(rises) == 1 else "Some alternatives save up to"
+    return f"{subject} {more([max(rises), None, None], ' of 100 cease-fires')} than the plan"
 
 
 def _dot(name: str, estimates: Stored) -> dict[str, Any]:

@@ -7,17 +7,21 @@ from pathlib import Path
 from typing import Any
 
 from analysis.estimation.reported import ROW_COLUMNS, Estimate
-from ceasefire.page.article.texts import rate_trend
+from analysis.estimation.verdicts import SMALL_SHARE
+from ceasefire.page.article.texts import rate_clause, share_clause
 from environment.frameworks.names import PLAN, UKRAINE_ACTS
 
 ALONE = "Ukraine alone"
 VIOLATIONS = {
-    "attacks": "Major attacks",
-    "lesser": "All lesser violations",
+    "attacks": "major attacks",
+    "lesser": "lesser violations",
     "incursions": "local incursions",
     "strikes": "deep strikes",
     "shelling": "fire and shelling",
 }
+TOTALS = {"attacks": "Major attacks", "lesser": "All lesser violations"}
+"""The labels of the table's main rows. The other `VIOLATIONS` are parts of the second."""
+ARRANGEMENTS = ("US high-tech monitoring", "no monitors")
 PARTS = {
     "The whole plan": ("on time", "as assumed"),
     "Only the timely response": ("on time", "almost none"),
@@ -74,8 +78,9 @@ def findings(folder: Path) -> dict[str, Any]:
         ],
         "monitoring": [
             monitoring.estimate("intensity-change", is_versus=True, arrangement=name, assumptions="defaults")
-            for name in ("US high-tech monitoring", "no monitors")
+            for name in ARRANGEMENTS
         ],
+        "monitored_survival": [_monitored_survival(monitoring, name) for name in ARRANGEMENTS],
         "arming": _arming(arming),
     }
 
@@ -86,12 +91,18 @@ def _violation(table: CommittedTable, key: str) -> dict[str, Any]:
         table.estimate(key, case="defaults", baseline=ALONE),
     )
     return {
-        "label": VIOLATIONS[key],
+        "label": TOTALS.get(key, VIOLATIONS[key]),
         "alone": alone,
         "plan": table.estimate(key, case="defaults"),
         "added": added,
-        "trend": rate_trend(added, alone.value),
+        "clause": rate_clause(VIOLATIONS[key], added, alone.value),
     }
+
+
+def _monitored_survival(table: CommittedTable, arrangement: str) -> dict[str, Any]:
+    """Return the change in survival if an arrangement replaces the plan's commission, and the verdict on it."""
+    change = table.estimate("holds", is_versus=True, arrangement=arrangement, assumptions="defaults")
+    return {"change": change, "clause": share_clause("survival", change, SMALL_SHARE)}
 
 
 def _arming(table: CommittedTable) -> dict[str, Any]:

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from analysis.estimation.reported import ONE_POINT, Estimate
-from analysis.wording import phrases
+from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import SMALL_RATE, SMALL_SHARE, SmallAmount, Verdict, verdict_of
+from analysis.wording.phrases import capital, direction
+from analysis.wording.rounding import change_digits
 from ceasefire.page.replay.map import PLACES as PLACES
 from ceasefire.page.replay.map import at as at
 from ceasefire.page.replay.map import label as label
@@ -32,10 +34,8 @@ MEANING = {
 }
 ARMS = {"plan": "With the plan", "acts": "With Ukraine alone", "monitors": "With monitoring only"}
 INTERVAL = "90% interval "
-SMALL = 0.015
+DECIMAL_BELOW = 0.015
 """Size of a difference in survival below which it is shown with a decimal."""
-SLIGHT = 0.03
-"""A rate hardly changes if the whole interval of its relative change is closer to zero than this."""
 
 type Answer = Mapping[str, Any]
 
@@ -55,7 +55,7 @@ def more(guess: Sequence[float | None], of: str = "", name: str = "") -> str:
     value, low, high = guess
     if not value:
         return f"no more{of}"
-    digits = int(abs(value) < SMALL)
+    digits = int(abs(value) < DECIMAL_BELOW)
     if not float(format_points(value, digits)):  # "0.0 fewer" would claim a loss
         value = abs(value)
     text = f"{format_points(abs(value), digits)} {'more' if value > 0 else 'fewer'}{of}"
@@ -74,47 +74,57 @@ def risk(estimate: Sequence[float | None]) -> str:
     return f"{shown}%" + (f" ({low} to {high})" if low != high else "")
 
 
+def stored_difference(numbers: Sequence[float | None]) -> Estimate:
+    """Read a difference that is stored with the ends of its Monte Carlo interval."""
+    value, low, high = numbers
+    return Estimate.from_row({"estimate": value, "low": low, "high": high})
+
+
 def paired_change(row: Estimate, digits: int) -> str:
     """Return a paired difference of shares in percentage points, with its Monte Carlo interval."""
-    if row.is_clear:  # a clear difference must not read as zero
-        digits = percent_digits(abs(row.value), least=digits, most=digits + 2)
+    digits = change_digits(row, digits)
     value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
     return f"{value} percentage points" + (
         f" (95% Monte Carlo interval {low} to {high})" if low != high else ""
     )
 
 
-def rate_trend(difference: Estimate, before: float) -> str:
-    """Return what some violations do, such as "fall by 33%", given the paired difference from their rate `before`."""
-    relative = difference.monte_carlo.times(1 / before)
-    if relative.low > -SLIGHT and relative.high < SLIGHT:
-        return "hardly change"
-    if not relative.is_clear:
-        return f"show {phrases.NO_CLEAR_DIFFERENCE}"
-    return f"{'rise' if relative.value > 0 else 'fall'} by {format_points(abs(relative.value))}%"
+def share_clause(noun: str, difference: Estimate, small: SmallAmount) -> str:
+    """Return the verdict on a share as a clause, such as "survival rises"."""
+    verdict = verdict_of(difference, small)
+    if verdict is Verdict.UNDECIDED:
+        return f"these runs cannot tell whether {noun} changes"
+    if verdict is Verdict.SMALL:
+        return f"{noun} changes by less than {small.words}"
+    return f"{noun} {direction(difference)}"
+
+
+def rate_clause(plural: str, difference: Estimate, before: float) -> str:
+    """Return the verdict on violations whose rate was `before` as a clause, such as "major attacks fall by 33%"."""
+    small = SMALL_RATE.of(before)
+    verdict = verdict_of(difference, small)
+    if verdict is Verdict.UNDECIDED:
+        return f"these runs cannot tell whether {plural} change"
+    if verdict is Verdict.SMALL:
+        return f"{plural} change by less than {small.words}"
+    verb = "rise" if difference.value > 0 else "fall"
+    return f"{plural} {verb} by {format_points(abs(difference.value / before))}%"
 
 
 def moved(
-    name: str,
-    answer: Answer,
-    usual: Answer,
-    period: str = "a year",
-    arms: Mapping[str, str] = ARMS,
-    runs: int = 0,
+    name: str, answer: Answer, usual: Answer, period: str = "a year", arms: Mapping[str, str] = ARMS
 ) -> str:
-    """Return a sentence on survival in one arm, and on whether it differs from that with the usual settings."""
-    now, before = answer[name]["holds"][0], usual[name]["holds"][0]
-    value, low, high = answer[name]["more"]
-    change = Estimate.from_row({"estimate": value, "low": low, "high": high, "runs": runs})
-    if now == before:
+    """Return sentences on survival in one arm, and on whether it differs from that with the usual settings."""
+    now = answer[name]["holds"][0]
+    before = usual[name]["holds"][0]
+    change = stored_difference(answer[name]["more"])
+    if change.low == change.high == 0:
         return f"{arms[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
-    if not change.is_clear and not change.is_level:
-        usually = f"{phrases.NO_CLEAR_DIFFERENCE} from the default of {in_hundred(before)}"
-        return f"{arms[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
-    lasting = f"{arms[name]}, {in_hundred(now, before)} in 100 last {period}"
-    if change.is_substantial:
-        return f"{lasting} instead of {in_hundred(before, now)}."
-    return f"{lasting}, compared with {in_hundred(before, now)} by default{phrases.qualifier(change)}."
+    clause = share_clause("survival", change, SMALL_SHARE)
+    return (
+        f"{arms[name]}, {in_hundred(now, before)} in 100 last {period}, compared with {in_hundred(before, now)} by "
+        f"default. {capital(clause)}: {paired_change(change, 1)}."
+    )
 
 
 def own_reply(
@@ -145,9 +155,7 @@ def own_reply(
     arms = {**ARMS, "plan": "With this framework"} if framework else ARMS
     size = "" if runs is None else f" ({runs:,} runs each)"
     method = f"These estimates were simulated on request over calibrated parameter sets{size}."
-    return " ".join(
-        [question, *(moved(name, answer, usual, period, arms, runs or 0) for name in arms), method]
-    )
+    return " ".join([question, *(moved(name, answer, usual, period, arms) for name in arms), method])
 
 
 def first_reply(best: Answer, often: Answer) -> str:
@@ -179,8 +187,9 @@ def reply(key: str, answer: Answer, usual: Answer) -> str:
         f"The partners' response makes {more(best['added'], ' of 100 last a year', INTERVAL)}, "
         f"compared with {more([before['added'][0], None, None])} by default."
     )
-    others = (name for name in ARMS if name != "plan" and abs(best[name]["more"][0]) >= ONE_POINT)
-    parts += [moved(name, best, before, runs=best.get("runs", 0)) for name in ("plan", *others)]
+    verdicts = {name: verdict_of(stored_difference(best[name]["more"]), SMALL_SHARE) for name in ARMS}
+    others = (name for name in ARMS if name != "plan" and verdicts[name] is Verdict.CHANGE)
+    parts += [moved(name, best, before) for name in ("plan", *others)]
     if key == "small":
         now, was = (each["plan"]["small"] for each in (answer, usual))
         parts.append(

@@ -68,7 +68,7 @@ CONTROLS = {
 """The controls by their names in the address."""
 HINTS = {
     "response": "Snapback promises sanctions and arms, but no fighting. Collective defence is like NATO’s Article 5.",
-    "partners": "How likely each partner is to keep its promise.",
+    "partners": "Each partner’s chance of responding to a typical breach.",
     "arrival_hours": "From any partner’s decision until its help arrives, on average. 18 hours is optimistic, "
     "and Russia is assumed to disregard forces that take over 48.",
     "us": "If left to Europe, the others respond without the US, also in the plan’s US step. US sensors still monitor.",

@@ -39,7 +39,7 @@ OVER_SETS = {
 }
 """The columns that are shown with their 90% intervals over the parameter sets."""
 EFFECTS = {f"{name}_effect": key for name, key in {"survival": HOLDS, **RATES}.items()}
-"""The paired differences from Ukraine alone. Their 95% Monte Carlo intervals decide whether they are clear."""
+"""The paired differences from Ukraine alone. Their 95% Monte Carlo intervals decide their verdicts."""
 CHANGES = {f"{name}_change": key for name, key in {"survival": HOLDS, "war": WAR, **RATES}.items()}
 """The paired differences from the defaults, with the same intervals as `EFFECTS`."""
 

@@ -8,20 +8,31 @@ from pathlib import Path
 from typing import Any
 
 from analysis.estimation.reported import Estimate
-from analysis.wording import phrases
+from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE, SmallAmount, Verdict, verdict_of
 from analysis.wording.limits import limit_notes
-from analysis.wording.rounding import agreeing, change_digits
+from analysis.wording.phrases import capital
+from analysis.wording.rounding import Rounding, agreeing, change_digits
 from ceasefire.page.article.explainer import survival_text
 from ceasefire.page.article.first_section import ARM_LABELS
-from ceasefire.page.article.texts import MEANING, SMALL, minsk_note, rate_trend, risk
+from ceasefire.page.article.texts import (
+    DECIMAL_BELOW,
+    MEANING,
+    minsk_note,
+    rate_clause,
+    risk,
+    share_clause,
+    stored_difference,
+)
 from ceasefire.page.ask.controls import FURTHER_QUESTIONS, PRESETS, combinations, overrides
-from environment.support.formatting import between, fixed, format_points, told_apart
+from environment.support.formatting import between, fixed, format_percent, format_points, told_apart
 from experiments.settings.plain_names import PLAIN_LEVELS
 
 ESTIMATES = Path(__file__).with_name("estimates.json")
 DIGITS = {"attacks": 1, "lesser": 0}
 """The decimals of each yearly rate."""
-RATE_NAMES = {"attacks": "Major attacks", "lesser": "Lesser violations"}
+RARE = 0.5
+"""The yearly rate below which a change needs three decimals to show whether it is small."""
+RATE_NAMES = {"attacks": "major attacks", "lesser": "lesser violations"}
 MINSK_LIMIT = "Both Minsk agreements lie outside the model's range."
 DOWNLOADED = {
     **{arm: (arm, "survival") for arm in ARM_LABELS},
@@ -46,7 +57,7 @@ def screen_data(answers: Mapping[str, Any]) -> dict[str, Any]:
     stored = json.loads(ESTIMATES.read_text("utf-8"))
     estimates, runs = stored["estimates"], stored["key"]["runs"]
     asked = {key: answer["asked"] for key, answer in answers.items()} | FURTHER_QUESTIONS | combinations()
-    rows = {key: {"asked": asked[key], **wording(estimates[key], estimates["plan"], runs)} for key in asked}
+    rows = {key: {"asked": asked[key], **wording(estimates[key], estimates["plan"])} for key in asked}
     return {
         "runs": runs,
         "levels": PLAIN_LEVELS,
@@ -67,7 +78,7 @@ def _meaning(key: str, asked: Mapping[str, Any], answer: Mapping[str, Any]) -> s
     return " ".join([MEANING.get(key, ""), *history, *limit_notes(asked.get("settings", ()))])
 
 
-def wording(numbers: Numbers, default: Numbers, runs: int) -> dict[str, Any]:
+def wording(numbers: Numbers, default: Numbers) -> dict[str, Any]:
     """Return the texts for one question, the filled ``squares`` of each case, and the ``data`` to download."""
     rates = {f"{name}_{arm}": digits for name, digits in DIGITS.items() for arm in ARM_LABELS}
     return {
@@ -77,8 +88,8 @@ def wording(numbers: Numbers, default: Numbers, runs: int) -> dict[str, Any]:
         "data": [numbers[column] for column in DOWNLOADED],
         "war": risk(numbers["war"]),
         "withheld": numbers["plan"][1] is None,
-        "effect": _effect(numbers, runs),
-        "change": "" if numbers == default else _change(numbers, default, runs),
+        "effect": _effect(numbers),
+        "change": "" if numbers == default else _change(numbers, default),
     }
 
 
@@ -88,11 +99,6 @@ def _rate(estimate: Sequence[Any], digits: int) -> str:
     value = fixed(estimate[0], 2 if estimate[0] < 10 else digits)
     low, high = (None if each is None else fixed(each, digits) for each in estimate[1:])
     return value if low == high else f"{value}\n({low} to {high})"
-
-
-def _paired(difference: Sequence[Any], runs: int = 0) -> Estimate:
-    value, low, high = difference
-    return Estimate.from_row({"estimate": value, "low": low, "high": high, "runs": runs})
 
 
 def _monte_carlo(difference: Estimate, digits: int) -> str:
@@ -113,44 +119,56 @@ def _violations(numbers: Numbers, kind: str, before: Numbers, arm: str) -> str:
     """
     lines = []
     for name, noun in RATE_NAMES.items():
-        change = _paired(numbers[f"{name}_{kind}"])
-        digits = change_digits(change.times(0.01), DIGITS[name] + 1)  # it expects a share
+        change = stored_difference(numbers[f"{name}_{kind}"])
+        level = before[f"{name}_{arm}"][0]
+        least = 3 if level < RARE else DIGITS[name] + 1
+        digits = change_digits(change.times(0.01), least)  # it expects a share
         interval = f" {between(change.low, change.high, digits)}" if change.low < change.high else ""
-        trend = rate_trend(change, before[f"{name}_{arm}"][0])
-        lines.append(f"{noun} {trend}: {fixed(change.value, digits, signed=True)} a year{interval}.")
+        clause = rate_clause(noun, change, level)
+        lines.append(f"{capital(clause)}: {fixed(change.value, digits, signed=True)} a year{interval}.")
     return "\n".join(lines)
 
 
-def _effect(numbers: Numbers, runs: int) -> str:
+def _effect(numbers: Numbers) -> str:
     """Return the sentences on how survival and violations differ from those with Ukraine alone."""
-    survival = _paired(numbers["survival_effect"], runs)
-    lasting = f"Survival {phrases.trend(survival)}."
-    if survival.is_substantial:
-        digits = int(abs(survival.value) < SMALL)
-        added, low, high = (
-            None if each is None else format_points(each, digits) for each in numbers["added"]
-        )
-        interval = _monte_carlo(survival, digits) if low == high else f" ({low} to {high})"
-        lasting = f"The partners add {added} percentage points{interval} to survival."
-    return f"{lasting}\n{_violations(numbers, 'effect', numbers, 'acts')}"
+    survival = stored_difference(numbers["survival_effect"])
+    clause = capital(share_clause("survival", survival, SMALL_SHARE))
+    size = _size(survival, change_digits(survival, 1))
+    digits = int(abs(survival.value) < DECIMAL_BELOW)
+    low, high = (None if end is None else format_points(end, digits) for end in numbers["added"][1:])
+    over_sets = "" if low == high else f" The 90% interval over parameter sets is {low} to {high}."
+    return f"{clause}: {size}.{over_sets}\n{_violations(numbers, 'effect', numbers, 'acts')}"
 
 
-def _change(numbers: Numbers, default: Numbers, runs: int) -> str:
+def _change(numbers: Numbers, default: Numbers) -> str:
     """Return the sentences on how survival, violations and the risk of direct war differ from the default's."""
-    survival, war = _paired(numbers["survival_change"], runs), _paired(numbers["war_change"])
-    old, new = default["plan"][0], numbers["plan"][0]
-    is_slight = survival.is_clear and not survival.is_substantial
-    rounding = agreeing(old, survival, change_digits(survival, 1), least=int(is_slight))
-    size = _size(survival, rounding.change)
-    if is_slight:
-        before, after = told_apart(old, new, rounding.levels)
-        lasting = f"Survival {phrases.trend(survival, size)}, from {before} to {after}"
-    else:
-        lasting = f"{phrases.change('Survival', old, new, survival, rounding.levels)}: {size}"
-    danger = f"The risk of direct war {phrases.amount_trend(war)}"
-    rounding = agreeing(default["war"][0], war, change_digits(war, 2), least=1, most=3)
-    if war.is_clear:
-        before, after = told_apart(default["war"][0], numbers["war"][0], rounding.levels)
-        danger = f"{danger} from {before} to {after} a year"
-    danger += f": {_size(war, rounding.change)}"
-    return f"{lasting}.\n{_violations(numbers, 'change', default, 'plan')}\n{danger}."
+    survival = stored_difference(numbers["survival_change"])
+    survival_sentence = _share_sentence(
+        "survival",
+        levels=(default["plan"][0], numbers["plan"][0]),
+        change=survival,
+        small=SMALL_SHARE,
+        rounding=agreeing(default["plan"][0], survival, change_digits(survival, 1)),
+    )
+    war = stored_difference(numbers["war_change"])
+    war_sentence = _share_sentence(
+        "the yearly risk of direct war",
+        levels=(default["war"][0], numbers["war"][0]),
+        change=war,
+        small=SMALL_RISK,
+        rounding=agreeing(default["war"][0], war, change_digits(war, 2), least=1, most=3),
+    )
+    return "\n".join([survival_sentence, _violations(numbers, "change", default, "plan"), war_sentence])
+
+
+def _share_sentence(
+    noun: str, levels: tuple[float, float], change: Estimate, small: SmallAmount, rounding: Rounding
+) -> str:
+    """Return the verdict on a share, with its two levels and their difference."""
+    clause = capital(share_clause(noun, change, small))
+    size = _size(change, rounding.change)
+    if verdict_of(change, small) is Verdict.CHANGE:
+        before, after = told_apart(*levels, rounding.levels)
+        return f"{clause} from {before} to {after}: {size}."
+    before, after = (format_percent(level, rounding.levels) for level in levels)
+    return f"{clause} ({before} by default, {after} here): {size}."

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from analysis.estimation.reported import NORMAL_95, Estimate
+from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.one_run.history import History
 from analysis.wording import phrases
 from ceasefire.game import orders, wording
@@ -17,6 +18,7 @@ from ceasefire.game.decision import Decision
 from ceasefire.game.hidden import FIXED
 from ceasefire.game.news import LEVELS, RECENT_HOURS, when
 from ceasefire.game.seats import OPTIONS
+from ceasefire.page.article.texts import share_clause
 from ceasefire.page.replay.map import at
 from ceasefire.page.replay.rows import Row
 from environment.data import tables
@@ -229,9 +231,9 @@ def _month(row: Mapping[str, Any]) -> str:
 
 def _difference(row: Mapping[str, Any], reference: str, runs: int) -> str:
     """Return a sentence on an option's paired difference in survival from the reference option."""
-    value, margin = row["survival_difference"], NORMAL_95 * row["survival_difference_error"]
-    difference, size = Estimate.around(value, margin, runs), f"{100 * value:+.1f} ±{100 * margin:.1f} points"
-    if difference.is_substantial:
+    value = row["survival_difference"]
+    difference = Estimate.around(value, NORMAL_95 * row["survival_difference_error"], runs)
+    size = f"{100 * value:+.1f} ±{100 * (difference.high - value):.1f} points"
+    if verdict_of(difference, SMALL_SHARE) is Verdict.CHANGE:
         return f"{'More' if value > 0 else 'Fewer'} last than with “{reference}”: {size}."
-    tie = phrases.capital(phrases.tie(difference, "this option", f"“{reference}”"))
-    return f"{tie}." if difference.is_clear else f"{tie}: {size}."
+    return f"Compared with “{reference}”, {share_clause('survival', difference, SMALL_SHARE)}: {size}."
