@@ -15,7 +15,8 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import early_period_notes
 from analysis.answers.without_effect import scenario_notes, simulated_settings
-from analysis.estimation.estimates import Estimate, Paired
+from analysis.estimation.differences import with_least_margin
+from analysis.estimation.estimates import FEWEST_CHANGED_RUNS, Estimate, Paired
 from analysis.estimation.estimators import FEWEST_SETS, conditional_level
 from analysis.estimation.quantities import BLOCK_COLUMN, LASTS, UNMEANT, YEAR, Arm
 from analysis.estimation.residuals import adjusted_survival
@@ -289,7 +290,8 @@ class OutlookResults(Result):
         survival = adjusted_survival(runs)
         own, other = (Paired.ratio(survival * part, part) for part in (is_first, 1 - is_first))
         difference = (own - other).by_block(runs[COLUMN].to_numpy()).to_estimate()
-        return replace(difference, runs=len(self.futures[first]))
+        count = len(self.futures[first])
+        return replace(with_least_margin(difference, FEWEST_CHANGED_RUNS / count), runs=count)
 
     @property
     def _is_improved_by_attack(self) -> bool:

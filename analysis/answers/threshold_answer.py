@@ -20,11 +20,11 @@ from analysis.answers.without_effect import why_unused
 from analysis.answers.words.main_table import Column, MainTable
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN, WAR
-from analysis.estimation.reported import NORMAL_95, Estimate
+from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import RELIABILITY
 from analysis.wording.notes import ONLY_ERROR, Note, Rank, quantity_notes
-from analysis.wording.phrases import RUNS_FOR_AN_INTERVAL, capital
+from analysis.wording.phrases import capital
 from analysis.wording.setting_words import is_share, setting_label, setting_name, value_words
 from environment.support.formatting import (
     PARENTHESES,
@@ -146,10 +146,6 @@ class ThresholdAnswer(MainTable):
             found, goal = self._level(point), self.goal
         else:
             found, goal = self.table.between(self.table.survival, point, self.rival), 0.0
-        if (
-            math.isnan(found.low) and found.runs >= RUNS_FOR_AN_INTERVAL
-        ):  # hardly any of the paired runs differ
-            found = Estimate.around(found.value, NORMAL_95 * found.error, found.runs)
         return Estimate(found.value - goal, found.low - goal, found.high - goal)
 
     @cached_property

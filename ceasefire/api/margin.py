@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95, Estimate
 from ceasefire.api.running import Execution, Sweep, check_complete
@@ -18,6 +18,9 @@ from environment.errors import BadInput, CeasefireError, notice
 from experiments.designs.study import Study, override, stored_study
 from experiments.designs.study_model import DEFAULT_RUNS
 from experiments.running.progress import say
+
+if TYPE_CHECKING:
+    from analysis.estimation.estimate_table import PointArms
 
 MOST_RUNS = 100_000
 """Runs per design point at which the search gives up, unless the caller sets another limit."""
@@ -91,8 +94,7 @@ def run_to_margin(
 
 def _estimates(study: Study, execution: Execution, changes: Mapping[str, Any] | None) -> list[Estimate]:
     """Run a study, and return its levels of survival or, for a what-if or a ranking, their changes."""
-    from analysis.answers.asking.change_estimates import DIFFERENCE
-    from analysis.estimation.estimate_table import FIRST_CASE
+    from analysis.estimation.quantities import HOLDS, LASTS
     from ceasefire.api.changes import changed_study, run_changes
 
     changed = changed_study(study, changes, assumptions=False) if changes else None
@@ -100,13 +102,24 @@ def _estimates(study: Study, execution: Execution, changes: Mapping[str, Any] | 
     check_complete(results.folder, results.failed)
     table = results.table
     if changed:
-        rows = run_changes(results, changed, execution).selected("survival")
-        return [row.estimate for row in rows if row.factors["case"] == DIFFERENCE]
+        after = run_changes(results, changed, execution).after
+        survival = LASTS if LASTS in (table.survival, after.survival) else HOLDS
+        return [_change(survival, after.points[point], at) for point, at in table.points.items()]
     if study.figure.ranking:
-        return [table.row(table.survival, point, FIRST_CASE) for point in table.points]
+        comparisons = max(len(table.points) - 1, 1)
+        return [_change(table.survival, at, table.points[0], comparisons) for at in table.points.values()]
     return [
         table.row(table.survival, point, arm=arm) for point, at in table.points.items() for arm in at.arms
     ]
+
+
+def _change(survival: str, after: PointArms, before: PointArms, comparisons: int = 1) -> Estimate:
+    """Estimate the change in survival between two design points, with the interval of the stopping rules."""
+    from analysis.estimation.estimate_table import OWN
+    from analysis.estimation.quantities import QUANTITIES, estimate_change
+
+    change = estimate_change(QUANTITIES[survival], after.arms[OWN], before.arms[OWN], comparisons)
+    return replace(change, runs=len(after.arms[OWN]))
 
 
 def _margin_of(estimate: Estimate) -> float:

@@ -30,7 +30,7 @@ from analysis.estimation.estimate_table import (
     EstimateTable,
 )
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.estimators import level
+from analysis.estimation.estimators import level, simultaneous_difference
 from analysis.estimation.quantities import (
     COMMITMENTS_KEPT,
     HOLDS,
@@ -41,7 +41,6 @@ from analysis.estimation.quantities import (
     TERM,
     YEARLY,
     Arm,
-    estimate_change,
 )
 from analysis.estimation.residuals import adjusted_outcome, war_risk
 from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, registry
@@ -304,7 +303,7 @@ def _changes(arms: Mapping[str, Arm], changes: Sequence[str]) -> Selected:
     """Yield the effect of each change, with Monte Carlo intervals that hold simultaneously (Bonferroni)."""
     for case in (case for case in changes if case in arms):
         for name in YEARLY:
-            change = estimate_change(QUANTITIES[name], arms[case], arms[AGREED], len(changes))
+            change = simultaneous_difference(name, arms[case], arms[AGREED], len(changes))
             yield f"{CHANGE}-{name}", case, change
 
 

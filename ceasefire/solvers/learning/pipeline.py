@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from analysis.estimation.differences import hall_difference
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.estimators import level, linear_combination
@@ -138,7 +139,9 @@ class Experiment:
         if quantity in self.objectives:
             return replace(self.mean(quantity, added, subtracted).to_estimate(), runs=self.runs)
         plus, minus = [self.arms[case] for case in added], [self.arms[case] for case in subtracted]
-        return linear_combination(quantity, plus, minus) if minus else level(quantity, plus[0])
+        return (
+            linear_combination(quantity, plus, minus, hall_difference) if minus else level(quantity, plus[0])
+        )
 
     def rows(self, russias: Iterable[str], quantities: Sequence[str]) -> list[dict[str, Any]]:
         """Return the rows of `LearningResult.estimates` with all levels and differences of some quantities."""

@@ -1,0 +1,171 @@
+"""Give a paired difference the Monte Carlo interval from which an answer takes its verdict.
+
+The interval starts as Student's t interval with Hall's correction for skewness (`analysis.estimation.estimates`). It
+needs ten independent runs or blocks. Where fewer than ten of them dominate the error, it is widened in two ways:
+
+- It also contains the plain t interval. The skewness then rests on those few runs, and correcting for it would move the
+  interval away from zero just when they happen to have the same sign.
+- Each margin is at least three events, because one sample in twenty contains none of an event that is expected three
+  times (the rule of three). For a percentage this always applies.
+
+Pairs that happen to be equal therefore have a value and an error of 0, but an interval around it. Only runs of the same
+scenario differ by exactly 0. ``python -m benchmarks.verdicts`` measures the resulting verdicts.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Hashable, Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from analysis.estimation.estimates import FEW, Paired, block_sums, t_quantile
+from analysis.estimation.even_spread import error_factor
+from analysis.estimation.quantities import Arm, Quantity
+from analysis.estimation.reported import CONFIDENCE, FEWEST_CHANGED_RUNS, NOTHING, Estimate
+from experiments.versioning.identity import SHORT
+
+ROUNDING_ERROR = 1e-12
+"""The share of a number below which a deviation from it is taken for a rounding error."""
+
+
+def absolute_difference(
+    quantity: Quantity,
+    added: Sequence[Arm],
+    subtracted: Sequence[Arm],
+    *,
+    cases: int = 1,
+    comparisons: int = 1,
+) -> Estimate:
+    """Estimate the sum of a quantity in some arms minus its sum in as many others, which have the same replications.
+
+    If the sum is over several `cases`, an event that the sample missed can occur in each of them.
+    """
+    change = _linearised(quantity, added, subtracted)
+    estimate = with_interval(change, quantity, added, subtracted, scale=cases, comparisons=comparisons)
+    most = len(added) * quantity.bounds[1]
+    return _cut(estimate, -most, most)
+
+
+def relative_difference(quantity: Quantity, after: Arm, before: Arm) -> Estimate:
+    """Estimate a quantity in one arm divided by the same quantity in another with the same replications, minus 1.
+
+    A noisy divisor makes the delta method's interval so wide that it can hide a tenfold rise. So a clear rise is at
+    least the lower limit of the absolute difference divided by the upper limit of the divisor.
+    """
+    divisor = Paired.ratio(*quantity.sums(before))
+    if not divisor.value > 0:
+        return NOTHING
+    fall = 1 - Paired.ratio(*quantity.sums(after)) / divisor
+    estimate = with_interval(0 - fall, quantity, [after], [before], scale=1 / float(divisor.value))
+    if estimate.value > 0 and (least_rise := absolute_difference(quantity, [after], [before]).low) > 0:
+        largest_divisor = with_interval(divisor, quantity, [before], []).high
+        estimate = replace(estimate, low=max(estimate.low, least_rise / largest_divisor))
+    return estimate if quantity.signed else _cut(estimate, -1.0, math.inf)
+
+
+def hall_difference(quantity: Quantity, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Estimate:
+    """Estimate an `absolute_difference` as the solvers do: with Hall's interval, or none if a few runs dominate."""
+    return added[0].to_estimate(_linearised(quantity, added, subtracted))
+
+
+def _linearised(quantity: Quantity, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Paired:
+    """Return the sum of a quantity in some arms minus its sum in as many others, with each replication's influence."""
+    return sum_of_differences(
+        [Paired.ratio(*quantity.sums(arm)) for arm in added],
+        [Paired.ratio(*quantity.sums(arm)) for arm in subtracted],
+    )
+
+
+def sum_of_differences(added: Sequence[Paired], subtracted: Sequence[Paired]) -> Paired:
+    """Return the sum of some terms minus the sum of as many others. Equal terms in the same place cancel exactly."""
+    total = added[0] - subtracted[0]
+    for first, second in zip(added[1:], subtracted[1:], strict=True):
+        total = total - (second - first)
+    return total
+
+
+def with_interval(
+    change: Paired,
+    quantity: Quantity,
+    added: Sequence[Arm],
+    subtracted: Sequence[Arm],
+    *,
+    scale: float = 1.0,
+    comparisons: int = 1,
+) -> Estimate:
+    """Return any comparison of a quantity between paired arms with its 95% Monte Carlo interval.
+
+    Parameters
+    ----------
+    change
+        The comparison, with the influence of each replication.
+    added, subtracted
+        The arms on its two sides.
+    scale
+        How far the comparison moves if the quantity moves by 1.
+    comparisons
+        The number of intervals that must hold at once (Bonferroni).
+    """
+    arms = [*added, *subtracted]
+    if len(change.influence) < 2 or math.isnan(change.value):
+        return NOTHING
+    confidence = 1 - (1 - CONFIDENCE) / comparisons
+    units = change.by_block(arms[0].blocks)
+    estimate = units.to_estimate(confidence, few=0)
+    is_unchanged = estimate.value == estimate.error == 0
+    if is_unchanged and _scenarios(quantity, added) == _scenarios(quantity, subtracted):
+        return estimate
+    if units.too_few_blocks or min(map(quantity.count, arms)) < FEW:
+        has_error = is_unchanged or (estimate.error > 0 and min(map(quantity.count, arms)) > 1)
+        return Estimate(estimate.value, error=estimate.error if has_error else math.nan)
+
+    exposure = min(float(quantity.over(arm).sum()) for arm in arms)
+    event = scale * quantity.most / exposure if quantity.percent else 0.0
+    is_constant = estimate.error <= ROUNDING_ERROR * abs(estimate.value)
+    if is_constant or units.deciding < FEW:
+        size = min(int(np.count_nonzero(block_sums(quantity.over(arm), arm.blocks))) for arm in arms)
+        estimate = with_least_margin(estimate, t_quantile(size, confidence) * estimate.error)
+        largest_influence = float(np.abs(units.influence).max()) / len(units.influence)
+        event = max(event, largest_influence, scale * _typical_event(quantity, arms))
+    estimate = estimate.with_error_times(error_factor(change.influence, arms[0].even_sets))
+    return with_least_margin(estimate, (FEWEST_CHANGED_RUNS + math.log(comparisons)) * event)
+
+
+def with_least_margin(estimate: Estimate, margin: float) -> Estimate:
+    """Return an estimate whose interval, if it has one, reaches at least some margin to either side."""
+    if math.isclose(margin, abs(estimate.value)):  # rounding must not decide whether zero is included
+        margin = abs(estimate.value)
+    low = float(np.minimum(estimate.low, estimate.value - margin))
+    high = float(np.maximum(estimate.high, estimate.value + margin))
+    return replace(estimate, low=low, high=high)
+
+
+def _typical_event(quantity: Quantity, arms: Sequence[Arm]) -> float:
+    """Return how much a run adds to the quantity, on average over the runs that add anything, in the arm with most.
+
+    An arm without such a run borrows their amount from the others, or else from the quantity's declaration.
+    """
+    amounts = [np.abs((quantity.drawn or quantity.amount)(arm)) for arm in arms]
+    means = [float(each.sum() / max(np.count_nonzero(each), 1)) for each in amounts]
+    borrowed = max(means) or quantity.most
+    exposures = [float(quantity.over(arm).sum()) for arm in arms]
+    return max((mean or borrowed) / exposure for mean, exposure in zip(means, exposures, strict=True))
+
+
+def _scenarios(quantity: Quantity, arms: Sequence[Arm]) -> Counter[Hashable]:
+    """Count the arms by the digest of their scenario, leaving out those in which the quantity must be 0."""
+    return Counter(
+        str(next(iter(arm.runs["scenario"])))[:SHORT] if "scenario" in arm.runs else id(arm.runs)
+        for arm in arms
+        if not quantity.is_ruled_out(arm)
+    )
+
+
+def _cut(estimate: Estimate, least: float, most: float) -> Estimate:
+    """Cut an interval at the possible values, or at the estimate if residuals have pushed that beyond them."""
+    low = float(np.maximum(estimate.low, min(least, estimate.value)))
+    high = float(np.minimum(estimate.high, max(most, estimate.value)))
+    return replace(estimate, low=low, high=high)
