@@ -27,6 +27,8 @@ from analysis.estimation.quantities import Arm, Quantity
 from analysis.estimation.reported import CONFIDENCE, FEWEST_CHANGED_RUNS, NOTHING, Estimate
 from experiments.versioning.identity import SHORT
 
+NOISY_DIVISOR = 0.1
+"""The relative error of a divisor above which the delta method is not trusted alone."""
 ROUNDING_ERROR = 1e-12
 """The share of a number below which a deviation from it is taken for a rounding error."""
 
@@ -52,7 +54,7 @@ def absolute_difference(
 def relative_difference(quantity: Quantity, after: Arm, before: Arm) -> Estimate:
     """Estimate a quantity in one arm divided by the same quantity in another with the same replications, minus 1.
 
-    A noisy divisor makes the delta method's interval so wide that it can hide a tenfold rise. So a clear rise is at
+    A noisy divisor makes the delta method's interval so wide that it can hide a tenfold rise. A clear rise is then at
     least the lower limit of the absolute difference divided by the upper limit of the divisor.
     """
     divisor = Paired.ratio(*quantity.sums(before))
@@ -60,7 +62,12 @@ def relative_difference(quantity: Quantity, after: Arm, before: Arm) -> Estimate
         return NOTHING
     fall = 1 - Paired.ratio(*quantity.sums(after)) / divisor
     estimate = with_interval(0 - fall, quantity, [after], [before], scale=1 / float(divisor.value))
-    if estimate.value > 0 and (least_rise := absolute_difference(quantity, [after], [before]).low) > 0:
+    is_noisy = divisor.by_block(before.blocks).error > NOISY_DIVISOR * divisor.value
+    if (
+        is_noisy
+        and estimate.value > 0
+        and (least_rise := absolute_difference(quantity, [after], [before]).low) > 0
+    ):
         largest_divisor = with_interval(divisor, quantity, [before], []).high
         estimate = replace(estimate, low=max(estimate.low, least_rise / largest_divisor))
     return estimate if quantity.signed else _cut(estimate, -1.0, math.inf)
