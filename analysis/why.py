@@ -11,6 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from analysis.answers.advice import advice_notes
 from analysis.answers.asking.chosen_cases import with_cases
 from analysis.answers.asking.leading_effect import LeadingEffect, Side
 from analysis.answers.changes import ChangeResults
@@ -24,6 +25,7 @@ from analysis.estimation.chosen_quantity import chosen_quantity, undeclared_outc
 from analysis.estimation.estimate_table import OWN, EstimateTable
 from analysis.estimation.event_counts import as_list
 from analysis.estimation.quantity_names import released_name
+from analysis.estimation.verdicts import Verdict
 from analysis.results import Results
 from analysis.storage.replays import groups_of
 from analysis.storage.stored_tables import first_failure
@@ -82,8 +84,9 @@ def explain(
         experiment.settings,
         _reproduction(results, arguments),
     )
-    if not effect.is_clear:
-        return unexplained
+    if effect.verdict is not Verdict.CHANGE:
+        advice = advice_notes(experiment, effect.judged, effect.small, effect.measure)
+        return replace(unexplained, verdict_clause=effect.finding, notes=[*advice, *warnings])
 
     values = [_values(group) for group in groups.values()]
     obstacles = {

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Literal
 
 from analysis.estimation.reported import NORMAL_95, Estimate
+from analysis.estimation.verdicts import SMALL_RATE, SMALL_RISK, SMALL_SHARE, SmallAmount, is_change
 from analysis.figures.case_rows import Case
 from analysis.wording import phrases
 
@@ -33,7 +34,9 @@ class Cases[Key]:
     count
         The number of cases that were ranked, if `cases` has only some of them.
     are_shares
-        Whether the estimates are shares of runs. For a cost, a rate or the risk of direct war, any clear lead counts.
+        Whether the estimates are shares, for which one point is small. Otherwise 5% of the leading estimate is.
+    small
+        The small amount, if the quantity declares another.
 
     Examples
     --------
@@ -49,6 +52,7 @@ class Cases[Key]:
     order: Literal["highest", "lowest", "largest"] = "highest"
     count: int = 0
     are_shares: bool = True
+    small: SmallAmount | None = None
 
     @cached_property
     def ranked(self) -> list[Key]:
@@ -62,16 +66,23 @@ class Cases[Key]:
         difference = self.difference(first, second).corrected(self._comparisons)
         return difference.times(-1) if self.order == "lowest" else difference
 
+    @property
+    def _small(self) -> SmallAmount:
+        if self.small:
+            return self.small
+        if self.are_shares:
+            return SMALL_SHARE
+        return SMALL_RATE.of(self.cases[self.ranked[0]].estimate.value)
+
     def leads(self, first: Key, second: Key) -> bool:
-        """Return whether one case is clearly ahead of another and, if they are shares, by at least one point."""
-        lead = self.lead(first, second)
-        return lead.is_substantial if self.are_shares else lead.monte_carlo.is_clear
+        """Return whether one case is ahead of another, by a difference that is neither small nor undecided."""
+        return is_change(self.lead(first, second), self._small)
 
     def tie(self, first: Key, second: Key, both: str = "") -> str:
         """Return a clause on two cases of which neither `leads`. They are called `both`, or else by their labels."""
         lead = self.lead(first, second)
-        names = [both] if both else [self.cases[first].label, self.cases[second].label]
-        return phrases.tie(lead if self.are_shares else Estimate(lead.value, runs=lead.runs), *names)
+        both = both or f"{self.cases[first].label} and {self.cases[second].label}"
+        return phrases.tie(lead, both, small=self._small)
 
     @cached_property
     def best(self) -> Key | None:
@@ -93,7 +104,7 @@ class Cases[Key]:
         own, theirs = self.cases[first].estimate, self.cases[other].estimate
         gap = self._score(first) - self._score(other)
         bound = Estimate.around(gap, NORMAL_95 * (own.error + theirs.error), own.runs)
-        if other != second and bound.corrected(self._comparisons).is_substantial:
+        if other != second and bound.corrected(self._comparisons).low > self._small.size:
             return False
         return not self.leads(first, other)
 
@@ -109,8 +120,7 @@ class Cases[Key]:
             return ()
         safest, *_, riskiest = sorted(tied, key=lambda key: self.cases[key].war_risk.value)
         difference = self.war_difference(riskiest, safest).corrected(self._comparisons)
-        # Every run contributes its hazard to this estimate, so it is not a count of runs that could be too small.
-        return (riskiest, safest) if difference.monte_carlo.is_clear and difference.value > 0 else ()
+        return (riskiest, safest) if is_change(difference, SMALL_RISK) and difference.value > 0 else ()
 
     def war_clause(self) -> str:
         """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""

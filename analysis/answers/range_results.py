@@ -9,7 +9,9 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
+from analysis.answers.advice import advice_notes
 from analysis.answers.answer import Answer
+from analysis.answers.asking.experiment import Experiment
 from analysis.answers.cases import Cases
 from analysis.answers.exports.number_rows import Row
 from analysis.answers.exports.tidy import MAIN, factors, selections
@@ -21,6 +23,7 @@ from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE,
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import UNMEANT, WAR
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
+from analysis.estimation.verdicts import SmallAmount, is_change
 from analysis.estimation.vocabulary import Measure
 from analysis.figures.case_rows import Case, End
 from analysis.figures.colours import GREY, Colour
@@ -28,12 +31,11 @@ from analysis.storage.results_folder import ResultsFolder
 from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note, definitions, quantity_notes
-from analysis.wording.phrases import NO_CLEAR_DIFFERENCE, capital
+from analysis.wording.phrases import capital
 from analysis.wording.setting_words import describe_setup, setting_label, setting_name, value_words
 from environment.errors import BadInput
 from environment.support.formatting import BARE, between, format_percent, told_apart
 from environment.support.plain_values import whole_number
-from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.settings.plain_names import expanded
 from experiments.settings.ranges import ends_of
 
@@ -147,8 +149,7 @@ class RangeResults(Result):
         settings = self.wording.study.settings_at(self.wording.study.grid()[self.point])[1]
         has_good_faith = not expanded(settings).get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT))
         notes = [*self.notes(), *self.wording.limit_notes, GOOD_FAITH if has_good_faith else "", NO_FORECAST]
-        if not self.effects[0].is_clear or self.cases.rivals:
-            notes.append(f"More runs may decide: try {max(HEADLINE_RUNS, 4 * self._runs):,}.")
+        notes += self._advice()
         return Answer(question, self.sentences(), heads, rows, notes, self.settings, numbers=self.numbers)
 
     def numbers(self) -> Iterator[Row]:
@@ -246,8 +247,25 @@ class RangeResults(Result):
             dict(enumerate(map(self._case, self.effects))),
             self._between_effects,
             order="largest",
-            are_shares=self.measure.quantity.share,
+            small=self._small,
         )
+
+    @cached_property
+    def _small(self) -> SmallAmount:
+        """What is small for a change over any of the ranges."""
+        _, baseline, arm = self.measure.selection
+        level = self.wording.table.get(self.measure.quantity.key, self.point, arm=baseline or arm)
+        return self.measure.small_amount(level.value)
+
+    def _is_change(self, effect: RangeEffect) -> bool:
+        return is_change(effect.change, self._small)
+
+    def _advice(self) -> list[Note]:
+        """Return a note on how to decide the largest change or else its lead, in a list that may be empty."""
+        difference = self.effects[0].change
+        if self._is_change(self.effects[0]) and self.cases.rivals:
+            difference = self.cases.lead(0, self.cases.rivals[0])
+        return advice_notes(Experiment.of(self.wording), difference, self._small, self.measure)
 
     def _between_effects(self, first: int, second: int) -> Estimate:
         return self.effects[first].minus(self.effects[second])
@@ -259,7 +277,7 @@ class RangeResults(Result):
             self.label(effect),
             effect.change,
             beside=[self.change(effect)],
-            colour=colour if effect.is_clear else GREY,
+            colour=colour if self._is_change(effect) else GREY,
             arrow=(
                 End(effect.at_low, at_low, f"at {low_end}"),
                 End(effect.at_high, at_high, f"at {high_end}"),
@@ -319,9 +337,13 @@ class RangeResults(Result):
             place = f"under {self.wording.subject(self.point)} ({place})"
         subject = self._noun if self.measure.selection.arm else f"{self._noun} {place}"
         first, *others = self.effects
+        if not others and self._is_change(first):
+            return f"{subject} depends on {setting_name(first.key)}"
         if not others:
-            verb = "depends" if first.is_clear else "does not clearly depend"
-            return f"{subject} {verb} on {setting_name(first.key)}"
+            return f"{phrases.trend(subject, first.change, self._small)} with {setting_name(first.key)}"
+        if not any(map(self._is_change, self.effects)):
+            changes = [effect.change for effect in self.effects]
+            return phrases.none_of(changes, "range", f"changes {subject}", self._small)
         if not self._is_decided:
             return f"these runs cannot tell which range matters most for {subject}"
         if not self.cases.rivals:
@@ -336,7 +358,9 @@ class RangeResults(Result):
         if len(self.effects) < 2:
             return True
         first, second, *_ = self.effects
-        return first.is_clear and (not self.cases.rivals or (second.is_clear and self.cases.rivals == [1]))
+        return self._is_change(first) and (
+            not self.cases.rivals or (self._is_change(second) and self.cases.rivals == [1])
+        )
 
     def sentences(self) -> list[str]:
         """Return the finding, and the two largest changes that are clear."""
@@ -344,19 +368,29 @@ class RangeResults(Result):
         opening = "In the model and over the given ranges" if len(self.effects) > 1 else "In the model"
         sentences = [f"{opening}, {finding}." if self._is_decided else f"{capital(finding)}."]
         subject = "Survival" if self._is_survival else capital(self._noun)
-        for each in [each for each in self.effects if each.is_clear][:2]:
+        for each in [each for each in self.effects if self._is_change(each)][:2]:
             low, high = self.ends(each)
             sentences.append(
                 f"{self._course(subject, each)} as {setting_name(each.key)} goes from {low} to {high}."
             )
             subject = "It"
-        unclear = [setting_name(each.key) for each in self.effects if not each.is_clear]
-        if len(unclear) == 1:
-            sentences.append(f"These runs show {NO_CLEAR_DIFFERENCE} over the range of {unclear[0]}.")
-        elif unclear:
-            which = "any other range" if sentences[1:] else "any of the ranges"
-            sentences.append(f"These runs show {NO_CLEAR_DIFFERENCE} over {which}.")
+        rest = [effect for effect in self.effects if not self._is_change(effect)]
+        if len(rest) == len(self.effects):  # the finding has the verdict
+            return [*sentences, *map(self._levels_sentence, rest[:1])]
+        if len(rest) == 1:
+            trend = phrases.trend("it", rest[0].change, self._small)
+            sentences.append(f"{capital(trend)} over the range of {setting_name(rest[0].key)}.")
+        elif rest:
+            clause = phrases.none_of(
+                [effect.change for effect in rest], "other range", "changes it", self._small
+            )
+            sentences.append(f"{capital(clause)}.")
         return sentences[:3]
+
+    def _levels_sentence(self, effect: RangeEffect) -> str:
+        at_low, at_high = self.levels(effect)
+        levels = phrases.both_levels(at_low, at_high, self.measure.unit.removesuffix("%"))
+        return f"At the two ends of the range of {setting_name(effect.key)}, the estimates are {levels}."
 
     def _course(self, subject: str, effect: RangeEffect) -> str:
         """Return a clause on a clear change between the ends of a range."""
@@ -381,7 +415,7 @@ class RangeResults(Result):
             [
                 f"Values: {values}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
                 "all else that is uncertain.",
-                f"Brackets: simultaneous 95% Monte Carlo intervals. One that includes 0 shows {NO_CLEAR_DIFFERENCE}.",
+                "Brackets: simultaneous 95% Monte Carlo intervals.",
             ]
         )
 

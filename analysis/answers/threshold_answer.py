@@ -10,6 +10,7 @@ from functools import cached_property
 import numpy as np
 import pandas as pd
 
+from analysis.answers.advice import advice_notes
 from analysis.answers.answer import Answer
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.exports.number_rows import PERCENT, Row, compared_rows, level_rows
@@ -21,6 +22,7 @@ from analysis.answers.words.main_table import Column, MainTable
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import SmallAmount, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import RELIABILITY
 from analysis.wording.notes import ONLY_ERROR, Note, Rank, quantity_notes
@@ -73,7 +75,7 @@ class ThresholdAnswer(MainTable):
             subtracted = self._baseline_columns(*filter(None, [self.measure.selection.baseline]))
             columns = [self._survival_column, *(subtracted if self.measure.is_survival else []), columns[-1]]
         heads, rows = self.tabulated(columns)
-        notes = [*self.table_notes(columns), *self.method_notes, *self.shared_notes]
+        notes = [*self._advice(), *self.table_notes(columns), *self.method_notes, *self.shared_notes]
         if not is_usual:
             heads.insert(1, textwrap.fill(self.measure.axis, HEAD_LETTERS))
             rows = [
@@ -288,7 +290,7 @@ class ThresholdAnswer(MainTable):
         if status in (ALWAYS, NEVER):
             state = self._condition(status == ALWAYS)
             verdict = f"the target is {status}"
-            if not all(gap.is_clear for gap in self.gaps):
+            if not all(self._sides_are_known):
                 verdict += " in these runs, though not clearly"
             return f"{verdict}: {self._topic} is {state} as {name} goes from {span}{held}"
         if status == TWICE:
@@ -355,12 +357,29 @@ class ThresholdAnswer(MainTable):
         if self.threshold.status == TWICE:
             met = self._tested_words(*(k for k, each in enumerate(self._surpluses) if each.value >= 0))
             return f"There is no single threshold: of the values tested, the target is met only at {listed(met)}."
-        unclear = self._tested_words(*(k for k, gap in enumerate(self.gaps) if not gap.is_clear))
-        return (
-            f"At {listed(unclear)}, the estimate is within Monte Carlo error of the target."
-            if unclear
-            else ""
-        )
+        doubtful = [place for place, is_known in enumerate(self._sides_are_known) if not is_known]
+        if not doubtful:
+            return ""
+        values = listed(self._tested_words(*doubtful))
+        if all(verdict_of(self.gaps[place], self._small) is Verdict.SMALL for place in doubtful):
+            return f"At {values}, it differs from the target by less than {self._small.words}."
+        return f"At {values}, these runs cannot tell whether the target is met."
+
+    @property
+    def _small(self) -> SmallAmount:
+        return self.measure.small_amount(self.goal)
+
+    @property
+    def _sides_are_known(self) -> list[bool]:
+        """Whether the quantity is above or below the target at each tested value. A small gap still has a side."""
+        return [gap.is_clear for gap in self.gaps]
+
+    def _advice(self) -> list[Note]:
+        """Return a note on the runs that would decide the widest gap, if no threshold could be placed."""
+        if self.threshold.status not in (UNCLEAR, TOO_FEW) or self._why_unused:
+            return []
+        widest_gap = max(self.gaps, key=lambda gap: abs(gap.value))
+        return advice_notes(Experiment.of(self), widest_gap, self._small, self.measure)
 
     def basis_note(self, marks: str = "Brackets") -> Note:
         """Return the note on the runs and the intervals."""

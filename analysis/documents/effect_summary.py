@@ -21,6 +21,7 @@ from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import CONFIDENCE, Estimate
 from analysis.estimation.quantities import VIOLENCE
 from analysis.estimation.residuals import NO_RESIDUALS
+from analysis.estimation.verdicts import SMALL_RATE, SMALL_RELATIVE, is_change
 from analysis.figures.case_rows import Case
 from analysis.wording import phrases
 from analysis.wording.labels import (
@@ -131,15 +132,17 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     if len(table) == 1:
         place = f"under {results.wording.subject(point)}"
     counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
-    finding = f"Compared with monitoring only, {name}{counted} {_change(effect, outcome)} {place}"
+    finding = f"Compared with monitoring only, {_change(name + counted, effect, outcome)} {place}"
     if len(estimated) == 1:
         return f"{finding}."
     if cases.best is not None:
         is_neutral = TOTALS.fullmatch(outcome) or outcome in results.reported_outcomes
-        is_best = effect.is_substantial and effect.value > 0 and not is_neutral
+        is_best = is_change(effect, SMALL_RELATIVE) and effect.value > 0 and not is_neutral
         return f"{finding}, the best setting." if is_best else f"{finding}."
     rival = cases.rivals[0]
-    tie = phrases.tie(cases.lead(point, rival), "this effect", f"the effect {results.wording.at(rival)}")
+    if np.isnan(cases.lead(point, rival).low) and not is_change(effect, SMALL_RELATIVE):
+        return f"{finding}."  # it says already that the runs cannot tell
+    tie = cases.tie(point, rival, f"this effect and the effect {results.wording.at(rival)}")
     war = cases.war_clause()
     return f"{finding}; {tie}, but {war}." if war else f"{finding}; {tie}."
 
@@ -162,18 +165,18 @@ def _cases(results: Results, effects: pd.DataFrame, outcome: str) -> Cases[int]:
         )
         for point, row in zip(map(int, effects.index), effects.to_dict("records"), strict=True)
     }
-    return Cases(cases, difference, partial(table.between, WAR))
+    return Cases(cases, difference, partial(table.between, WAR), small=SMALL_RELATIVE)
 
 
-def _change(improvement: Estimate, outcome: str) -> str:
-    """Return what an outcome does, given its relative improvement: "falls by 20% [15, 25]"."""
+def _change(subject: str, improvement: Estimate, outcome: str) -> str:
+    """Return a clause on an outcome, given its relative improvement: "violence falls by 20% [15, 25]"."""
     change = improvement.times(-improvement_sign(outcome))
-    if change.is_substantial:
-        size = change if change.value > 0 else change.times(-1)
-        return f"{phrases.direction(change)} by {percent(size.value, size.low, size.high)}"
-    if change.is_clear:
-        return phrases.trend(change, f"{100 * change.value:+.1g}%")
-    return phrases.amount_trend(change)
+    small = SMALL_RATE.of(1.0)
+    clause = phrases.trend(subject, change, small)
+    if not is_change(change, small):
+        return clause
+    size = change if change.value > 0 else change.times(-1)
+    return f"{clause} by {percent(size.value, size.low, size.high)}"
 
 
 def _differences_sentence(cases: Cases[int]) -> str:
@@ -186,9 +189,11 @@ def _differences_sentence(cases: Cases[int]) -> str:
         return "There are too few runs to compare the design points with each other."
     if len(others) == 1:  # the sentence on the effect has the verdict
         return ""
-    clear = sum(lead.is_clear for lead in leads) or "none"
+    count = sum(is_change(lead, SMALL_RELATIVE) for lead in leads)
+    if not count:  # the sentence on the effect states the tie
+        return ""
     place = cases.cases[first].in_sentence
-    return f"The effect {place} clearly differs from that in {clear} of the {len(others):,} other cases."
+    return f"The effect {place} clearly differs from that in {count} of the {len(others):,} other cases."
 
 
 def _precision_note(results: Results, effects: pd.DataFrame, outcome: str | None, width: float) -> str:

@@ -7,15 +7,17 @@ assumption if this change has the same sign as under the reference assumption.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
 
 from analysis.effects.contrasts import p_values
 from analysis.effects.panel import Panel, paired_estimates
+from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import SMALL_RELATIVE, is_change
 from analysis.wording.labels import ZERO_BASELINE
-from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
+from analysis.wording.phrases import qualifier
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -85,6 +87,10 @@ def _verdicts(table: pd.DataFrame, shape: tuple[int, ...]) -> NDArray[np.str_]:
     return np.where(here == 0, NOTHING, words).ravel()
 
 
+def _change_of(row: pd.Series[Any]) -> Estimate:
+    return Estimate(row["change"], row["change_low"], row["change_high"])
+
+
 def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[str]:
     """Return one sentence per case, on the assumptions under which its finding does and does not keep its sign."""
     first, second = (str(name) for name in table.columns[:2])
@@ -100,15 +106,15 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
             continue
         interval = f"[{here['change_low']:+.2f}, {here['change_high']:+.2f}]"
         finding = f"{case}: effect on {outcome} {here['change']:+.2f} {interval}"
-        if here["finding"] == NOTHING:
-            clear = others[(others["change_low"] > 0) | (others["change_high"] < 0)]
-            more = (
-                "; the same under every other assumption"
-                if clear.empty
-                else "; a clear one under "
-                + ", ".join(f"{row[first]} ({row['change']:+.2f})" for _, row in clear.iterrows())
-            )
-            lines.append(f"{finding} against {plain!r}, with {NO_CLEAR_DIFFERENCE}{more}.")
+        change = _change_of(here)
+        if not is_change(change, SMALL_RELATIVE):
+            exceptions = [
+                f"{row[first]} ({row['change']:+.2f})"
+                for _, row in others.iterrows()
+                if is_change(_change_of(row), SMALL_RELATIVE)
+            ]
+            more = f"; they clearly differ under {', '.join(exceptions)}" if exceptions else ""
+            lines.append(f"{finding} against {plain!r}{qualifier(change, SMALL_RELATIVE)}{more}.")
             continue
         stands = int((others["finding"] == STANDS).sum())
         doubt = [

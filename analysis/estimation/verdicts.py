@@ -70,3 +70,8 @@ def verdict_of(difference: Estimate, small: SmallAmount) -> Verdict:
     if difference.low > 0 or difference.high < 0:
         return Verdict.CHANGE
     return Verdict.UNDECIDED
+
+
+def is_change(difference: Estimate, small: SmallAmount = SMALL_SHARE) -> bool:
+    """Return whether the verdict is that a quantity rises or falls. The default suits survival."""
+    return verdict_of(difference, small) is Verdict.CHANGE

@@ -14,7 +14,7 @@ from analysis.effects.robustness import OPEN, REVERSED
 from analysis.figures.colours import Colour
 from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
 from analysis.figures.maps import COLOURS, DARK, LIGHT
-from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
+from analysis.wording.phrases import CANNOT_TELL
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -26,7 +26,7 @@ MARKS = {REVERSED: (Colour.HARM, "-"), OPEN: (DARK, "--")}
 BRIGHT = 0.55  # brightness of a cell from which its number is dark
 CERTAIN = 0.05
 LEGEND = (
-    f"Numbers are effects in per cent. Dashed frame: {NO_CLEAR_DIFFERENCE} from the first column, though the first "
+    f"Numbers are effects in per cent. Dashed frame: {CANNOT_TELL} it from the first column, though the first "
     "row has one; solid frame: the difference has the other sign. Bold: differs from the first row "
     "(Holm, 5%)."
 )
@@ -62,7 +62,7 @@ def draw_alternatives(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
         marked = table["finding"].value_counts()
         seen = (
             f"{len(table)} effects, from {np.nanmin(values):.2f} to {np.nanmax(values):.2f}. Against the first column "
-            f"{marked.get(REVERSED, 0)} have the other sign and {marked.get(OPEN, 0)} show {NO_CLEAR_DIFFERENCE}."
+            f"{marked.get(REVERSED, 0)} have the other sign and {marked.get(OPEN, 0)} are undecided."
         )
         title = f"{marked.get(REVERSED, 0)} of {len(table)} comparisons change sign under another assumption"
         return rendered(figure, STEM, headline(figure, title), seen)

@@ -83,12 +83,14 @@ def run_to_margin(
             break
         growth = min(max(1.1 * (reached / margin) ** 2, LEAST_GROWTH), MOST_GROWTH)
         runs = min(ROUNDING * math.ceil(runs * growth / ROUNDING), limit)
+    measured = "the change in survival" if changes or study.figure.ranking else "survival in each case"
     if reached > margin:
         notice(
-            f"at the limit of {runs:,} runs, the Monte Carlo margin is ±{reached:.2f} points and not ±{margin:g}"
+            f"at the limit of {runs:,} runs, the Monte Carlo margin is ±{reached:.2f} points "
+            f"and not ±{margin:g} for {measured}"
         )
     elif execution.progress:
-        say(f"{runs:,} runs give a 95% Monte Carlo margin of ±{reached:.2f} points")
+        say(f"{runs:,} runs give a 95% Monte Carlo margin of ±{reached:.2f} points for {measured}")
     return override(study, "--margin", runs=runs), execution
 
 

@@ -3,18 +3,36 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import chain
 from typing import Any
 
+from environment.frameworks.names import PLAN
 from environment.support.platforms import shell_join
+from environment.support.spellings import class_name
 from experiments.designs.design import option_value
-from experiments.designs.study import NESTED, Study, load_study, override, shipped_studies
+from experiments.designs.study import DEFAULT_SEED, NESTED, Study, load_study, override, shipped_studies
 from experiments.designs.study_files import files_of
 from experiments.designs.study_model import AnswerOptions
+from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import plain_framework, with_plain_incentive
 from experiments.sweep import compare_study
 
 FROM_FILE = "ceasefire sweep study.toml --out DIR"
 """The command that repeats a user's own study from its stored file."""
+TYPED_FIELDS = {
+    "kind",
+    "parameters",
+    "settings",
+    "framework",
+    "scenario",
+    "days",
+    "runs",
+    "seed",
+    "fixed_parameters",
+}
+"""The fields of a study that the options of ``ceasefire sweep`` give."""
+INCIDENTAL_FIELDS = {"name", "title", "question", "figure", "outcomes", "arms", "violators", "ukraine_alone"}
+"""The fields that do not affect the estimates in an answer."""
 
 
 def sweep_again(study: Study) -> str:
@@ -68,12 +86,75 @@ def compare_again(study: Study, *more: str) -> str:
     for quantity in filter(None, [study.quantity, *options.also]):
         words += ["--quantity", quantity]
     if options.baseline:
-        words += ["--baseline", options.baseline.lower().replace(" ", "-")]
+        words += ["--baseline", _baseline_option(options.baseline)]
     if study.fixed_parameters:
         words.append("--fixed-parameters")
     if study.arms == NESTED:
         words.append("--split")
     return shell_join([*words, *as_options("--set", with_plain_incentive(study.settings)), *more])
+
+
+def command_with_runs(
+    study: Study, runs: int, quantity: str = "", baseline: str = "", change: Mapping[str, Any] | None = None
+) -> str:
+    """Return a command that answers about a study from another number of runs, and that works in any folder.
+
+    Return an empty text if the study needs a file or a class of the user's.
+
+    Parameters
+    ----------
+    quantity, baseline
+        What the answer is about, in place of the study's own choice.
+    change
+        The settings of a what-if.
+    """
+    change = change or {}
+    values = [*study.settings.values(), *change.values(), *chain(*study.parameters.values())]
+    if study.files or any(class_name(value) or rule_file(value) for value in values):
+        return ""
+    fields: dict[str, Any] = {"runs": runs, "incentive_runs": None, "precision": None, "quantity": None}
+    if study.answer and not (study.answer.reference or study.answer.note):
+        fields["answer"] = None
+    larger_study = study.model_copy(update=fields)
+    command = compare_again(larger_study)
+    if command == FROM_FILE:
+        command = "" if change else _vary_again(larger_study)
+    if not command:
+        return ""
+    options = as_options("--change", change)
+    if quantity:
+        options += ["--quantity", quantity]
+    if baseline:
+        options += ["--baseline", _baseline_option(baseline)]
+    return f"{command} {shell_join(options)}".rstrip()
+
+
+def _vary_again(study: Study) -> str:
+    """Return the command ``sweep --vary`` that repeats a study; an empty text if options cannot describe it."""
+    departures = study.model_dump(exclude_defaults=True).keys() - TYPED_FIELDS - INCIDENTAL_FIELDS
+    grid = {key: [*map(option_value, values)] for key, values in study.parameters.items()}
+    has_commas = any("," in value for value in chain(*grid.values()))
+    if departures or has_commas or study.figure.ranking or not grid:
+        return ""
+    words = ["ceasefire", "sweep"]
+    for key, values in grid.items():
+        words += ["--vary", f"{key}={','.join(values)}"]
+    words += ["--runs", str(study.runs)]
+    if study.seed not in (None, DEFAULT_SEED):
+        words += ["--seed", str(study.seed)]
+    if study.framework != PLAN:
+        words += ["--framework", plain_framework(study.framework)]
+    if study.scenario != "baseline":
+        words += ["--scenario", study.scenario]
+    if study.days:
+        words += ["--days", repr(study.days).removesuffix(".0")]
+    if study.fixed_parameters:
+        words.append("--fixed-parameters")
+    return shell_join([*words, *as_options("--set", with_plain_incentive(study.settings))])
+
+
+def _baseline_option(baseline: str) -> str:
+    return baseline.lower().replace(" ", "-")
 
 
 def _runs_option(study: Study) -> list[str]:

@@ -37,6 +37,7 @@ from analysis.estimation.quantities import (
     UNMEANT,
     YEARLY,
 )
+from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
     GAIN_KEY,
@@ -188,14 +189,14 @@ def _effect(measured: Selection, quantity: str, violator: str, case: str, subjec
     signed = measured.mark(name, violator, case, "s")
     if math.isnan(change.low):
         return f"the estimated change in {subject} is {signed}"
-    is_share = QUANTITIES[quantity].percent and quantity != WAR
-    trend = phrases.trend(change, signed) if is_share else phrases.amount_trend(change)
-    has_direction = change.is_substantial if is_share else change.is_clear
-    return (
-        f"{subject} {trend} by {measured.mark(name, violator, case)}"
-        if has_direction
-        else f"{subject} {trend}"
-    )
+    small = _small_amount(measured, quantity, violator)
+    clause = phrases.trend(subject, change, small)
+    return f"{clause} by {measured.mark(name, violator, case)}" if is_change(change, small) else clause
+
+
+def _small_amount(measured: Selection, quantity: str, violator: str) -> SmallAmount:
+    """Return what is small for a change from the agreed framework."""
+    return QUANTITIES[quantity].small_amount(measured.get(quantity, violator).value)
 
 
 def _subject(quantity: str) -> str:
@@ -448,10 +449,13 @@ class Briefing:
         """Return sentences on the tested changes that have the largest clear effects on a quantity."""
         tried, subject = changes_of(self.framework), _subject(quantity)
         moved = {case: self.measured.change(quantity, self.main, case) for case in tried}
-        clear = [case for case, each in moved.items() if each.is_clear]
+        small = _small_amount(self.measured, quantity, self.main)
+        if all(verdict_of(each, small) is Verdict.SMALL for each in moved.values()):
+            return f"each of the {len(tried)} changes tried moves {subject} by less than {small.words}."
+        clear = [case for case, each in moved.items() if is_change(each, small)]
         rough = [case for case, each in moved.items() if math.isnan(each.low) and abs(each.value) > 0]
         if not clear and (not rough or any(each.low < each.high for each in moved.values())):
-            return f"none of the {len(tried)} changes tried has a clear effect on {subject}."
+            return f"{phrases.CANNOT_TELL} whether any of the {len(tried)} changes tried affects {subject}."
         largest = sorted(clear or rough, key=lambda case: -abs(moved[case].value))[:MOST_CHANGES]
         if not clear:
             texts = [

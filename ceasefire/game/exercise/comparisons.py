@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import SmallAmount, is_change
 from analysis.wording import phrases
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import CeasefireFacts, Play
 from ceasefire.game.exercise.figures import cell, figure_words
 from ceasefire.game.exercise.story import ORDERS, ORDERS_GIVEN
-from ceasefire.game.treaties import RESPONSES, Regime
+from ceasefire.game.treaties import MEASURES, RESPONSES, Regime
 from environment.support.formatting import format_points, listed
 
 SHOWN = {"survival": 1, "war_risk": -1, "cost": -1}
@@ -46,13 +48,19 @@ def is_rise(change: Estimate) -> bool:
     return change.is_clear and change.value > 0
 
 
+def small_amount(measure: str, level: float) -> SmallAmount:
+    """Return what is small for a change in a measure from some level."""
+    return QUANTITIES[MEASURES[measure]].small_amount(level)
+
+
 def change_words(facts: CeasefireFacts, before: Regime, after: Regime, measure: str) -> str:
     """Return a clause on what a change of regime does to a measure."""
     change, noun = facts.change(before, after, measure), NOUNS[measure]
     if measure == "survival":
         return phrases.change(noun, survival_of(facts, before), survival_of(facts, after), change)
-    clause = f"{noun} {phrases.amount_trend(change)}"
-    if not change.is_clear:
+    small = small_amount(measure, facts.measures(before)[measure].value)
+    clause = phrases.trend(noun, change, small)
+    if not is_change(change, small):
         return clause
     old, new = (level_words(facts, each, measure) for each in (before, after))
     if old == new:

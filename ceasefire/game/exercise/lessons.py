@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import NamedTuple
 
+from analysis.estimation.verdicts import SMALL_SHARE, Verdict, is_change, verdict_of
 from analysis.wording import phrases
 from ceasefire.game.exercise.comparisons import change_words, is_rise, level_words, points_words, survival_of
 from ceasefire.game.exercise.facts import Facts, Play
@@ -58,19 +59,21 @@ def habit_lesson(facts: Facts, habit: Habit) -> Lesson:
     if announced.doctrine not in GUARANTEES.values():
         promise = f"{promise} but to {DOES[kept.doctrine.lesser]} in lesser violations"
     other = f"an honest promise {promise} ({level_words(facts, announced)})"
-    if lead.is_substantial:
+    if is_change(lead):
         text += f" Survival is then {points_words(lead)} {'higher' if lead.value > 0 else 'lower'} than with {other}."
     else:
         text += f" On survival, {phrases.tie(lead, 'this', other)}."
     if not habit.is_bluff:
         if not is_rise(change):
             return Lesson("Doing more than you promised does not clearly help", text)
-        if lead.is_substantial and lead.value < 0:
+        if is_change(lead) and lead.value < 0:
             return Lesson("Doing more than you promised helps, but less than promising it", text)
         return Lesson("Doing more than you promised helps the cease-fire last", text)
-    if not change.is_clear or change.value > 0:
-        title = "This bluff has no clear cost in survival"
-    elif lead.is_substantial and lead.value > 0:
+    if verdict_of(change, SMALL_SHARE) is Verdict.UNDECIDED:
+        title = "These runs cannot tell whether this bluff lowers survival"
+    elif not is_change(change) or change.value > 0:
+        title = "This bluff costs little or nothing in survival"
+    elif is_change(lead) and lead.value > 0:
         title = "On average, a bluff protects less than a kept promise, but still pays in this model"
     else:
         title = "A bluff protects less than a kept promise"

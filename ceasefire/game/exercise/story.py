@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import Verdict, verdict_of
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire.game.crises import LEARNING_DAYS, Belief, EarlierTiers
 from ceasefire.game.exercise import content
+from ceasefire.game.exercise.comparisons import small_amount
 from ceasefire.game.exercise.facts import CeasefireFacts, Facts, Figure, Play
 from ceasefire.game.exercise.figures import cell
 from ceasefire.game.order_effects import Survey
@@ -183,15 +185,19 @@ def _effects(survey: Survey, order: str, promise: str) -> list[content.Effect]:
     for measure, label in (("survival", "Lasts three years"), ("war_risk", "Risk of direct war")):
         value, margin = survey["changes"][order][measure]
         change = Estimate.around(value, margin, survey["crises"] if measure == "survival" else 0)
+        small = small_amount(measure, survey["levels"][promise][measure][0])
+        verdict = verdict_of(change, small)
         if order == promise:
             words = ""
-        elif change.is_clear:
+        elif verdict is Verdict.CHANGE:
             size = f"{format_points(abs(value), 1)} ±{format_points(change.high - value, 1)}"
             words = f"{size} points {'more' if value > 0 else 'less'} than if you keep your word"
         elif measure == "war_risk" and not value:
             words = "the same as if you keep your word"
+        elif verdict is Verdict.SMALL:
+            words = f"within {small.words} of keeping your word"
         else:
-            words = "no clear change from keeping your word"
+            words = "these runs cannot tell it from keeping your word"
         level = cell(measure, Figure(*survey["levels"][order][measure]))
         effects.append({"label": label, "value": level["text"], "change": words})
     return effects

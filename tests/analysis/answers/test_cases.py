@@ -54,7 +54,7 @@ def test_an_amount_needs_no_lead_of_a_whole_point_and_is_never_level():
     cases = {"a": Case("a", Estimate(0.009)), "b": Case("b", Estimate(0.004))}
     assert Cases(cases, lambda *_: Estimate(0.005, 0.002, 0.008, runs=400), are_shares=False).best == "a"
     tied = Cases(cases, lambda *_: Estimate(0.005, -0.002, 0.008, runs=400), are_shares=False)
-    assert tied.best is None and phrases.NO_CLEAR_DIFFERENCE in tied.tie("a", "b")
+    assert tied.best is None and phrases.CANNOT_TELL in tied.tie("a", "b")
     axes = plot_cases(Figure().subplots(), [Case("a", Estimate(34.92))], "costs", "cost", scale="amount")
     assert axes.texts[0].get_text() == "34.9" and axes.get_xlim()[1] > 34.92
 
@@ -86,7 +86,7 @@ def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lo
 def test_the_chart_of_a_tie_states_the_tie_and_both_risks():
     results = invented({"frameworks": FRAMEWORKS[:2]}, (0, 0, 0.004), (320, 300, 0.012))
     title = title_of(results.plot(Figure().subplots()))
-    assert phrases.NO_CLEAR_DIFFERENCE in title and percentages(title) == [1.2, 0.4]
+    assert phrases.CANNOT_TELL in title and percentages(title) == [1.2, 0.4]
 
 
 def test_the_best_framework_must_also_lead_the_third():

@@ -20,7 +20,6 @@ from analysis.effects.robustness import (
     named_pair,
 )
 from analysis.figures.alternatives import draw_alternatives
-from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
 from ceasefire.commands.sweep_results import ALTERNATIVES, alternatives_text
 from experiments.designs.design import build_design
 from experiments.designs.study import load_study
@@ -100,7 +99,7 @@ def test_the_sentences_name_the_assumptions_under_which_a_finding_fails(table):
     better, idle = describe_findings(compare_alternatives(table, "violence"))
     assert "stands under 0 of 2 other assumptions" in better and "reversed under other (-0.20)" in better
     assert "inconclusive under doubtful" in better
-    assert NO_CLEAR_DIFFERENCE in idle and "; a clear one under other (+0.10)" in idle
+    assert "less than five percentage points" in idle and "; they clearly differ under other (+0.10)" in idle
 
 
 def test_a_stored_table_without_intervals_says_that_the_runs_are_too_few(table, tmp_path):

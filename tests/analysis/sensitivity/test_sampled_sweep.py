@@ -20,7 +20,7 @@ from analysis.sensitivity.over_draws import clustered_fall, spread
 from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
-from analysis.wording.phrases import NO_CLEAR_DIFFERENCE
+from analysis.wording.phrases import CANNOT_TELL
 from analysis.wording.setting_words import setting_name
 from ceasefire.commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
@@ -118,7 +118,7 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
         assert {*SampledResults(tmp_path / "m", concluded).sensitivity["at"]} == {""}
     for change, words in (
         ({}, "depends most on partners' reliability"),
-        ({"rank_high": 2}, f"depends on partners' reliability, with {NO_CLEAR_DIFFERENCE}"),
+        ({"rank_high": 2}, f"depends on partners' reliability, but {CANNOT_TELL}"),
         ({"strength_low": 0}, "too few to show"),
         ({"rows": 3}, "too few to show"),
         ({"rank": None}, "does not vary"),

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from analysis.estimation.verdicts import SMALL_SHARE, Verdict, is_change, verdict_of
 from analysis.wording import phrases
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.comparisons import (
@@ -177,7 +178,7 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
     )
     risks = [level_words(facts, each, "war_risk") for each in (bluff, own)]
     text += f", and {change_words(facts, own, bluff, 'war_risk')}. " if risks[0] != risks[1] else ". "
-    if not gain.is_substantial:
+    if not is_change(gain):
         tie = phrases.tie(
             gain, "the bluff", f"promising only what you do ({level_words(facts, honest)} survival)"
         )
@@ -189,11 +190,11 @@ def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
         )
     else:
         text += f"Promising only what you do would serve better, by {points_words(gain)}."
-    if not loss.is_clear or loss.value > 0:
-        title = "Breaking this promise has no clear cost in survival"
-    elif not loss.is_substantial:
-        title = "Breaking this promise has only a small cost in survival"
-    elif gain.is_substantial and gain.value > 0:
+    if verdict_of(loss, SMALL_SHARE) is Verdict.UNDECIDED:
+        title = "These runs cannot tell whether breaking this promise lowers survival"
+    elif not is_change(loss) or loss.value > 0:
+        title = "Breaking this promise costs little or nothing in survival"
+    elif is_change(gain) and gain.value > 0:
         title = "A broken promise protects less, but bluffing still pays in this model"
     else:
         title = "A broken promise protects less"
@@ -241,7 +242,7 @@ def _price(facts: Facts, own: Regime) -> Lesson:
     )
     if not is_rise(gain):
         return Lesson(NOTABLE, "A firmer promise is not clearly a safer one", text)
-    if not gain.is_substantial:
+    if not is_change(gain):
         return Lesson(NOTABLE, "A firmer promise adds little to survival", text)
     if not is_rise(facts.change(weak, strong, price)):
         return Lesson(gain.value, "A firmer promise protects the cease-fire", text)
@@ -276,7 +277,7 @@ def _what_mattered(facts: Facts, treaties: Sequence[Regime], doctrines: Sequence
         f"Under your treaty, the doctrines give {_span(facts, doctrines)} three-year survival, a range of "
         f"{points_words(by_doctrine)}. {terms if len(treaties) > 1 else 'Only one treaty was obtainable.'}"
     )
-    if not lead.is_substantial:
+    if not is_change(lead):
         return Lesson(
             0.0, phrases.capital(phrases.tie(lead, "the effects of the doctrine and of the terms")), text
         )
