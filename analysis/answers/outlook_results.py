@@ -270,7 +270,7 @@ class OutlookResults(Result):
             qualifier = phrases.qualifier(self._difference(MATCHING, IN_FORCE))
             others = f"that reach day {self.news.day:,}"
             share = format_percent(reached.survival.value)
-            without = f"{share} of all cease-fires {others} do so{qualifier}, and {without}"
+            without = f"{share} of all cease-fires {others} do so{qualifier}; {without}"
             other_risk = f"{format_percent(reached.war_risk.value, 1)} for all {others}"
         sentences = [
             f"In the model, {self._finding}{_brackets(survival, 0, '90% interval ')}.",

@@ -7,7 +7,6 @@ from types import SimpleNamespace
 import pytest
 
 from analysis.one_run.shortfall import share_below
-from analysis.wording import phrases
 from ceasefire.page.article import texts
 from ceasefire.solvers.design.wording import gains
 from tests.support.invented_results import exact_sweep
@@ -34,4 +33,4 @@ def test_an_objective_is_said_to_change_only_if_its_printed_value_does():
 def test_the_web_app_claims_no_invisible_difference():
     assert [texts.more([value, None, None]) for value in (-0.0002, -0.002)] == ["0.0 more", "0.2 fewer"]
     answer, usual = ({"plan": {"holds": [share], "more": [1e-6, 1e-7, 2e-6]}} for share in (0.900001, 0.9))
-    assert phrases.LEVEL in texts.moved("plan", answer, usual, runs=400)
+    assert "less than one percentage point" in texts.moved("plan", answer, usual, runs=400)

@@ -16,9 +16,10 @@ def paragraph(parameters, cost):
 
 
 @pytest.mark.parametrize(("fall", "is_slight"), [(4.5, True), (5.5, False)])
-def test_a_change_below_a_twentieth_of_the_level_is_called_slight(fall, is_slight):
+def test_a_change_below_a_twentieth_of_the_level_is_called_small(fall, is_slight):
     text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
-    assert "falls" in text and ("falls only" in text) == is_slight
+    assert ("changes by less than 5%" in text) == is_slight
+    assert ("falls" in text) != is_slight
 
 
 @pytest.mark.parametrize(("larger", "words"), [(44, "by about 42%"), (48, "by between 40% and 48%")])
@@ -29,12 +30,12 @@ def test_effects_that_are_alike_are_stated_as_one_number(larger, words):
 
 
 @pytest.mark.parametrize(
-    ("leading", "other", "is_little"), [(40, 2.5, True), (40, 3.5, False), (10, 1.5, True), (10, 2.5, False)]
+    ("leading", "other", "is_little"), [(40, 3.5, True), (40, 4.5, False), (10, 4.5, True), (10, 5.0, False)]
 )
-def test_little_difference_is_small_beside_both_the_level_and_the_leading_effect(leading, other, is_little):
+def test_a_second_factor_is_small_by_the_same_twentieth_of_its_mean_level(leading, other, is_little):
     parameters = SCALE | {"bad_faith": [0, 1]}
     text = paragraph(parameters, lambda x: 100 - leading * x["reliability"] - other * x["bad_faith"])
-    assert ("little difference" in text) == is_little
+    assert ("changes by less than 5%" in text) == is_little
 
 
 @pytest.mark.parametrize(("early", "levels_off"), [(62, True), (66, False)])

@@ -26,7 +26,6 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED, Arm, estimate, estimate_change
 from analysis.formats.released_keys import CONTRIBUTION_KEY
 from analysis.storage.likely import PosteriorDraws
-from analysis.wording.phrases import LEVEL, NO_CLEAR_DIFFERENCE
 from ceasefire.api.briefings import loopholes
 from ceasefire.api.precomputed_briefings import cited_groups, simulate
 from environment.frameworks import framework as frameworks
@@ -292,7 +291,7 @@ SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
             SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, 0.1)}},
             "war",
             "change",
-            f"one-year survival shows {NO_CLEAR_DIFFERENCE}",
+            "these runs cannot tell whether one-year survival changes",
         ),
         ({}, "breach", "facts", "A day of shelling or worse counts as a breach; harassing fire alone"),
         (
@@ -406,12 +405,12 @@ def test_changes_without_an_interval_give_their_estimates_and_say_so():
 @pytest.mark.parametrize(
     ("change", "words"),
     [
-        ((0.009, 0.002, 0.016), "changes by only +0.9 percentage points [0.2, 1.6]."),
-        ((-0.009, -0.016, -0.002), "changes by only -0.9 percentage points [-1.6, -0.2]."),
-        ((0.005, 0.002, 0.008), f"stays {LEVEL}."),  # two of 400 runs
+        ((0.009, 0.002, 0.016), "rises by 0.9 percentage points [0.2, 1.6]."),
+        ((-0.009, -0.016, -0.002), "falls by 0.9 percentage points [0.2, 1.6]."),
+        ((0.005, 0.002, 0.008), "changes by less than one percentage point."),
     ],
 )
-def test_survival_neither_rises_nor_falls_by_less_than_a_point(change, words):
+def test_survival_changes_by_less_than_a_point_only_if_its_whole_interval_does(change, words):
     assert printed_part("change", **SAFER, holds_changes={"repeated breaches": change}).endswith(words)
 
 
@@ -504,15 +503,15 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash():
         (
             (-0.1, -0.2, -0.05),
             NO_INTERVAL,
-            "survival falls by 10.0 percentage points [5.0, 20.0]. None of the",
+            "survival falls by 10.0 percentage points [5.0, 20.0]. These runs cannot tell",
         ),
         (
             (0.1, 0.05, 0.2),
             (-0.01, -0.02, -0.005),
             "is 1.00 percentage points [0.50, 2.00], in the case “without tier 2”",
         ),
-        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), f"survival shows {NO_CLEAR_DIFFERENCE}"),
-        ((-0.1, -0.2, 0.1), NO_INTERVAL, "no change has a clear effect on one-year survival"),
+        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "cannot tell whether one-year survival changes"),
+        ((-0.1, -0.2, 0.1), NO_INTERVAL, "cannot tell whether any change affects one-year survival"),
     ],
 )
 def test_the_first_sentence_of_an_annex_follows_its_numbers(held, war, expected):

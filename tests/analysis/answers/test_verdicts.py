@@ -1,0 +1,203 @@
+"""Every answer gives one of three verdicts. The runs are invented, so that each number can be worked out by hand."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+import pandas as pd
+import pytest
+
+from analysis.answers.advice import ADVICE
+from analysis.answers.quantity_results import QuantityResults
+from analysis.estimation.reported import Estimate
+from analysis.estimation.runs_needed import chance_of_verdict, deciding_multiple
+from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
+from analysis.estimation.vocabulary import Measure
+from analysis.results import Results
+from analysis.talks.experiment import talks_experiment
+from analysis.wording.notes import SCALED_RISKS
+from experiments.designs.study import parse_study
+from experiments.designs.study_commands import command_with_runs
+from tests.support.invented_results import exact_sweep, invented
+from tests.support.toy_designs import toy_results, with_outcomes
+
+SCALE = {"parameters": {"reliability": [0.2, 0.8]}}
+UNCHANGED = (0, 0, 0.004)
+
+
+def advice_of(results):
+    return [note for note in results.answer().notes if note.topic == ADVICE]
+
+
+def with_columns(results, **columns):
+    """Return results whose columns have one value at each of two design points, with noise that sums to zero."""
+    runs = results.core_runs.copy()
+    for name, (first, second) in columns.items():
+        noise = 1 + 0.01 * (-1) ** runs["replication"]
+        runs[name] = np.where(runs["point"] == 1, second, first) * noise * runs["days_survived"] / 365
+    return Results.from_runs(results.study, runs, results.without_partners)
+
+
+@pytest.mark.parametrize(
+    ("low", "high", "verdict"),
+    [
+        (0.003, 0.008, Verdict.SMALL),
+        (-0.009, 0.009, Verdict.SMALL),
+        (0.001, 0.011, Verdict.CHANGE),
+        (-0.011, -0.001, Verdict.CHANGE),
+        (-0.001, 0.011, Verdict.UNDECIDED),
+        (-0.011, 0.001, Verdict.UNDECIDED),
+        (0.0, 0.02, Verdict.UNDECIDED),
+        (math.nan, math.nan, Verdict.UNDECIDED),
+    ],
+)
+def test_the_interval_alone_decides_the_verdict(low, high, verdict):
+    assert verdict_of(Estimate(0.5, low, high), SMALL_SHARE) is verdict
+
+
+@pytest.mark.parametrize(
+    ("name", "level", "size"),
+    [
+        ("survival", 0.7, 0.01),
+        ("war_risk", 0.004, 0.001),
+        ("major_attacks", 2, 0.1),
+        ("fighting_intensity", 0.04, 0.002),
+        ("spared", 2, 0.05),
+    ],
+)
+def test_each_quantity_declares_what_is_small(name, level, size):
+    assert Measure.named(name).small_amount(level).size == pytest.approx(size)
+
+
+def test_a_small_but_certain_change_is_called_small_and_stays_clear_in_tables():
+    results = invented(SCALE, UNCHANGED, (20, 0, 0.004))  # 20 of 4,000 runs are half a point
+    assert "changes by less than one percentage point" in results.answer().sentences[0]
+    assert results.about("survival").main_effects()["clear"].tolist() == [True]
+    assert not advice_of(results)
+
+
+def test_a_fall_in_every_lasting_pair_is_a_fall():
+    results = invented(SCALE, (32, 0, 0.004), (0, 40, 0.004), runs=80)
+    assert "falls from 90% to 0%" in results.answer().sentences[0]
+
+
+def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
+    results = invented(SCALE, UNCHANGED, (6, 2, 0.004), runs=40)  # 20 and 24 of 40 runs last
+    first_sentence = results.answer().sentences[0]
+    assert "these runs cannot tell whether" in first_sentence and "(50% and 60%;" in first_sentence
+    [advice] = advice_of(results)
+    assert advice.command.startswith("ceasefire sweep --vary reliability=0.2,0.8 --runs ")
+    assert f"  {advice.command}" in str(results).splitlines()
+
+
+def test_a_change_without_an_interval_is_undecided_even_if_no_run_differs():
+    results = invented(SCALE, UNCHANGED, UNCHANGED, runs=8)
+    assert "cannot tell" in results.finding()
+    assert "(50% in both cases; too few runs for an interval)" in results.answer().sentences[0]
+
+
+def test_no_command_is_offered_if_no_practical_size_would_decide():
+    # The error is sqrt(8000) / 10,000 = 0.9 points, so twice the runs still give a margin of over one point.
+    [advice] = advice_of(invented(SCALE, UNCHANGED, (4000, 4000, 0.004), runs=10_000))
+    assert advice.startswith("No practical number of runs") and not advice.command
+
+
+def test_the_chance_of_a_verdict_counts_both_a_change_and_a_small_amount():
+    # Four times the runs halve the margin to 1, and the new estimate has the standard deviation sqrt(3/4).
+    difference = Estimate(0.0, -2.0, 2.0, 1.0)
+    assert chance_of_verdict(difference, small=0, multiple=4) == pytest.approx(0.248, abs=0.001)
+    assert chance_of_verdict(difference, small=1.5, multiple=4) == pytest.approx(0.248 + 0.436, abs=0.001)
+    assert deciding_multiple(difference, small=2, multiples=[2, 4, 8]) == 4
+    assert deciding_multiple(difference, small=0, multiples=[2, 4, 8]) == math.inf
+
+
+def test_the_advised_command_keeps_every_choice_of_the_study():
+    fields = {
+        "seed": 3,
+        "days": 90,
+        "framework": "snapback",
+        "settings": {"bad_faith": 0.3},
+        "quantity": "cost",
+    }
+    command = command_with_runs(parse_study(SCALE | fields, "test"), 400, "incursions", "Ukraine alone")
+    assert command == (
+        "ceasefire sweep --vary reliability=0.2,0.8 --runs 400 --seed 3 --framework snapback --days 90 "
+        "--set bad_faith=0.3 --quantity incursions --baseline ukraine-alone"
+    )
+    assert not command_with_runs(parse_study(SCALE | {"comparison": "shared"}, "test"), 400)
+
+
+def test_an_undecided_risk_keeps_both_levels():
+    results = invented(SCALE, (0, 0, 0.0), (0, 0, 0.007), runs=8)
+    assert "risk of direct war (0.0% and 0.7% a year)" in results.answer().paragraph
+
+
+def test_a_short_sweep_says_that_its_risks_are_scaled_up_even_if_they_are_zero():
+    assert SCALED_RISKS in exact_sweep(0.9, 0.95, runs=40).answer().notes
+
+
+@pytest.fixture(scope="module")
+def lasting_longer():
+    return with_outcomes(SCALE, lambda point: (point["reliability"], 1, 0.05))
+
+
+def test_rates_have_two_significant_digits(lasting_longer):
+    results = with_columns(lasting_longer, violations_5=(0.124, 0.057))
+    cells = [cell.split()[0] for row in results.answer().rows[-2:] for cell in row]
+    assert "0.12" in cells and "0.057" in cells
+    assert "from 0.124 to 0.057 a year" in results.answer().paragraph
+
+
+@pytest.mark.parametrize(("factor", "is_stated"), [(1.02, False), (1.2, True)])
+def test_a_small_change_takes_no_sentence_and_disagrees_with_nothing_but_keeps_its_rows(
+    lasting_longer, factor, is_stated
+):
+    results = with_columns(lasting_longer, violations_5=(1, factor), violence_before=(20, 20 * factor))
+    answer = results.answer()
+    assert ("major attacks" in answer.paragraph) == is_stated
+    assert ("violence during" in answer.paragraph) == bool(answer.to_explain) == is_stated
+    changes = [row.relative_change for row in answer.numbers() if row.relative_change]
+    assert changes[0] == pytest.approx(factor - 1, abs=0.002)
+    assert any(row.is_change and "intensity" in row.quantity for row in answer.numbers())
+
+
+def test_the_smallest_of_several_percentages_is_the_smallest_change():
+    costs = {
+        ("multi-tier", 0.2): 1000,
+        ("multi-tier", 0.8): 700,
+        ("snapback", 0.2): 100,
+        ("snapback", 0.8): 50,
+    }
+    design = {"parameters": {"framework": ["multi-tier", "snapback"], "reliability": [0.2, 0.8]}}
+    results = toy_results(design, lambda point: costs[point["framework"], point["reliability"]], noise=0.01)
+    about = results.about("incursions")
+    [effects] = [each for each in about.factorial.stated if each[0].factor == 1]
+    assert "smallest change 30%, or 300" in about._words._in_brackets(effects)
+
+
+def gains_in_talks(*cases):
+    """Return the answer about Ukraine's gain in 100 talks. Each case lists the gains of its agreements."""
+    study = parse_study({"parameters": {"talks.pressure": [0, 1]}, "runs": 100, "seed": 1}, "test")
+    frames = []
+    for point, gains in enumerate(cases):
+        column = np.array([*gains, *[np.nan] * (100 - len(gains))])
+        columns = {"framework": "multi-tier", "arm": "full", "point": point, "baseline": 0, "status": "done"}
+        columns |= {"talks.pressure": point, "replication": np.arange(100), "days_survived": 0.0}
+        frames.append(pd.DataFrame(columns | {"gain_ukraine": column, "agreed": np.isfinite(column)}))
+    runs = pd.concat([frames[0].assign(arm="observe-only"), *frames], ignore_index=True)
+    return QuantityResults(talks_experiment(study, runs), "gain_ukraine").answer()
+
+
+def test_an_answer_about_gains_first_says_that_more_talks_agree():
+    gains = np.linspace(0.2, 0.4, 30)
+    selection, gain, counts = gains_in_talks(gains, [*gains, *[0.0] * 30]).sentences
+    assert "the chance of an agreement rises from 30% to 60%" in selection
+    assert "falls from 0.30 to 0.15" in gain
+    assert counts == "The two estimates rest on 30 agreements and 60 agreements."
+
+
+def test_a_mean_over_one_agreement_has_its_count_and_no_interval():
+    answer = gains_in_talks([0.23], [0.23, 0.41])
+    assert [row[1] for row in answer.rows[-2:]] == ["0.23, 1 agreement", "0.32, 2 agreements"]
+    assert "cannot tell" in answer.sentences[0]
