@@ -11,12 +11,13 @@ from pathlib import Path
 from environment.errors import BadInput
 from environment.support.platforms import flush_folder, move
 from experiments.storage.copied_files import is_system_file
+from experiments.storage.layout import QUARANTINE
 
 
 def refuse_others(out: Path, names: Collection[str] | None, allowed: str, option: str = "--out") -> None:
     """Check that `out` is missing, empty, or contains only earlier output of the same kind.
 
-    System files such as .DS_Store are ignored.
+    System files such as .DS_Store are ignored, and so is the quarantine of the earlier output.
 
     Parameters
     ----------
@@ -40,6 +41,8 @@ def refuse_others(out: Path, names: Collection[str] | None, allowed: str, option
         raise BadInput(option, str(out), f"{allowed} (this folder has other contents; nothing was written)")
     for path in sorted(out.rglob("*")):
         name = path.relative_to(out).as_posix()
+        if name.startswith(f"{QUARANTINE}/"):
+            continue
         if path.is_symlink() or not (path.is_dir() or name in names or is_system_file(path)):
             what = "a link" if path.is_symlink() else "an unrelated file"
             raise BadInput(
@@ -53,7 +56,7 @@ def place_whole(target: Path, files: Mapping[str, bytes], beside: Path, prefix: 
     Parameters
     ----------
     target
-        The folder to replace. The caller must check that its contents may be deleted.
+        The folder to replace. Only its quarantine is kept, so call `rescue_others` first.
     files
         The contents of each file, by relative path.
     beside
@@ -73,9 +76,11 @@ def place_whole(target: Path, files: Mapping[str, bytes], beside: Path, prefix: 
                 file.write(data)
                 file.flush()
                 os.fsync(file.fileno())
-        if target.exists():
-            move(target, old)
+        if (target / QUARANTINE).is_dir():  # a copy, so that an interruption cannot lose it
+            shutil.copytree(target / QUARANTINE, new / QUARANTINE, symlinks=True)
         try:
+            if target.exists():
+                move(target, old)
             move(new, target)
         except BaseException:
             if old.exists():

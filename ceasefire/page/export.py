@@ -25,6 +25,7 @@ from ceasefire.page.tools.setting_list import settings
 from environment.errors import BadInput, CeasefireError
 from environment.frameworks import framework as frameworks
 from experiments.running.warmup import warm
+from experiments.storage.quarantine import rescue_others
 
 STORIES = 16
 """Replays included in an export."""
@@ -84,6 +85,7 @@ def write_page(out: str, url: str = "") -> Path:
         "paper.pdf": PAPER.read_bytes(),
     }
     files[MARK] = "\n".join([*sorted(files), MARK, ""]).encode()
+    rescue_others(target, target, [target / name for name in names or ()])  # files added during the export
     place_whole(target, files, target.absolute().parent, ".ceasefire-page-")
     return target
 

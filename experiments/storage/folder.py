@@ -19,13 +19,17 @@ from environment.support.platforms import flush_folder, move
 from environment.support.user_files import numbered, output_folder
 from experiments.storage.checksums import (
     LedgerEntry,
+    Scan,
     append_entry,
+    describe_damage,
     ledger_text,
     scan_ledger,
 )
 from experiments.storage.copied_files import contents, is_system_file
 from experiments.storage.layout import (
     LEDGER,
+    LEFTOVER,
+    PART,
     PARTS,
     SHARD_FOLDERS,
     SUBFOLDERS,
@@ -38,6 +42,7 @@ from experiments.storage.lock import (
     is_locked,
     lease_is_ours,
 )
+from experiments.storage.quarantine import rescue
 from experiments.versioning.identity import is_reproducible
 
 if TYPE_CHECKING:
@@ -133,11 +138,12 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
 def is_ours(folder: Path) -> bool:
     """Return whether a folder was created by a sweep.
 
-    It must have a valid checksum entry, a valid provenance.json, or only the files that a sweep creates when it starts.
+    It must have a valid checksum entry, a valid provenance.json of its own or in a part of a job array, or only the
+    files that a sweep creates when it starts.
     """
     if (folder / LEDGER).is_file() and scan_ledger(folder).entries:
         return True
-    if read_provenance(folder):
+    if read_provenance(folder) or any(map(read_provenance, filter(_is_part, contents(folder / PARTS)))):
         return True
     names = {path.name for path in contents(folder)}
     if (folder / PARTS).is_dir() and all(map(_is_part, contents(folder / PARTS))):
@@ -154,13 +160,15 @@ def part_folders(folder: Path) -> list[Path]:
 def remove_if_empty(folder: Path) -> None:
     """Remove a folder if it holds nothing but system files."""
     with suppress(OSError):  # another process may be adding to it
-        for path in filter(is_system_file, list(folder.iterdir())):
-            path.unlink()
-        folder.rmdir()
+        paths = list(folder.iterdir())
+        if all(map(is_system_file, paths)):
+            for path in paths:
+                path.unlink()
+            folder.rmdir()
 
 
 def _is_part(path: Path) -> bool:
-    return bool(re.fullmatch(r"\d+-of-\d+", path.name)) and path.is_dir() and not path.is_symlink()
+    return bool(re.fullmatch(PART, path.name)) and path.is_dir() and not path.is_symlink()
 
 
 def read_provenance(folder: Path) -> dict[str, Any] | None:
@@ -195,8 +203,10 @@ def make_subfolders(folder: Path) -> None:
     _check_subfolders(folder)
     for name in (TEMPORARY, *SHARD_FOLDERS):
         (folder / name).mkdir(exist_ok=True)
-    for path in (folder / TEMPORARY).iterdir():
-        if path.is_dir() and not path.is_symlink():
+    for path in contents(folder / TEMPORARY):
+        if path.is_symlink() or not LEFTOVER.fullmatch(path.name):
+            rescue(folder, path)
+        elif path.is_dir():
             shutil.rmtree(path)
         else:
             path.unlink(missing_ok=True)
@@ -243,12 +253,20 @@ def store_file(folder: Path, name: str, data: bytes) -> None:
 
 
 def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
-    """Write several files atomically and record their checksums, skipping those that are unchanged."""
-    entries = scan_ledger(folder).entries if (folder / LEDGER).is_file() else {}
+    """Write several files atomically and record their checksums, skipping those that are unchanged.
+
+    A user's own or edited file of the same name goes to quarantine.
+    """
+    scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
+    entries = scan.entries | scan.further
     for name, data in files.items():
-        target, known = folder / name, entries.get(name, {}).get("sha256")
-        if known == hashlib.sha256(data).hexdigest() and target.is_file() and target.read_bytes() == data:
+        target = folder / name
+        entry = entries.get(name)
+        is_identical = target.is_file() and target.read_bytes() == data
+        if is_identical and entry and entry["sha256"] == hashlib.sha256(data).hexdigest():
             continue
+        if not is_identical and (entry is None or describe_damage(folder, entry)):
+            rescue(folder, target)
         target.parent.mkdir(parents=True, exist_ok=True)
         (folder / TEMPORARY).mkdir(exist_ok=True)  # Git drops empty folders
         append_entry(folder, name, 0, write_atomically(folder, name, data))

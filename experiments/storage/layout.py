@@ -35,6 +35,12 @@ SAFE_PART = re.compile(r"\.?\w[\w .+=-]*")
 
 
 TEMPORARY, RUNS, FAILURES, QUARANTINE = ".tmp", "runs", "failures", "quarantine"
+PART = r"\d+-of-\d+"
+REPORT_DRAFT = ".report-"
+LEFTOVER = re.compile(
+    rf".+\.[0-9a-f]{{32}}\.part|{SHARD}\.parquet|{PART}|{re.escape(REPORT_DRAFT)}[0-9a-f]{{8}}"
+)
+"""Matches what an interrupted command leaves in ``.tmp``: a partial file, a copied shard, a merged part or a report."""
 EARLIER = "earlier"
 """Subfolder that keeps existing shards while a sweep is extended with more runs or points."""
 PARTS = "parts"

@@ -19,10 +19,12 @@ from experiments.running.progress import if_long, say
 from experiments.running.shards import Receipt
 from experiments.storage.changed_source import record_sources, sources_of
 from experiments.storage.checksums import describe_damage, scan_ledger
+from experiments.storage.copied_files import contents
 from experiments.storage.folder import part_folders, read_provenance, remove_if_empty, write_atomically
-from experiments.storage.layout import LEDGER, PARTS, TEMPORARY, run_file
-from experiments.storage.lock import FolderLock
-from experiments.storage.resume import has_failed_runs, set_aside
+from experiments.storage.layout import LEDGER, LEFTOVER, PARTS, TEMPORARY, run_file
+from experiments.storage.lock import LEASE, FolderLock
+from experiments.storage.quarantine import rescue_others, unchanged_files
+from experiments.storage.resume import earlier_shards, has_failed_runs, set_aside
 from experiments.storage.store import enter_shard
 
 type Checked = dict[Path, tuple[SweepPlan, bool]]
@@ -55,18 +57,30 @@ def check_parts(folder: Path, check: Callable[[Path], tuple[SweepPlan, bool]]) -
 
 
 def join_parts(folder: Path, plan: SweepPlan, parts: Checked) -> dict[str, int]:
-    """Merge the parts' intact shards into the main folder, delete the parts, and return the rows per shard."""
+    """Merge the parts' intact shards into the main folder, delete the parts, and return the rows per shard.
+
+    Files that were added to a part, or changed in it, go to the main folder's quarantine.
+    """
     rows: dict[str, int] = {}
     for part, (own, grown) in parts.items():
         with FolderLock(part):
             same = (own.rules, own.shard_format) == (plan.rules, plan.shard_format)
             rows |= _merge_part(folder, part, as_they_are=same and not grown)
+            rescue_others(folder, part, _written_files(part))
         move(part, folder / TEMPORARY / part.name)  # atomic, so a kill cannot leave a half-deleted part
         shutil.rmtree(folder / TEMPORARY / part.name)
     if parts:
         remove_if_empty(folder / PARTS)
         say(f"{folder}: joined {len(parts)} of its parts; any runs that they lack are simulated now")
     return rows
+
+
+def _written_files(part: Path) -> set[Path]:
+    """Return the files that a sweep wrote in a part's folder, and that are unchanged."""
+    entries = scan_ledger(part).entries if (part / LEDGER).is_file() else {}
+    recorded = unchanged_files(part, {name: entry["sha256"] for name, entry in entries.items()})
+    leftovers = [path for path in contents(part / TEMPORARY) if LEFTOVER.fullmatch(path.name)]
+    return {part / LEDGER, part / LEASE, *recorded, *leftovers, *earlier_shards(part)}
 
 
 def _merge_part(folder: Path, part: Path, as_they_are: bool) -> dict[str, int]:

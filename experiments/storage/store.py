@@ -10,7 +10,7 @@ A results folder contains::
     effect.csv, figures/
     likely.json, ukraine-acts.parquet   posterior estimates, and the Ukraine-alone runs
     lease             the lock file, while a sweep is writing
-    quarantine/       damaged files that `--resume` has replaced
+    quarantine/       damaged files and users' files that would otherwise have been replaced
 
 A shard's checksum is recorded only after its file is complete, and readers ignore files without a checksum. Rows
 contain nothing that could differ between two executions of a study. Changed line ends and system files do not count as

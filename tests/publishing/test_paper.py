@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import io
 import json
 import math
@@ -371,8 +372,6 @@ def test_sensitivity_uses_the_relative_effect_only_if_its_indices_are_precise(tm
 
 
 def test_the_manifest_lists_every_file_with_its_digest(built, results):
-    import hashlib
-
     manifest = json.loads(built.files[MANIFEST])
     assert manifest["what"] == MARK
     listed = {
@@ -428,7 +427,8 @@ def test_names_of_earlier_papers_still_give_their_numbers_and_can_be_traced(buil
 def dummy_paper(text: str, *others: str) -> dict[str, bytes]:
     """Return the files and manifest of a dummy paper in which every file contains `text`."""
     files = dict.fromkeys(("paper.pdf", *others), text.encode())
-    return files | {MANIFEST: json.dumps({"what": MARK, "files": dict.fromkeys(files, "0" * 64)}).encode()}
+    checksums = dict.fromkeys(files, hashlib.sha256(text.encode()).hexdigest())
+    return files | {MANIFEST: json.dumps({"what": MARK, "files": checksums}).encode()}
 
 
 OTHERS: tuple[Any, ...] = (
@@ -490,6 +490,15 @@ def test_an_unusable_output_folder_is_refused_before_building(home, tmp_path):
     for out in (tmp_path, tmp_path / "own.txt", home / "reliability" / "paper"):
         done = invoke("--results", str(tmp_path / "none"), "--runs", str(RUNS), "--out", str(out))
         assert done.exit_code == 2 and "--out" in done.output and "Traceback" not in done.output
+
+
+def test_an_edited_file_of_a_paper_is_kept_through_later_builds(tmp_path):
+    write_paper(dummy_paper("first", "tables/main.tex"), tmp_path)
+    (tmp_path / "tables" / "main.tex").write_bytes(b"edited")
+    for text in ("second", "third"):
+        write_paper(dummy_paper(text, "tables/main.tex"), tmp_path)
+    assert (tmp_path / "tables" / "main.tex").read_bytes() == b"third"
+    assert [path.read_bytes() for path in (tmp_path / "quarantine").rglob("*.*")] == [b"edited"]
 
 
 def test_files_of_an_earlier_paper_are_removed(tmp_path):

@@ -57,6 +57,7 @@ from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.designs.study import DEFAULT_SEED
 from experiments.storage.journal import journal
+from experiments.storage.quarantine import rescue_others
 from experiments.uncertainty.parameter_sets import (
     BLOCK,
     ordered_draws,
@@ -309,6 +310,7 @@ def renew(folder: Path = DATA, runs: int = RUNS) -> None:
         write_stories(aside, STORED, with_reruns=False, runs=runs)
         write_json(aside / "seat.json", stored_crisis(min(runs, CRISIS_RUNS)))
         files = {path.name: path.read_bytes() for path in aside.iterdir()}
+        rescue_others(folder, folder, [*map(folder.joinpath, files), *folder.glob("run-*.json")])
         place_whole(folder, files, folder.absolute().parent, ".answers-")
 
 

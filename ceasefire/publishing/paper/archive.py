@@ -24,6 +24,7 @@ from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import FAILURES, LEDGER, SHARD_FOLDERS
+from experiments.storage.quarantine import rescue_others, unchanged_files
 from experiments.versioning.identity import describe_model_version
 
 MANIFEST, MARK = "manifest.json", "ceasefire paper"
@@ -50,8 +51,14 @@ EPOCH = (1980, 1, 1, 0, 0, 0)
 
 
 def write_paper(files: Mapping[str, bytes], out: Path) -> None:
-    """Write the paper's files atomically, replacing an earlier paper. Raise `BadInput` if `out` has other files."""
+    """Write the paper's files atomically, replacing an earlier paper. Raise `BadInput` if `out` has other files.
+
+    Edited files of the earlier paper go to its quarantine.
+    """
     check_paper_folder(out)
+    if files_of_paper(out):
+        checksums = json.loads((out / MANIFEST).read_bytes())["files"]
+        rescue_others(out, out, {out / MANIFEST, *unchanged_files(out, checksums)})
     place_whole(out.resolve(), files, out.resolve().parent, ".paper-")
 
 
