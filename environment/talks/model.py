@@ -107,6 +107,7 @@ class TalksModel(EventQueueModel):
         self.rounds_a_session = int(values["talks.rounds"])
         self.rounds_in_all = self._rounds_in_all()
         self.states_reasons = bool(values.get("talks.states_reasons"))
+        self.mediator_actor = usa()
         self.progress = Progress(stated=set(stated))
         self.outcome, self.agreed = -1, -1
         self.open: Mask = np.ones(space.size, np.bool_)
@@ -236,7 +237,7 @@ class TalksModel(EventQueueModel):
         for delegation in self.table.principals:
             delegation.informed(self.front.donetsk)
         asked_in_turn: tuple[tuple[int, Consulted], ...] = (
-            (usa(), self.table.mediator),
+            (self.mediator_actor, self.table.mediator),
             (europe(), self.table.europe),
         )
         for actor, asked in asked_in_turn:
@@ -291,7 +292,7 @@ def mediated(talks: TalksModel) -> None:
     if text < 0:
         return
     code = float(talks.space.codes[text])
-    talks.note(Event.TEXT_TABLED, usa(), x=code, y=float(p.rounds))
+    talks.note(Event.TEXT_TABLED, talks.mediator_actor, x=code, y=float(p.rounds))
     for side in (RUSSIA, UKRAINE):
         _answer(talks, turn, side, text)
     if not p.objections:
