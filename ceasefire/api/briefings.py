@@ -34,6 +34,7 @@ from experiments.running.warmup import warm
 from experiments.settings.plain_names import stored_framework, stored_settings
 from experiments.settings.scenario import Scenario
 from experiments.storage.folder import store_file
+from experiments.storage.kept_runs import describe_kept_runs
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.store import load
 from experiments.sweep import run_sweep
@@ -176,7 +177,7 @@ def simulated(study: Study, workers: int | None = None, progress: bool = True) -
     try:
         run_sweep(study, folder, workers=workers, progress=progress, resume=True, finish=finish)
     except KeyboardInterrupt:
-        raise KeyboardInterrupt("Finished runs are kept; the same command resumes") from None
+        raise KeyboardInterrupt(f"{describe_kept_runs(folder)}; the same command resumes") from None
     return folder
 
 

@@ -39,6 +39,7 @@ from environment.support.extras import how_to_install
 from environment.support.user_files import check_suffix, output_file, write_file, write_files
 from experiments.running.progress import say
 from experiments.running.warmup import warm
+from experiments.storage.kept_runs import describe_kept_runs
 from experiments.sweep import design_of
 from experiments.versioning.model_record import recorded
 
@@ -84,7 +85,7 @@ def findings_command(
     if everything and not results:
         earlier = [replace(wanted, home=page.parent / _subfolder(page))] if page else []
         current = _current_estimates(names, [*earlier, wanted])
-    with stoppable(lambda: f"Finished runs are kept in {home}; the same command resumes"):
+    with stoppable(lambda: f"{describe_kept_runs(home)}; the same command resumes"):
         missing = [name for name in names if name not in current]
         _simulate(folders, missing, everything, workers, movable=not results)
         files = {path: data for name, source in current.items() for path, data in source.files(name).items()}

@@ -152,7 +152,8 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
             sys.exit(error.exit_code)
         except KeyboardInterrupt as stopped:
             if PART not in os.environ:
-                click.echo(f"ceasefire: interrupted. {str(stopped) or UNDONE}", err=True)
+                notes = ". ".join(getattr(stopped, "__notes__", ()))
+                click.echo(f"ceasefire: interrupted. {str(stopped) or notes or UNDONE}", err=True)
             sys.exit(TERMINATED if terminated.is_set() else INTERRUPTED)
         except BrokenPipeError:  # the reader of an output file has gone, as with --log /dev/stdout
             sys.exit(DONE)
@@ -269,9 +270,9 @@ def sweep_and_conclude[Found](
 def _resume(folder: Path) -> str:
     if not (folder / "ledger").is_file():
         return "Nothing was stored yet"
+    from experiments.storage.kept_runs import describe_kept_runs
+
     words = [word for word in sys.argv[1:] if word != "--resume"]
     if not any(word == "--out" or word.startswith("--out=") for word in words):
         words += ["--out", str(folder)]
-    return (
-        f"Completed runs are kept in {folder}; resume with: {shell_join(['ceasefire', *words, '--resume'])}"
-    )
+    return f"{describe_kept_runs(folder)}; resume with: {shell_join(['ceasefire', *words, '--resume'])}"

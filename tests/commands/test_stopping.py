@@ -12,7 +12,8 @@ import time
 import pytest
 
 from ceasefire.commands import workers
-from ceasefire.commands.stopping import guarded, interruption_noticed
+from ceasefire.commands.stopping import guarded, interruption_noticed, resumable
+from experiments.storage.checksums import append_entry
 from tests.support.command_line import ROOT
 from tests.support.processes import await_that, start
 
@@ -26,6 +27,21 @@ def test_interrupted_command_reuses_its_results(tmp_path):
     calls: list[int] = []
     vars(again)["_started"] = lambda function, tasks, size: map(function, calls.extend(tasks) or tasks)
     assert list(again.map(abs, [-1, -2, -3])) == [1, 2, 3] and calls == [-3]
+
+
+def test_an_interrupted_sweep_counts_its_stored_runs(tmp_path):
+    (tmp_path / "changed").mkdir()
+    append_entry(tmp_path, "runs/000000-full-00000000.parquet", 400, "0" * 64)
+    append_entry(tmp_path, "baselines/000001-ukraine-acts-00000000.parquet", 400, "0" * 64)
+    append_entry(tmp_path, "effect.csv", 7, "0" * 64)
+    append_entry(tmp_path / "changed", "runs/000000-full-00000000.parquet", 300, "0" * 64)
+    with pytest.raises(KeyboardInterrupt, match=r"^1,100 runs are kept in .*--resume$"), resumable(tmp_path):
+        raise KeyboardInterrupt
+    earlier = tmp_path / "earlier" / ("0" * 64)
+    earlier.mkdir(parents=True)
+    (earlier / f"0-100-{'0' * 64}").touch()
+    with pytest.raises(KeyboardInterrupt, match="as are all runs from before"), resumable(tmp_path):
+        raise KeyboardInterrupt
 
 
 def test_ctrl_c_before_any_result_prints_one_line(capsys):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import signal
 import sys
@@ -55,7 +56,7 @@ def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     os.killpg(out_of_time.pid, signal.SIGTERM)  # a scheduler signals every process of a job
     last = out_of_time.communicate(timeout=60)[1].splitlines()[-1]
     assert out_of_time.returncode == 143
-    assert last.startswith("ceasefire: interrupted. Completed runs are kept") and "--part 4/4" in last
+    assert re.match(r"ceasefire: interrupted. [\d,]+ runs are kept", last) and "--part 4/4" in last
 
     assert printed(*sweep(tmp_path, "array", "--resume")[4:]).replace("array", "whole") == whole
     assert stored(tmp_path / "array") == stored(tmp_path / "whole")

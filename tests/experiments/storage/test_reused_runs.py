@@ -12,6 +12,7 @@ import pytest
 from analysis.answers.changes import ChangeResults
 from ceasefire.api.changes import changed_study, run_with_changes
 from ceasefire.api.running import Execution, Sweep, configured
+from ceasefire.commands.stopping import guarded
 from environment.errors import RunFailed
 from experiments.compiled import simulate_many
 from experiments.designs.study import override
@@ -160,3 +161,21 @@ def test_the_comparison_is_finished_even_if_the_changed_runs_fail(pool, tmp_path
     with pytest.raises(RunFailed, match="no worker"):
         what_if(tmp_path)
     assert inspect_folder(tmp_path).complete
+
+
+@pytest.mark.slow
+def test_a_command_without_a_folder_of_its_own_counts_the_kept_runs_and_reuses_them(
+    pool, tmp_path, monkeypatch, capsys
+):
+    """As ``effects --why`` does."""
+    monkeypatch.chdir(tmp_path)
+    command = guarded(lambda: run_sweep(STUDY, workers=1, progress=False))
+    pool.fails_at = ("main", "full-strongly")
+    with pytest.raises(SystemExit, match="130"):
+        command()
+    message = capsys.readouterr().err
+    assert message.startswith(f"ceasefire: interrupted. {pool.runs.total()} runs are kept in results")
+    assert message.endswith("; asking again reuses them\n")
+    pool.fails_at = None
+    command()
+    assert set(pool.runs.values()) == {RUNS}
