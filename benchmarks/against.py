@@ -138,7 +138,7 @@ def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
     ):
         heard = pool.submit(listen, process.stdout)
         while process.poll() is None:
-            peak = max(peak, _megabytes(process.pid))
+            peak = max(peak, megabytes(process.pid))
             with suppress(subprocess.TimeoutExpired):
                 process.wait(SAMPLED)
         whole = time.perf_counter() - start
@@ -148,7 +148,7 @@ def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
         return Watched(*heard.result(), whole, peak)
 
 
-def _megabytes(pid: int) -> float:
+def megabytes(pid: int) -> float:
     """Return the memory of a process and its children in MB, counting shared pages once where possible."""
     total = 0.0
     with suppress(psutil.Error):
