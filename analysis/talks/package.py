@@ -62,6 +62,8 @@ class PackageResults(Result):
         The chances that the cease-fire lasts a year, and of direct war within that year, if the package is signed.
     changed : str
         The settings that differ from the defaults, in words.
+    package_values : {"precomputed", "partly precomputed", "simulated"}
+        Where the sides' values of the packages come from.
 
     Examples
     --------
@@ -85,6 +87,7 @@ class PackageResults(Result):
     survival: Estimate
     war_risk: Estimate
     changed: str
+    package_values: str = "simulated"
 
     def _rows(self) -> dict[str, Estimate]:
         signing = {
@@ -150,7 +153,8 @@ class PackageResults(Result):
     def _notes(self, marks: str = "Brackets") -> list[str]:
         package = f"The package: {package_sentence(self.package)}. {self._defaults()}"
         method = [
-            "The verdicts use each side's most likely stakes. The chance of signing is the share of "
+            f"The verdicts use each side's most likely stakes and {self.package_values} package values. "
+            "The chance of signing is the share of "
             f"{self._draws} draws from their ranges, which are judgement (± is the 95% Monte Carlo margin)."
         ]
         if FLEXIBLE_RUSSIA in self.verdicts:

@@ -19,24 +19,30 @@ from environment.errors import BadInput, nearest
 from environment.frameworks.names import PLAN
 from environment.support.formatting import counted
 from environment.support.plain_values import plain_arguments, whole_number
+from experiments.running.activity import Activity, listening, working_on
 from experiments.running.progress import announce, bar, showing_progress
 from experiments.running.warmup import warm
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.keys import TALKS_DAYS
 from experiments.settings.own_classes import load_classes, with_negotiators
-from experiments.talks import shipped
 from experiments.talks.engine import ENGINES, course, prepare, unvalued, worth_of
 from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, refuse_package_settings, resolve_talks
-from experiments.talks.worth import PackageValues, ProgressCallback
+from experiments.talks.worth import VALUING, ProgressCallback
 
 if TYPE_CHECKING:
     from analysis.talks.study_results import TalksResults
     from experiments.designs.study import Study
     from experiments.settings.scenario import Scenario
 
-NEGOTIATION_SECONDS, CEASEFIRE_SECONDS = 0.3, 0.007
-"""The processor time of a default negotiation, and of one cease-fire that values a package, on a 2 GHz core."""
+NEGOTIATION_SECONDS = 0.16
+"""The processor time of a default run of talks on a 2 GHz core."""
+CEASEFIRE_SECONDS = 0.009
+"""The same for one cease-fire that values a package."""
+LONG_SWEEP = 1000
+"""The number of negotiations from which a sweep suggests how to save time."""
+OF_ALL_ATTEMPTS = {"ever_agreed", "agreement_survival"}
+"""The quantities that depend on more than the first attempt at talks."""
 
 __all__ = ["Negotiation", "sweep_talks", "talks"]
 
@@ -61,8 +67,8 @@ def talks(
     By default the guarantee is given: Ukraine and its partners have agreed the plan, and the other issues, Western
     troops among them, are negotiated. ``talks.guarantee="negotiated"`` puts the guarantee on the table too.
 
-    The parties value each package of terms by simulated cease-fires at fixed parameters. These values are precomputed
-    for the default settings. For other settings they are simulated once, which can take minutes, and then cached.
+    The parties value each package of terms by simulated cease-fires. These values are precomputed for the default
+    settings and round reliabilities. Otherwise they are simulated once, which can take minutes, and then cached.
 
     Parameters
     ----------
@@ -111,18 +117,12 @@ def talks(
     refuse_package_settings(setting)
     load_classes([setting.values])  # refuses a faulty class before the packages are valued
     warm()
-    with showing_progress(progress), progress_bar() as report_progress:
-        worth = prepare(setting, report_progress)
-    negotiation = course(setting, seed, replication, engine)
-    return Negotiation(setting, worth, negotiation, seed, replication, _origin(worth))
-
-
-def _origin(worth: PackageValues) -> str:
-    """Return whether the package values at the start of the talks are precomputed."""
-    found = [
-        shipped.find(worth.key(code, times)) is not None for code in worth.codes for times in set(worth.times)
-    ]
-    return "precomputed" if all(found) else "partly precomputed" if any(found) else "simulated"
+    with showing_progress(progress), progress_bar():
+        worth = prepare(setting)
+    with showing_progress(progress), progress_bar():
+        worth.simulate_missing(batch=0)  # for the answer's Monte Carlo error
+        negotiation = course(setting, seed, replication, engine)
+    return Negotiation(setting, worth, negotiation, seed, replication, worth.origin)
 
 
 def sweep_talks(
@@ -183,6 +183,10 @@ def sweep_talks(
         for warning in framework_warnings(study):
             announce(warning)
         warm()
+        if design.size() >= LONG_SWEEP and _has_needless_attempts(study, settings):
+            announce(
+                "this question concerns only the first attempt at talks; talks.meetings=1 answers it sooner"
+            )
         _simulate_package_values(settings, design.size(), threads)
         run_sweep(
             study,
@@ -228,13 +232,25 @@ def _checked_study(study: Study) -> Study:
     return study.model_copy(update=changes)
 
 
+def _has_needless_attempts(study: Study, settings: Sequence[Setting]) -> bool:
+    """Return whether a study simulates later attempts at talks, although none of its quantities reads them."""
+    quantities = {study.quantity, *(study.answer.also if study.answer else ())}
+    if quantities & OF_ALL_ATTEMPTS or "talks.meetings" in study.varied():
+        return False
+    return any(int(setting.values["talks.meetings"]) > 1 for setting in settings)
+
+
 def _simulate_package_values(settings: Sequence[Setting], negotiations: int, threads: int) -> None:
     """Announce the whole job, and simulate the package values that are missing. Workers read them from the cache."""
     missing: dict[str, tuple[Setting, Scenario]] = {}
     valuations = 0
+    origins = set()
     for setting in settings:
-        own = {name: (setting, each) for name, each in unvalued(setting).items() if name not in missing}
-        missing, valuations = missing | own, valuations + (bool(own) and setting.guarantees)
+        additions = {name: (setting, each) for name, each in unvalued(setting).items() if name not in missing}
+        missing |= additions
+        if additions and setting.guarantees:
+            valuations += 1
+        origins.add(worth_of(setting).origin)
     runs = sum(int(setting.values["worth.runs"]) for setting, _ in missing.values())
     job = f"{counted(negotiations, 'negotiation')} ({_processor_time(negotiations * NEGOTIATION_SECONDS)})"
     if missing:
@@ -245,11 +261,12 @@ def _simulate_package_values(settings: Sequence[Setting], negotiations: int, thr
         )
         if any(int(setting.values["talks.truces"]) > 1 for setting, _ in missing.values()):
             job += ". Talks after a failed cease-fire may need more; talks.truces=1 avoids them"
-    announce(f"this sweep of talks consists of {job}")
-    with progress_bar() as report_progress:
+    origin = origins.pop() if len(origins) == 1 else "partly precomputed"
+    announce(f"this sweep of talks consists of {job}. Opening package values are {origin}")
+    with progress_bar():
         for number, (setting, scenario) in enumerate(missing.values(), 1):
-            worth_of(setting, threads).simulate(scenario)
-            report_progress(number, len(missing))
+            with working_on(Activity(VALUING, number, len(missing))):
+                worth_of(setting, threads).simulate(scenario)
 
 
 def _processor_time(seconds: float) -> str:
@@ -259,16 +276,17 @@ def _processor_time(seconds: float) -> str:
 
 @contextmanager
 def progress_bar() -> Iterator[ProgressCallback]:
-    """Yield a callback that shows progress on standard error if simulating package values takes time."""
+    """Show progress on standard error if simulating package values takes time, and yield a callback that sets it."""
     with ExitStack() as stack:
 
         @cache
         def opened() -> Any:
-            return stack.enter_context(bar(0, "simulating package values", "package", quiet=1.0))
+            return stack.enter_context(bar(0, VALUING, "package", quiet=1.0))
 
         def update(done: int, of: int) -> None:
             shown = opened()  # where everything is stored, nothing is reported and no bar appears
             shown.total = of
             shown.update(done - shown.n)
 
-        yield update
+        with listening(lambda activity: update(activity.number, activity.total)):
+            yield update

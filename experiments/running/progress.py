@@ -4,16 +4,22 @@ from __future__ import annotations
 
 import sys
 import time
+from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import ContextVar
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
 
 from tqdm import tqdm
 
 EVERY = 30.0  # seconds between two lines
 SOON = 3.0  # seconds after which a usually short task starts to show progress
 MANY = 200  # tasks with fewer items never show progress
+TIMED_SECONDS = 10.0  # for which runs are timed before the first forecast
+TIMED_RUNS = 80  # that are timed before the first forecast, unless they take over `LONGEST_TIMING`
+LONGEST_TIMING = 60.0  # seconds
+NOTABLE = 15.0  # seconds; a shorter wait, or a smaller error of a forecast, is not worth a line
+DRIFT = 1.25  # factor by which a forecast may be wrong before it is corrected
 _IS_SHOWN = ContextVar("is_shown", default=True)
 
 
@@ -149,34 +155,79 @@ def if_long[T](items: Collection[T], what: str, unit: str, many: int = MANY) -> 
             progress.update(1)
 
 
+class _Timing(NamedTuple):
+    """The number of runs that have been timed so far, and the seconds that they took."""
+
+    runs: int
+    seconds: float
+
+
 class Forecast:
-    """Prints one estimate of the remaining time, after timing the first few seconds of runs."""
+    """Prints an estimate of the remaining time once runs have been timed, and corrects it if their pace changes.
+
+    The pace is that of the later half of the time so far, because the first runs fill caches and cases differ in cost.
+    """
 
     def __init__(self, left: int) -> None:
-        self._left, self._timed = left, 0
-        self._begun: float | None = None
-        self._latest = 0.0
+        self._left = left
+        self._timings = deque([_Timing(runs=0, seconds=0.0)])
+        self._counted_at: float | None = None
+        self._announced_at: float | None = None
+        self._announced_seconds = 0.0
+
+    def skip(self, runs: int) -> None:
+        """Count finished runs without timing them, because other work has held them up."""
+        self._left -= runs
+        self._counted_at = time.monotonic()
 
     def count(self, runs: int) -> None:
         """Count finished runs; the clock starts with the first, when the workers are ready."""
         self._left -= runs
         if runs <= 0 or self._left <= 0:
             return
-        if self._begun is None:
-            self._begun = self._latest = time.monotonic()
-            return
-        pause, self._latest = time.monotonic() - self._latest, time.monotonic()
-        if runs == 1 and pause >= SOON / 2:  # a user's class has loaded Mesa or compiled a decision
-            self._begun += pause
-            return
-        self._timed += runs
-        if (elapsed := time.monotonic() - self._begun) >= SOON:
-            seconds = self._left * elapsed / self._timed
-            for size, unit in ((3600, "hours"), (60, "minutes"), (1, "seconds")):
-                if seconds >= max(2 * size, EVERY / 2):
-                    say(f"the remaining {self._left:,} runs will take about {seconds / size:,.0f} {unit}")
-                    break
-            self._left = 0
+        now = time.monotonic()
+        if self._counted_at is not None:
+            self._record(runs, now - self._counted_at)
+        self._counted_at = now
+        seconds = self._remaining_seconds()
+        if seconds is not None and self._is_news(seconds, now):
+            say(f"the remaining {self._left:,} runs will take about {_rounded_duration(seconds)}")
+            self._announced_at = now
+            self._announced_seconds = seconds
+
+    def _record(self, runs: int, seconds: float) -> None:
+        """Add a timing, and forget those of the earlier half."""
+        timings = self._timings
+        timings.append(_Timing(timings[-1].runs + runs, timings[-1].seconds + seconds))
+        while len(timings) > 2 and timings[0].seconds < timings[-1].seconds / 2:
+            timings.popleft()
+
+    def _remaining_seconds(self) -> float | None:
+        """Return the estimate, or None if too few runs have been timed."""
+        first, last = self._timings[0], self._timings[-1]
+        needed_seconds = TIMED_SECONDS if last.runs >= TIMED_RUNS else LONGEST_TIMING
+        span = last.seconds - first.seconds
+        if last.seconds < needed_seconds or span < SOON:
+            return None
+        return self._left * span / (last.runs - first.runs)
+
+    def _is_news(self, seconds: float, now: float) -> bool:
+        """Return whether an estimate is the first of a notable wait, or shows that the last one was wrong."""
+        if seconds < NOTABLE:
+            return False
+        if self._announced_at is None:
+            return True
+        elapsed = now - self._announced_at
+        shorter, longer = sorted((elapsed + seconds, self._announced_seconds))
+        return elapsed >= NOTABLE and longer > max(DRIFT * shorter, shorter + NOTABLE)
+
+
+def _rounded_duration(seconds: float) -> str:
+    """Format a duration in the largest unit in which rounding changes it by at most a seventh."""
+    for size, unit in ((3600, "hours"), (60, "minutes")):
+        if seconds >= 3 * size:
+            return f"{seconds / size:,.0f} {unit}"
+    return f"{seconds:.0f} seconds"
 
 
 def counted[T](results: Iterable[T], total: int, what: str, unit: str) -> Iterator[T]:

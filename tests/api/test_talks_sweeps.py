@@ -12,10 +12,11 @@ from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
 from analysis.talks.answer import setting_warnings
 from ceasefire.api.running import configured
-from ceasefire.api.talks import _simulate_package_values
+from ceasefire.api.talks import _has_needless_attempts, _simulate_package_values
 from environment.errors import CeasefireError, RunFailed
 from environment.talks.parameters import schema
 from experiments.designs.design import replay_in_python
+from experiments.designs.study import parse_study
 from experiments.running.progress import showing_progress
 from experiments.settings.plain_names import TALKS_PREFIXES
 from experiments.settings.table import all_settings
@@ -298,7 +299,33 @@ def test_the_whole_job_is_announced_without_the_valuations_that_are_cached(capsy
         f"2 valuations of the packages ({simulated} simulated" in said and "then 1,200 negotiations" in said
     )
     _simulate_package_values(settings, 1200, threads=1)
-    assert "valuation" not in capsys.readouterr().err
+    announcement = capsys.readouterr().err
+    assert "valuation" not in announcement and "package values are simulated" in announcement
+
+
+@pytest.mark.slow
+def test_a_sweep_of_round_reliabilities_announces_precomputed_values(capsys):
+    _simulate_package_values([resolve_talks(settings={"reliability": 0.1})], 100, threads=1)
+    announcement = capsys.readouterr().err
+    assert "valuation" not in announcement and "package values are precomputed" in announcement
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({}, True),
+        ({"quantity": "gain_ukraine"}, True),
+        ({"quantity": "ever_agreed"}, False),
+        ({"quantity": "agreed", "answer": {"also": ["agreement_survival"]}}, False),
+        ({"settings": {"talks.meetings": 1}}, False),
+        ({"parameters": {"talks.meetings": [1, 3]}}, False),
+    ],
+)
+def test_one_meeting_is_suggested_only_for_questions_on_the_first_attempt(fields, expected):
+    study = parse_study(
+        {"name": "talks", "kind": "talks", "parameters": {"talks.pressure": [0, 1]}, **fields}, "test"
+    )
+    assert _has_needless_attempts(study, [resolve_talks(settings=study.settings)]) == expected
 
 
 @pytest.mark.parametrize(("is_probed", "progress"), [(False, True), (True, True), (False, False)])
