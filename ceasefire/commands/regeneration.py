@@ -96,7 +96,7 @@ def remaining_steps(
 ) -> Iterator[Step]:
     """Yield the steps that ``--all`` adds: outdated precomputed files, and missing studies among `names`."""
     if package_values.stale():  # first, since the other steps use them
-        yield Step("python -m experiments.talks.shipped", 160, partial(package_values.renew, workers))
+        yield Step("python -m experiments.talks.shipped", 4400, partial(package_values.renew, workers))
     if outdated := briefings.stale():  # in one step, since they share runs
         from ceasefire.api import precomputed_briefings
 

@@ -9,9 +9,9 @@ from pathlib import Path
 from environment.errors import BadInput
 from experiments.running.plan import REUSE_KEY
 from experiments.storage.checksums import scan_ledger
-from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import EARLIER, LEDGER, is_shard
+from experiments.storage.layout import LEDGER, is_shard
+from experiments.storage.resume import earlier_shards
 
 
 def count_kept_runs(folder: Path) -> int:
@@ -28,7 +28,7 @@ def describe_kept_runs(folder: Path) -> str:
     """Return a sentence, without a full stop, on how many runs a folder has."""
     count = count_kept_runs(folder)
     runs = "1 run is" if count == 1 else f"{count:,} runs are"
-    if not contents(folder / EARLIER):
+    if not earlier_shards(folder):
         return f"{runs} kept in {folder}"
     if count:
         return f"{runs} kept in {folder}, as are all runs from before the sweep was extended"
