@@ -8,7 +8,8 @@ from typing import Any
 
 from analysis.estimation.reported import ROW_COLUMNS, Estimate
 from analysis.estimation.verdicts import SMALL_SHARE
-from ceasefire.page.article.texts import rate_clause, share_clause
+from analysis.wording.phrases import trend
+from ceasefire.page.article.texts import rate_clause
 from environment.frameworks.names import PLAN, UKRAINE_ACTS
 
 ALONE = "Ukraine alone"
@@ -102,7 +103,7 @@ def _violation(table: CommittedTable, key: str) -> dict[str, Any]:
 def _monitored_survival(table: CommittedTable, arrangement: str) -> dict[str, Any]:
     """Return the change in survival if an arrangement replaces the plan's commission, and the verdict on it."""
     change = table.estimate("holds", is_versus=True, arrangement=arrangement, assumptions="defaults")
-    return {"change": change, "clause": share_clause("survival", change, SMALL_SHARE)}
+    return {"change": change, "clause": trend("survival", change, SMALL_SHARE)}
 
 
 def _arming(table: CommittedTable) -> dict[str, Any]:

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import SMALL_RATE, SMALL_SHARE, SmallAmount, Verdict, verdict_of
-from analysis.wording.phrases import capital, direction
+from analysis.estimation.verdicts import SMALL_RATE, SMALL_SHARE, Verdict, verdict_of
+from analysis.wording.phrases import capital, trend
 from analysis.wording.rounding import change_digits
 from ceasefire.page.replay.map import PLACES as PLACES
 from ceasefire.page.replay.map import at as at
@@ -89,16 +89,6 @@ def paired_change(row: Estimate, digits: int) -> str:
     )
 
 
-def share_clause(noun: str, difference: Estimate, small: SmallAmount) -> str:
-    """Return the verdict on a share as a clause, such as "survival rises"."""
-    verdict = verdict_of(difference, small)
-    if verdict is Verdict.UNDECIDED:
-        return f"these runs cannot tell whether {noun} changes"
-    if verdict is Verdict.SMALL:
-        return f"{noun} changes by less than {small.words}"
-    return f"{noun} {direction(difference)}"
-
-
 def rate_clause(plural: str, difference: Estimate, before: float) -> str:
     """Return the verdict on violations whose rate was `before` as a clause, such as "major attacks fall by 33%"."""
     small = SMALL_RATE.of(before)
@@ -120,7 +110,7 @@ def moved(
     change = stored_difference(answer[name]["more"])
     if change.low == change.high == 0:
         return f"{arms[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
-    clause = share_clause("survival", change, SMALL_SHARE)
+    clause = trend("survival", change, SMALL_SHARE)
     return (
         f"{arms[name]}, {in_hundred(now, before)} in 100 last {period}, compared with {in_hundred(before, now)} by "
         f"default. {capital(clause)}: {paired_change(change, 1)}."

@@ -10,7 +10,7 @@ from typing import Any
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE, SmallAmount, Verdict, verdict_of
 from analysis.wording.limits import limit_notes
-from analysis.wording.phrases import capital
+from analysis.wording.phrases import capital, trend
 from analysis.wording.rounding import Rounding, agreeing, change_digits
 from ceasefire.page.article.explainer import survival_text
 from ceasefire.page.article.first_section import ARM_LABELS
@@ -20,7 +20,6 @@ from ceasefire.page.article.texts import (
     minsk_note,
     rate_clause,
     risk,
-    share_clause,
     stored_difference,
 )
 from ceasefire.page.ask.controls import FURTHER_QUESTIONS, PRESETS, combinations, overrides
@@ -132,7 +131,7 @@ def _violations(numbers: Numbers, kind: str, before: Numbers, arm: str) -> str:
 def _effect(numbers: Numbers) -> str:
     """Return the sentences on how survival and violations differ from those with Ukraine alone."""
     survival = stored_difference(numbers["survival_effect"])
-    clause = capital(share_clause("survival", survival, SMALL_SHARE))
+    clause = capital(trend("survival", survival, SMALL_SHARE))
     size = _size(survival, change_digits(survival, 1))
     digits = int(abs(survival.value) < DECIMAL_BELOW)
     low, high = (None if end is None else format_points(end, digits) for end in numbers["added"][1:])
@@ -165,7 +164,7 @@ def _share_sentence(
     noun: str, levels: tuple[float, float], change: Estimate, small: SmallAmount, rounding: Rounding
 ) -> str:
     """Return the verdict on a share, with its two levels and their difference."""
-    clause = capital(share_clause(noun, change, small))
+    clause = capital(trend(noun, change, small))
     size = _size(change, rounding.change)
     if verdict_of(change, small) is Verdict.CHANGE:
         before, after = told_apart(*levels, rounding.levels)

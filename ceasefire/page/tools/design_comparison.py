@@ -15,8 +15,9 @@ from analysis.estimation.estimators import difference
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE
 from analysis.wording.limits import limit_notes, scenario_warnings, survival_interval_notes
+from analysis.wording.phrases import trend
 from ceasefire.page.article.explainer import SHORT_TITLES, survival_text
-from ceasefire.page.article.texts import paired_change, risk, share_clause
+from ceasefire.page.article.texts import paired_change, risk
 from ceasefire.page.estimates import RUNS, arms_of, compared, row_as_json
 from ceasefire.page.request import CeasefireRequest
 
@@ -67,8 +68,8 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
 
 def verdict(survival: Estimate, war: Estimate) -> str:
     """Return a title on the paired differences in survival and in the risk of direct war."""
-    survival_clause = share_clause("survival", survival, SMALL_SHARE)
-    war_clause = share_clause("the risk of direct war", war, SMALL_RISK)
+    survival_clause = trend("survival", survival, SMALL_SHARE)
+    war_clause = trend("the risk of direct war", war, SMALL_RISK)
     return f"With your plan, {survival_clause}, and {war_clause}"
 
 

@@ -11,6 +11,7 @@ from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.one_run.history import History
 from analysis.wording import phrases
+from analysis.wording.phrases import trend
 from ceasefire.game import orders, wording
 from ceasefire.game.core import Game
 from ceasefire.game.debrief import COST, under_orders
@@ -18,7 +19,6 @@ from ceasefire.game.decision import Decision
 from ceasefire.game.hidden import FIXED
 from ceasefire.game.news import LEVELS, RECENT_HOURS, when
 from ceasefire.game.seats import OPTIONS
-from ceasefire.page.article.texts import share_clause
 from ceasefire.page.replay.map import at
 from ceasefire.page.replay.rows import Row
 from environment.data import tables
@@ -236,4 +236,4 @@ def _difference(row: Mapping[str, Any], reference: str, runs: int) -> str:
     size = f"{100 * value:+.1f} ±{100 * (difference.high - value):.1f} points"
     if verdict_of(difference, SMALL_SHARE) is Verdict.CHANGE:
         return f"{'More' if value > 0 else 'Fewer'} last than with “{reference}”: {size}."
-    return f"Compared with “{reference}”, {share_clause('survival', difference, SMALL_SHARE)}: {size}."
+    return f"Compared with “{reference}”, {trend('survival', difference, SMALL_SHARE)}: {size}."

@@ -17,7 +17,7 @@ from tests.support.stated_numbers import percentages
 @pytest.mark.parametrize("shown", [[96, 98], [99.6, 99.8], [97.12, 97.08]])
 def test_a_sweep_shows_the_decimals_in_which_survival_differs(shown):
     results = exact_sweep(*(percent / 100 for percent in shown))
-    assert percentages(results.answer().sentences[0])[:2] == shown
+    assert percentages(results.answer().sentences[0].replace("from 0% to 100%", ""))[:2] == shown
 
 
 def test_a_shortfall_reads_as_less_than_what_is_required():
@@ -33,4 +33,4 @@ def test_an_objective_is_said_to_change_only_if_its_printed_value_does():
 def test_the_web_app_claims_no_invisible_difference():
     assert [texts.more([value, None, None]) for value in (-0.0002, -0.002)] == ["0.0 more", "0.2 fewer"]
     answer, usual = ({"plan": {"holds": [share], "more": [1e-6, 1e-7, 2e-6]}} for share in (0.900001, 0.9))
-    assert "less than one percentage point" in texts.moved("plan", answer, usual, runs=400)
+    assert "less than one percentage point" in texts.moved("plan", answer, usual)

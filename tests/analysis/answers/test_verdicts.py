@@ -184,6 +184,7 @@ def gains_in_talks(*cases):
         column = np.array([*gains, *[np.nan] * (100 - len(gains))])
         columns = {"framework": "multi-tier", "arm": "full", "point": point, "baseline": 0, "status": "done"}
         columns |= {"talks.pressure": point, "replication": np.arange(100), "days_survived": 0.0}
+        columns["ending"] = "collapse"
         frames.append(pd.DataFrame(columns | {"gain_ukraine": column, "agreed": np.isfinite(column)}))
     runs = pd.concat([frames[0].assign(arm="observe-only"), *frames], ignore_index=True)
     return QuantityResults(talks_experiment(study, runs), "gain_ukraine").answer()
