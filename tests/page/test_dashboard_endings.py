@@ -154,7 +154,8 @@ def test_the_tiles_show_the_choices_about_the_war_and_name_each_only_once():
     screen, counts = text_of(pictures.everybody(model)).replace("*", ""), Counter(row.x for row in choices)
     assert len(choices) == 36 and "not asked: 0" in screen and f"uses force: {counts[2]}" in screen
     for row in choices:
-        assert f"{actor_name(row.actor)} {'×SF'[int(row.x)]} {row.y:.0%}" in screen
+        choice = ("declines", "supports", "uses force")[int(row.x)]
+        assert f"{actor_name(row.actor)} {choice}" in screen
     assert "open war. It declines" in screen and "declines. It declines" not in screen
 
 

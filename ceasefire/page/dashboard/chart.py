@@ -14,7 +14,7 @@ from environment.log import OPTIONS, STANCES, Event, Row
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY
 
-WIDE, HIGH, STRIP = 700, 66, 112
+WIDE, HIGH, STRIP = 700, 56, 108
 """Width and height of a plot, and the distance from one to the next."""
 MOST_STEPS = 600
 """Number of steps from which a line is thinned."""
@@ -54,7 +54,7 @@ class _Lines:
         self.log, self._rows_read, self._collections_read = log, 0, 0
         self._ongoing: list[dict[int, int]] = [{} for _ in SIDES]
         self.levels = [Line(side.lower()) for side in SIDES]
-        self.choices = [Line("quiet" if option == "decline" else "done") for option in OPTIONS]
+        self.choices = [Line("quiet" if option == "decline" else option) for option in OPTIONS]
         self.beliefs: dict[int, Line] = defaultdict(Line)
         self.changes: dict[float, dict[int, str]] = defaultdict(dict)  # by day and kind of event
         for line, name in zip(self.levels + self.choices, (*SIDES, *OPTIONS), strict=True):
@@ -100,19 +100,24 @@ def course(model: CeasefireModel) -> str:
     run.update(model)
     last = max(7.0, today)
     plots = [
-        ("Most severe violation, level 0 to 5", 5.0, run.levels),
-        ("Partners’ choices so far", max(10.0, *(line.last_value for line in run.choices)), run.choices),
-        ("Russia’s belief that a deployed tier responds", 1.0, list(run.beliefs.values())),
+        ("Most severe violation, from 0 (none) to 5 (a major attack)", 5.0, ".0f", run.levels),
+        (
+            "Partners’ choices so far",
+            max(10.0, *(line.last_value for line in run.choices)),
+            ".0f",
+            run.choices,
+        ),
+        ("Russia’s belief that a deployed tier responds", 1.0, ".0%", list(run.beliefs.values())),
     ]
-    plots, svg = [plot for plot in plots if plot[2]], ""
+    plots, svg = [plot for plot in plots if plot[-1]], ""
     marks = sorted({round(WIDE * day / last) for day in run.changes})
-    for k, (title, top, lines) in enumerate(plots):
-        low = 90.0 + STRIP * k
+    for k, (title, top, tick_format, lines) in enumerate(plots):
+        low = HIGH + 24.0 + STRIP * k
         svg += f'<text class="heading" y="{low - HIGH - 12}">{title}</text>'
-        svg += f'<path class="axis" d="M1,{low - HIGH} V{low} H{WIDE}"/>'
+        svg += _axes(low, top=top, tick_format=tick_format, last_day=last)
         svg += "".join(f'<path class="change" d="M{x},{low - HIGH - 5} V{low}"/>' for x in marks)
         lines = sorted(lines, key=lambda line: line.last_value)
-        ends = [low - HIGH * line.last_value / top for line in lines]
+        ends = [low - max(8, HIGH * line.last_value / top) for line in lines]  # clear of the axis
         for line, y in zip(lines, _apart(ends, low - HIGH), strict=True):
             turns = "".join(
                 f"H{WIDE * day / last:.1f}V{low - HIGH * value / top:.1f}" for day, value in line.steps
@@ -120,14 +125,23 @@ def course(model: CeasefireModel) -> str:
             start, end = low - HIGH * line.steps[0][1] / top, WIDE * today / last
             svg += f'<path class="line {line.css_class}" d="M0,{start:.1f}{turns}H{end:.1f}"/>'
             svg += f'<text class="{line.css_class}" x="{end + 7:.0f}" y="{y + 4:.0f}">{line.label}</text>'
-    foot = STRIP * len(plots) - 4
-    for day in range(0, int(last) + 1, next((each for each in (1, 5, 30, 90) if last / each <= 15), 365)):
-        svg += f'<text class="quiet" x="{WIDE * day / last:.0f}" y="{foot}">{day}</text>'
-    svg += f'<text class="quiet" x="{WIDE + 28}" y="{foot}">days</text>'
-    said = " ".join(f"{title}: {'; '.join(line.label for line in lines)}." for title, _, lines in plots)
+    view_box = f"-42 0 {WIDE + 242} {STRIP * len(plots)}"
+    said = " ".join(f"{title}: {'; '.join(line.label for line in lines)}." for title, *_, lines in plots)
     return f"""<div class="course" role="group" aria-label="The run over time" tabindex="0">
-        <svg class="chart" viewBox="0 0 {WIDE + 200} {foot + 6}" role="img" aria-label="{said}">{svg}</svg>
+        <svg class="chart" viewBox="{view_box}" role="img" aria-label="{said}">{svg}</svg>
         </div>{_changes_note(run.changes)}"""
+
+
+def _axes(bottom: float, top: float, tick_format: str, last_day: float) -> str:
+    """Return the axes of a plot whose lower edge is at `bottom`, with values from 0 to `top`, and days."""
+    svg = f'<path class="axis" d="M-3,{bottom - HIGH} H1 V{bottom} H{WIDE}"/>'
+    for value, y in ((0, bottom), (top, bottom - HIGH)):
+        svg += f'<text class="quiet tick" x="-6" y="{y + 4}" text-anchor="end">{value:{tick_format}}</text>'
+    interval = next((days for days in (1, 5, 30, 90, 365) if last_day / days <= 10), 1825)
+    for day in range(0, int(last_day) + 1, interval):
+        x = WIDE * day / last_day
+        svg += f'<text class="quiet tick" x="{x:.0f}" y="{bottom + 17}" text-anchor="middle">day {day}</text>'
+    return svg
 
 
 def _changes_note(changes: dict[float, dict[int, str]]) -> str:
