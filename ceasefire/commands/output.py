@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -55,13 +56,19 @@ class Output:
 
 
 def print_place(folder: Path, result: Result, everything: bool) -> None:
-    """Print the last lines of a sweep, which say where its answer is stored."""
+    """Print the last lines of a sweep, which say where its answer is stored and how to open it."""
     from analysis.documents.stored_answer.answer_files import describe_place, stored_chart
+    from experiments.storage.folder import RESULTS
 
     if not everything:
         print("Add --all to print every note and table.")
     offer_explanation(folder, result)
     print(describe_place(folder, stored_chart(folder, result)))
+    command = ["ceasefire", "app"]
+    parent = Path(os.path.normpath(folder / ".."))  # also of "."
+    if parent.resolve() != RESULTS.resolve():
+        command += ["--results", str(parent)]
+    print(f"To see it in a browser, under Your results, run: {' '.join(map(shell_quote, command))}")
 
 
 def offer_explanation(folder: str | Path, result: Result, *options: str) -> None:

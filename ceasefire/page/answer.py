@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 import base64
+import io
 from typing import Any
+
+from matplotlib.figure import Figure
+from matplotlib.text import Text
 
 from analysis.answers.result import Result
 from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.figures.frame import words_in
+from analysis.figures.axes import RESIZABLE, title_of
+from analysis.figures.frame import FORMS, house_style, printable, rendered
 from analysis.formats.table_files import signed_csv
 from analysis.wording.assumptions import long_list
 from analysis.wording.notes import SAME_DAYS
@@ -28,9 +33,23 @@ def answer_words(result: Result) -> dict[str, Any]:
 
 
 def answer_chart(result: Result) -> dict[str, str]:
-    """Return the ``chart`` of a result as SVG, and its ``title``."""
-    [chart] = result.figure_files(kinds=["svg"]).values()
-    return {"chart": chart.decode(), "title": words_in(chart)[0]}
+    """Return the ``chart`` of a result as SVG, its ``title``, and an ``untitled`` copy to show beside the sentences."""
+    with house_style():
+        figure = Figure(layout="constrained", label=RESIZABLE)
+        axes = result.plot(figure.subplots())
+        title = title_of(axes)
+        [chart] = rendered(figure, result.file_stem, title, result.answer().paragraph, ["svg"]).values()
+        axes.set_title("", loc="left")
+        return {"chart": chart.decode(), "title": printable(title), "untitled": _cropped(figure)}
+
+
+def _cropped(figure: Figure) -> str:
+    """Return a figure as SVG without its empty margins."""
+    for text in figure.findobj(Text):
+        text.set_in_layout(True)  # notes that the layout ignores must not be cut off
+    sink = io.StringIO()
+    figure.savefig(sink, format="svg", metadata=FORMS["svg"], bbox_inches="tight")
+    return sink.getvalue()
 
 
 def answer_tables(result: Result) -> dict[str, str]:

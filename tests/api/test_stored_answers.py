@@ -156,7 +156,7 @@ def test_every_route_gives_the_same_answer_and_the_folder_holds_it(kind, tmp_pat
     assert (typed / "answer.csv").read_bytes() == (called / "answer.csv").read_bytes()
     for folder in (typed, called):
         assert_files_hold(folder, result.answer())
-    place, _, chart = output.splitlines()[-1].rpartition(" and ")
+    place, _, chart = output.splitlines()[-2].rpartition(" and ")
     assert place == "Saved in typed: answer.md, answer.csv" and (typed / chart).is_file()
     assert chart in (typed / "answer.md").read_text("utf-8")
     assert not any(called.rglob("*.png")) and ".png" not in (called / "answer.md").read_text("utf-8")

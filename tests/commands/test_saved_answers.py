@@ -2,6 +2,7 @@
 
 import json
 import shlex
+from pathlib import Path
 
 import pandas as pd
 import pytest
@@ -111,6 +112,17 @@ def test_all_prints_every_note_in_full(tmp_path, unrendered):
     words = ("compare", *SMALL, "--out", str(tmp_path / "runs"), "--resume")
     assert ADJUSTED not in " ".join(printed(*words).split())
     assert ADJUSTED in " ".join(printed(*words, "--all").split())
+
+
+@pytest.mark.parametrize(
+    ("place", "options"),
+    [("results/plan", []), ("mine", ["--results", "."]), ("my runs/plan", ["--results", "my runs"])],
+)
+def test_the_last_line_gives_the_command_that_shows_the_folder_in_a_browser(place, options, capsys):
+    results = with_outcomes({"parameters": {"arrival_hours": [18, 72]}}, lambda x: (0.7, 1, 0.05))
+    print_place(Path(place), results, everything=False)
+    last_line = capsys.readouterr().out.splitlines()[-1]
+    assert shlex.split(last_line.partition("run: ")[2]) == ["ceasefire", "app", *options]
 
 
 @pytest.mark.parametrize("violence", [0.04, 0.06])

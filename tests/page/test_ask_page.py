@@ -28,7 +28,7 @@ RELEASED = {  # address: the section that it opens, and words there on a server 
     "guess": ("guess", "Your guess", "Your guess"),
     "tempted=strongly&partners=0.6&us=without&day=1825": ("ask", "Survival falls", "Survival falls"),
     "day=1825": ("answer", "last five years", "last five years"),
-    "partners=0.9&at=survival": ("ask", "Survival rises", "Survival rises"),
+    "partners=0.9&at=survival": ("ask", "Survival rises from", "Survival rises from"),
     "partners=0.9&at=stage": ("stage", "partners: 90%", "precomputed"),
     "response=snapback&arrival_hours=72&bad_faith=0.25&at=ask": ("ask", "With snapback", "With snapback"),
     'target={"setting":"bad_faith","war_risk":0.005}': (

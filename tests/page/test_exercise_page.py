@@ -226,7 +226,7 @@ def test_exported_class_results_say_that_an_earlier_link_needs_a_server(
     page = open_page(context.new_page(), f"{one_file}#results")
     page.fill("#links", f"{one_file}#model=9&seed={SEED}&drafts=0000&at=debrief")
     press(page, "Plot the treaties")
-    assert "needs a server: run `ceasefire app`" in page.inner_text("#unread")
+    assert "needs a server: run “ceasefire app”" in page.inner_text("#unread")
 
 
 @pytest.mark.long

@@ -9,6 +9,7 @@ import shutil
 import tarfile
 from contextlib import chdir
 from pathlib import Path
+from urllib.parse import unquote
 
 import pytest
 from docx import Document
@@ -17,8 +18,9 @@ from PIL import Image
 import ceasefire
 from analysis.wording.notes import SAME_DAYS
 from ceasefire.page.request import CeasefireRequest, playback
-from ceasefire.page.tools import folder_list, folders
+from ceasefire.page.tools import folder_list, folder_runs, folders
 from environment.errors import BadInput, CeasefireError
+from experiments.storage.folder import read_provenance
 from tests.support.browsers import downloaded, open_page
 from tests.support.page_server import ROOT
 from tests.support.stored_sweeps import build_once, rendering_nothing
@@ -100,7 +102,10 @@ def check_shows(page, result):
 def test_a_folder_shows_what_python_prints_and_is_not_changed(context, server, root, name):
     before = snapshot(server.folder / "results")
     page = open_page(context.new_page(), f"{server.address}#folder={name}")
+    page.set_viewport_size({"width": 1280, "height": 800})
     check_shows(page, ceasefire.load(root / name))
+    chart = page.locator("#folder-answer img").bounding_box()
+    assert chart["x"] + chart["width"] <= 1280 and chart["y"] + chart["height"] <= 800
     assert snapshot(server.folder / "results") == before
 
 
@@ -120,9 +125,35 @@ def test_the_menu_leads_to_the_newest_folder_another_quantity_and_its_chart(cont
     picture = Image.open(io.BytesIO(downloaded(page, "Chart (PNG)")))
     assert picture.format == "PNG" and picture.width > 1200
     assert picture.convert("L").getextrema() == (0, 255)  # it is not blank
+    first_words = " ".join(page.get_attribute("#folder-answer img", "alt").split()[:5])
+    drawn_title = f"<!-- {first_words}"  # Matplotlib writes each line of text as a comment
+    assert drawn_title in downloaded(page, "Chart (SVG)").decode()
+    assert drawn_title not in unquote(page.get_attribute("#folder-answer img", "src"))
+    assert "80%" in page.locator("#folder-runs option:checked").inner_text()
     page.set_viewport_size({"width": 390, "height": 844})
     assert page.evaluate("() => document.documentElement.scrollWidth") <= 390
     assert not Axe().run(page).response["violations"]
+
+
+def test_sharing_offers_a_folders_memo_and_elsewhere_the_page_without_backticks(context, server, root):
+    page = open_page(context.new_page(), f"{server.address}#folder=sweep")
+    question = page.inner_text("#folder-answer h3")
+    page.click("nav [data-share]")
+    assert not page.is_visible("#send")
+    assert Document(io.BytesIO(downloaded(page, "Download the memo"))).paragraphs[0].text == question
+    page.get_by_role("link", name="Findings", exact=True).click()
+    page.click("nav [data-share]")
+    assert page.is_visible("#send") and not page.is_visible("#send-memo")
+    assert page.inner_text("#sharing code") == "ceasefire app --export FOLDER"
+    assert "`" not in page.inner_text("#sharing")
+
+
+@pytest.mark.parametrize(("levels", "expected"), [([0, 0.2, 0.41], "41%"), ([0, 0.5, 1], "50%")])
+def test_the_case_to_watch_starts_at_the_plan_as_reported_or_else_in_the_middle(tmp_path, levels, expected):
+    results = ceasefire.sweep({"reliability": levels}, tmp_path / "own", **SMALL)
+    cases = folder_runs.watchable_cases(results, read_provenance(results.folder))
+    [label] = [case["label"] for case in cases if case["preselected"]]
+    assert label.endswith(expected)
 
 
 @pytest.mark.long

@@ -129,3 +129,18 @@ def test_the_replay_follows_the_assumptions_and_finds_an_early_end(
     page.get_by_role("button", name="Pause").last.click()
     assert "violator" in page.url
     assert "picked" not in page.inner_text("#which") and "Why d" in page.inner_text("#why")
+
+
+def test_the_replay_follows_a_preset_and_claims_no_settings_that_it_lacks(opened: Page) -> None:
+    with opened.expect_request("**/api/run") as request:
+        visit(opened, "ask").click("[data-q=us]")
+    assert request.value.post_data_json["settings"] == {
+        "us.initial_stance": "disengaged",
+        "us.returns_per_year": 0,
+    }
+    assert opened.url.endswith("#q=us")
+    visit(opened, "stage").wait_for_selector("#which:has-text('the US leaves and nobody replaces it')")
+    assert opened.inner_text("#stage-assumptions") == "This replay uses your assumptions."
+    visit(opened, "ask").check("[name=partners][value='0.9']")
+    visit(opened, "stage").wait_for_selector("#stage-assumptions:has-text('leaves out the rest')")
+    assert "your assumptions" not in opened.inner_text("#stage")

@@ -76,7 +76,7 @@ def results_folder(browser: Browser, path: Path) -> None:
     with tempfile.TemporaryDirectory() as own, running(Path(own)) as server:
         grid, out = {"reliability": [0.2, 0.5, 0.8]}, Path(own, "results", "cost")
         sweep(grid, out, quantity="cost", runs=200, workers=1, figures=False)
-        page = browser.new_page(viewport={"width": 1280, "height": 900}, color_scheme="light")
+        page = browser.new_page(viewport={"width": 1280, "height": 800}, color_scheme="light")
         open_page(page, f"{server.address}#folders").wait_for_selector("[data-named]", state="attached")
         page.screenshot(path=path)
     smaller(path)

@@ -1,6 +1,6 @@
 // Convert between the state of the web app (the view) and the URL fragment. Values out of range are corrected.
 
-import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, differing } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, differing, storedAnswer } from "./assumptions.js";
 import { decode, encode } from "./design.js";
 import { all, files, json, optional } from "./dom.js";
 import { specs } from "./settings.js";
@@ -34,7 +34,7 @@ function section(given) {
 
 export function write(view) {
   const found = new URLSearchParams(Object.keys(PLAIN).filter((key) => view[key] !== PLAIN[key]).map((key) => [key, view[key]]));
-  const isImplied = JSON.stringify(one(view)) === JSON.stringify(one(files ? {} : assumptions(view)));
+  const isImplied = JSON.stringify(one(view)) === JSON.stringify(one(files ? {} : storedAnswer(view).asked));
   if (view.seed !== OPENING.seed || view.replication !== OPENING.replication || view.hour != null || !isImplied) found.set("run", `${view.seed}-${view.replication}`);
   if (view.hour != null) found.set("hour", Math.ceil(view.hour * 100 - 1e-6) / 100);
   if (found.has("run") && !isUsual(view)) found.set("cease-fire", JSON.stringify(changes(view)));

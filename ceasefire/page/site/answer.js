@@ -15,8 +15,8 @@ function downloads({ chart, numbers, csv, code }, { memo, failed }) {
     }
     target.textContent = "Memo (Word)";
   }
-  return make("p", { className: "row" }, "Download:",
-    files || !chart ? "" : button("Memo (Word)", saveMemo, "main"),
+  return make("p", { className: "row" }, make("span", {}, "Download:"),
+    files || !chart ? "" : button("Memo (Word)", saveMemo, "main memo"),
     button("This answer (CSV)", () => save("answer.csv", numbers)),
     button("Tidy data (CSV)", () => save("ceasefire-table.csv", csv)),
     chart ? button("Chart (PNG)", async () => save("ceasefire-chart.png", await png(chart))) : "",
@@ -26,12 +26,14 @@ function downloads({ chart, numbers, csv, code }, { memo, failed }) {
 
 /** Return the elements of an answer. A provisional one has no `csv`, and so gets no downloads. */
 export function answerView(answer, actions) {
-  const { question, lead, settings, heads, rows, effects, notes, chart, title, csv } = answer;
+  const { question, lead, settings, heads, rows, effects, notes, untitled, title, csv } = answer;
   return [
-    make("h3", { className: "finding" }, question), make("p", { className: "lead" }, lead),
-    settings.length ? make("ul", {}, ...settings.map((each) => make("li", {}, each))) : "",
-    csv ? downloads(answer, actions) : "",
-    chart ? make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(chart)}`, alt: title })) : "",
+    make("div", { className: "overview" },
+      make("div", {},
+        make("h3", { className: "finding" }, question), make("p", { className: "lead" }, lead),
+        settings.length ? make("ul", {}, ...settings.map((each) => make("li", {}, each))) : "",
+        csv ? downloads(answer, actions) : ""),
+      untitled ? make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(untitled)}`, alt: title })) : ""),
     ...[[heads, ...rows], effects].filter((each) => each.length > 1).map(([first, ...rest]) => table(first, rest)),
     make("p", { className: "note" }, notes.join(" ")),
   ];

@@ -1,9 +1,9 @@
 // The screen "Ask": its controls and presets, and the precomputed answer beside them.
 
-import { CONTROLS, DEFAULTS, DOWNLOADED, PRESETS, SURVIVAL, assumptionsText, differing, precomputed } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, DOWNLOADED, PRESETS, SURVIVAL, assumptionsText, differing, isSpecial, precomputed, storedAnswer } from "./assumptions.js";
 import { $, all, files, link, make } from "./dom.js";
 import { downloads } from "./download.js";
-import { isSpecial, isStored, moving, nearest, notches, presetIn, questionOf, storedAnswer } from "./question.js";
+import { isStored, moving, nearest, notches, presetIn, questionOf } from "./question.js";
 
 const NOTHING_ADDED = { own: null, vary: null, quantity: SURVIVAL };
 

@@ -15,11 +15,14 @@ export const CONTROLS = all("#ask-controls fieldset").map((group) => ({
 }));
 export const DEFAULTS = Object.fromEntries(CONTROLS.map(({ name, usual }) => [name, usual]));
 
-export const combinationKey = (view) => CONTROLS.map(({ name }) => view[name]).join(" ");
+const combinationKey = (view) => CONTROLS.map(({ name }) => view[name]).join(" ");
 /** Return what "Ask" shows for a preset or a combination (ceasefire/page/ask/screen.py). */
 export const precomputed = (key) => Object.fromEntries(fields.map((field, k) => [field, rows[key][k]]));
 /** Return the framework and the settings that the controls stand for. */
 export const assumptions = (view) => precomputed(combinationKey(view)).asked;
+/** Return whether the view shows a preset that the controls cannot express. */
+export const isSpecial = (view) => presets[view.q]?.controls === null;
+export const storedAnswer = (view) => precomputed(isSpecial(view) ? view.q : combinationKey(view));
 export const differing = (first, second) => CONTROLS.filter(({ name }) => first[name] !== second[name]);
 export const assumptionsText = (view, controls = CONTROLS) => controls.map(({ name, question, words }) => `${question}: ${words[view[name]]}.`).join(" ");
 

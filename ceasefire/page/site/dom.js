@@ -72,7 +72,7 @@ async function prepared() {
 /** Call an endpoint of the server, after waiting until the model is loaded. */
 export async function api(name, data) {
   if (latest[name]?.question === JSON.stringify(data ?? {})) return latest[name].answer;
-  if (files) throw new Error("This copy of the web app cannot simulate. Run `ceasefire app` on your own computer.");
+  if (files) throw new Error("This copy of the web app cannot simulate. Run “ceasefire app” on your own computer.");
   ready ??= prepared().catch((error) => { ready = undefined; throw error; });
   await ready;
   const answer = await post(name, data);

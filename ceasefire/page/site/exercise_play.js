@@ -92,8 +92,8 @@ function checkPlayable(play) {
   const other = play.model === MODEL ? "It was played with another version of the exercise’s rules."
     : `It was played with another version of the model (${play.model}); this page has version ${MODEL}.`;
   if (Number(play.model) > model || Number(play.v) > Number(VERSION)) throw new Error(`${other} Open it with a later release of Ceasefire.`);
-  if (files && (play.model !== MODEL || play.v !== VERSION)) throw new Error(`${other} An earlier version needs a server: run \`ceasefire app\`, open the exercise, and add the part of the link from “#” to its address, or paste the link into its class results.`);
-  if (files && !hasStoredSeed(play)) throw new Error(`This copy has only the seeds ${STAKES.join(", ")}. Run \`ceasefire app\` to play any other.`);
+  if (files && (play.model !== MODEL || play.v !== VERSION)) throw new Error(`${other} An earlier version needs a server: run “ceasefire app”, open the exercise, and add the part of the link from “#” to its address, or paste the link into its class results.`);
+  if (files && !hasStoredSeed(play)) throw new Error(`This copy has only the seeds ${STAKES.join(", ")}. Run “ceasefire app” to play any other.`);
 }
 
 /** Return a play with the content that its choices reach: the talks, the last draft's estimates and, once signed, the story. */

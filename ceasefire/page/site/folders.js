@@ -4,7 +4,7 @@ import { answerView } from "./answer.js";
 import { $, api, link, make, waiting } from "./dom.js";
 import { labelled, select } from "./settings.js";
 
-const NO_FOLDER = "There is no results folder yet. `ceasefire sweep reliability` makes one; `ceasefire app --results DIR` looks elsewhere.";
+const NO_FOLDER = "There is no results folder yet. The command “ceasefire sweep reliability” makes one; “ceasefire app --results DIR” looks elsewhere.";
 const dateOf = (time) => new Date(time).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
 
 export function folders(view, { remember, watch }) {
@@ -29,7 +29,7 @@ export function folders(view, { remember, watch }) {
   }
 
   function watching(folder, cases) {
-    const choice = select(cases.map(({ label }, k) => [k, label]), 0, () => {});
+    const choice = select(cases.map(({ label }, k) => [k, label]), cases.findIndex((each) => each.preselected), () => {});
     const outcome = make("p", { role: "status" });
     const replay = (ending) => waiting(outcome, async () => {
       const { point, changed } = cases[choice.value];

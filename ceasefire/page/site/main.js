@@ -74,6 +74,7 @@ const tools = analysts({
     Object.assign(view, { q: "own", own, vary: null, quantity: SURVIVAL });
     remember("push", "ask");
     scrollToSection("ask");
+    player.describe();
     question.show();
     ownQuestion.show();
   },

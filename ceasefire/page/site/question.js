@@ -1,16 +1,13 @@
 // The question on the screen "Ask". The six controls and the form under "More" edit it, and both are drawn from it.
 
 import { isUsual, one } from "./address.js";
-import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, combinationKey, precomputed } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, isSpecial, precomputed, storedAnswer } from "./assumptions.js";
 
 const controlNamed = (name) => CONTROLS.find((control) => control.name === name);
 const askedBy = (values) => assumptions({ ...DEFAULTS, ...values });
 const hasSettings = (question, settings) => Object.entries(settings).every(([key, value]) => String(question.settings[key]) === String(value));
 
-/** Return whether the view shows a preset that the controls cannot express. */
-export const isSpecial = (view) => PRESETS[view.q]?.controls === null;
 export const isStored = (view) => !view.own && !view.vary && view.quantity === SURVIVAL;
-export const storedAnswer = (view) => precomputed(isSpecial(view) ? view.q : combinationKey(view));
 /** Return a copy of the framework, scenario and settings that the view asks about. */
 export const questionOf = (view) => one(view.own ?? storedAnswer(view).asked);
 

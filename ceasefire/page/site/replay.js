@@ -1,7 +1,7 @@
 // The replay section: which cease-fire is shown, why it ended, and its reruns.
 
 import { OPENING, isUsual, one } from "./address.js";
-import { assumptions, assumptionsText } from "./assumptions.js";
+import { PRESETS, assumptionsText, isSpecial, storedAnswer } from "./assumptions.js";
 import { $, api, files, json, link, make } from "./dom.js";
 import { downloads } from "./download.js";
 import { stage } from "./stage.js";
@@ -16,7 +16,8 @@ const ENDS = {
 
 export function replay(view, { remember, follow }) {
   let assumed; // the assumptions that were last applied, as JSON
-  const isAssumed = () => JSON.stringify(one(view)) === JSON.stringify(one(assumptions(view)));
+  const assumptions = () => storedAnswer(view).asked;
+  const isAssumed = () => JSON.stringify(one(view)) === JSON.stringify(one(assumptions()));
   const usual = () => isUsual(view);
   const asked = (more) => ({ ...one(view), seed: view.seed, replication: view.replication, ...more });
   let run = null;
@@ -77,18 +78,27 @@ export function replay(view, { remember, follow }) {
 
   /** Describe the cease-fire that is shown. */
   function which() {
+    if (!run) return;
     const model = run.parameter_set === null ? "fixed parameters" : `parameter set ${run.parameter_set}`;
-    const custom = isAssumed() ? "Simulated under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${run.assumed ? `, assuming that ${run.assumed}` : ""}`;
+    const isVisitorsCase = isAssumed() && !view.own;
+    const chosen = isSpecial(view) ? `This run assumes that ${PRESETS[view.q].words}.` : assumptionsText(view);
+    const custom = isVisitorsCase ? "Simulated under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${run.assumed ? `, assuming that ${run.assumed}` : ""}`;
     const rerun = isUsual({ ...view, settings: {}, fixed_parameters: false }) ? `The same cease-fire if ${run.changed}` : `The same cease-fire if ${run.changed}. ${custom}`;
     const words = run.changed ? rerun : usual() ? "With the plan" : custom;
     const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked for its events and is not typical." : "";
     const fate = run.ending === "survived" ? `lasts all ${run.horizon} days` : `${ENDS[run.ending][0]} on day ${Math.floor(run.end / 24)}`;
     $("#stage-title").textContent = `Hour by hour: a simulated cease-fire that ${fate}`;
-    $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, isAssumed() && !usual() ? assumptionsText(view) : "", picked, ...(run.caveats ?? [])].join(" ");
+    $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, isVisitorsCase && !usual() ? chosen : "", picked, ...(run.caveats ?? [])].join(" ");
+    $("#stage-assumptions").replaceChildren(...assumptionsNote());
+  }
+
+  /** Return the parts of a note on how far the replay follows the question in "Ask". */
+  function assumptionsNote() {
     const back = (text, choice) => link(text, () => { Object.assign(view, one(choice)); open("push"); });
-    $("#stage-assumptions").replaceChildren(...(files
-      ? ["This replay is precomputed; your assumptions do not change it. ", usual() ? "" : back("Back to the plan", {})]
-      : isAssumed() ? ["This replay uses your assumptions."] : ["This replay has its own settings, not your assumptions. ", back("Use my assumptions", assumptions(view))]));
+    if (files) return ["This replay is precomputed; your assumptions do not change it. ", usual() ? "" : back("Back to the plan", {})];
+    if (!isAssumed()) return ["This replay has its own settings, not your assumptions. ", back("Use my assumptions", assumptions())];
+    if (view.own) return ["This replay uses only the standard options of the six controls in Ask, and leaves out the rest of your question."];
+    return ["This replay uses your assumptions."];
   }
 
   /** Explain why the cease-fire ended, and list its reruns. */
@@ -158,17 +168,22 @@ export function replay(view, { remember, follow }) {
   $("#collapses").onclick = () => another("lost");
   return {
     show() {
-      assumed = JSON.stringify(assumptions(view));
+      assumed = JSON.stringify(assumptions());
       const namesNoRun = usual() && view.hour == null && view.seed === OPENING.seed && view.replication === OPENING.replication;
-      if (namesNoRun && !files) Object.assign(view, one(assumptions(view)));
+      if (namesNoRun && !files) Object.assign(view, one(assumptions()));
       return open("", view.hour);
     },
     watch,
     pause: player.pause,
+    describe: which,
     assume() {
-      if (files || assumed === JSON.stringify(assumptions(view))) return;
-      assumed = JSON.stringify(assumptions(view));
-      Object.assign(view, one(assumptions(view)));
+      if (files) return;
+      if (assumed === JSON.stringify(assumptions())) {
+        which();
+        return;
+      }
+      assumed = JSON.stringify(assumptions());
+      Object.assign(view, one(assumptions()));
       open();
     },
     async complete() { if (run && run.ending !== "survived") run.why ??= await api("why", asked()); },

@@ -135,7 +135,7 @@ export function seat(view, { remember }) {
     $("[data-seat=usa]").disabled = absent;
     $("#seat-assumptions").textContent = [
       screen?.game === FIRST_GAME ? PICKED : screen?.picked,
-      files ? "This game is precomputed with the default assumptions; yours do not change it." : "This game uses your assumptions. Changing them restarts it.",
+      files ? "This game is precomputed with the default assumptions; yours do not change it." : "This game uses the six controls in Ask, and restarts if you change them. “Out, not replaced” and settings under “More” do not apply.",
       absent && "Under your assumptions the United States takes no part.",
     ].filter(Boolean).join(" ");
   }

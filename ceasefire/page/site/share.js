@@ -1,30 +1,38 @@
-// The Share dialog: a link to the current view, or the whole page as one file.
+// The Share dialog: a link to the current view, and the whole page as one file or a results folder's memo.
 
-import { $, all, files, latest, save } from "./dom.js";
+import { $, all, files, latest, make, save } from "./dom.js";
 
-const HOST = "For a web host, `ceasefire app --export FOLDER` writes the page as files.";
-
-function advice() {
+/** Return the parts of a note on who can use the address; none if anybody can. `isFolder`: the view is a results folder. */
+function advice(isFolder) {
   const here = !location.protocol.startsWith("http") || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
-  if (files) return here ? "This address works on this machine only. Put the page on a web host, or send its file and the part of the address from # on." : "";
-  if (here) return `This address works on this machine only. To send the view to somebody, download it: the file opens in any browser. ${HOST}`;
-  return `This address works while the server runs, for those who have opened it with its token. For anybody else, download the view. ${HOST}`;
+  if (files) return here ? ["This address works on this machine only. Put the page on a web host, or send its file and the part of the address from # on."] : [];
+  const reach = here ? "This address works on this machine only." : "This address works while the server runs, for those who have opened it with its token.";
+  if (isFolder) return [`${reach} To send an answer to anybody else, use its memo, which has the table and the chart.`];
+  return [`${reach} To send the view to anybody else, download it: the file opens in any browser. For a web host, `,
+    make("code", {}, "ceasefire app --export FOLDER"), " writes the page as files."];
 }
 
 /** `address()` returns the URL fragment; `complete()` fetches the results that a downloaded file needs. */
 export function share(address, complete) {
   const [dialog, field, said] = [$("#sharing"), $("#sharing input"), $("#sharing [role=status]")];
-  $("#send").hidden = files;
   $("#close").onclick = () => dialog.close();
   for (const each of all("[data-share]")) {
     each.onclick = async () => {
+      const isFolder = !$("#folders").hidden; // a downloaded page cannot read a results folder
+      $("#send").hidden = files || isFolder;
+      $("#send-memo").hidden = !isFolder || !$("#folders .memo");
       field.value = `${location.href.split("#")[0]}${address() && "#"}${address()}`;
-      said.textContent = advice() || "Copy this address.";
+      const note = advice(isFolder);
+      said.replaceChildren(...(note.length ? note : ["Copy this address."]));
       dialog.showModal();
       field.select();
-      if (!advice()) navigator.clipboard?.writeText(field.value).then(() => { said.textContent = "The link is copied."; }, () => {});
+      if (!note.length) navigator.clipboard?.writeText(field.value).then(() => { said.textContent = "The link is copied."; }, () => {});
     };
   }
+  $("#send-memo").onclick = () => {
+    dialog.close();
+    $("#folders .memo").click();
+  };
   $("#send").onclick = async () => {
     try {
       const [answer] = await Promise.all([fetch("ceasefire.html"), complete()]);

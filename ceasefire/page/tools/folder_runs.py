@@ -27,8 +27,10 @@ def watchable_cases(results: ExperimentResults, provenance: Mapping[str, Any]) -
     """Return the ``point`` and the ``label`` of each case that can be replayed, and whether it is a ``changed`` one.
 
     A replay cannot have sampled points, ranges, files, own classes, or a model that this release lacks.
+    The ``preselected`` case shares the most values with the plan as reported. Of several, it is the middle one.
     """
     cases = []
+    departures = []
     for is_changed, part in _parts(results).items():
         study = as_run(part.study, provenance)
         if study is None or part.source.provenance.get(CLASSES):
@@ -40,7 +42,15 @@ def watchable_cases(results: ExperimentResults, provenance: Mapping[str, Any]) -
                 own = {key: x for key, x in settings.items() if results.study.settings.get(key) != x}
                 label = [capital(framework_title(framework)), describe_settings(own)]
                 cases.append({"point": point, "changed": is_changed, "label": ": ".join(filter(None, label))})
-    return cases
+                departures.append(int(is_changed) + _departures(part, values))
+    nearest = [case for case, count in zip(cases, departures, strict=True) if count == min(departures)]
+    return [case | {"preselected": case is nearest[len(nearest) // 2]} for case in cases]
+
+
+def _departures(results: Results, values: Mapping[str, Any]) -> int:
+    """Count the varied settings of a case that differ from the plan as reported."""
+    varied = values.keys() & {"framework", *results.study.varied()}
+    return sum(not results.wording.is_as_reported(key, values[key]) for key in varied)
 
 
 def replay_request(
