@@ -23,6 +23,7 @@ from analysis.estimation.estimates import (
 from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.quantities import BLOCK_COLUMN, blocks_of, common_replications
 from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
+from analysis.formats.distinct_labels import distinct_labels
 from analysis.formats.table_files import cell
 from environment.errors import BadInput, nearest
 from experiments.designs.design import FULL, OBSERVE_ONLY
@@ -116,7 +117,7 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     names = tuple(dict.fromkeys((*outcomes, DAYS)))
     return Panel(
         tuple(int(point) for point in design["point"]),
-        tuple(", ".join(cell(value) for value in row) for row in values.itertuples(index=False)),
+        tuple(distinct_labels(", ".join(map(cell, row)) for row in values.itertuples(index=False))),
         values,
         np.asarray(arms[0]["replication"], np.int64),
         _columns(arms[: len(pairs)], names),

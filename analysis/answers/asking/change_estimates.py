@@ -126,7 +126,5 @@ class ChangeEstimates:
         """Yield the main result, and how far each change moves it. `conditions` are the changes in words."""
         yield Row({"case": BEFORE}, self.name.removeprefix("the "), POINTS, self.before)
         for number in self.ranked:
-            move = self.moves[number].monte_carlo
-            yield Row(
-                {"case": conditions[number]}, f"change in {self.name}", POINTS, move, BEFORE, is_change=True
-            )
+            move = self.moves[number].corrected(len(conditions)).monte_carlo
+            yield Row({"case": conditions[number]}, f"change in {self.name}", POINTS, move, BEFORE)

@@ -63,11 +63,28 @@ def chosen_quantities(names: Sequence[Any], known: Collection[str]) -> list[str]
 def factors(study: Study, table: EstimateTable) -> dict[int, dict[str, Any]]:
     """Return the framework and the swept values of each completed design point, by column name."""
     swept = [values for _, values in study.columns()]
+    frameworks = framework_columns(study, table)
     return {
-        number: {"framework": point.framework}
+        number: frameworks[number]
         | dict(_factor(study, key, value) for key, value in swept[number].items() if key != "framework")
-        for number, point in table.points.items()
+        for number in table.points
     }
+
+
+def framework_columns(study: Study, table: EstimateTable) -> dict[int, dict[str, Any]]:
+    """Return the ``framework`` of each design point and, if two files have one name, its number among those files."""
+    files = {number: row.get("framework") for number, row in enumerate(study.grid())}
+    namesakes: dict[str, list[Any]] = {}
+    columns: dict[int, dict[str, Any]] = {}
+    for number, point in table.points.items():
+        columns[number] = {"framework": point.framework}
+        same_name = namesakes.setdefault(point.framework, [])
+        if files[number] not in same_name:
+            same_name.append(files[number])
+    if study.files and any(len(same_name) > 1 for same_name in namesakes.values()):
+        for number, point in table.points.items():
+            columns[number]["framework_number"] = namesakes[point.framework].index(files[number]) + 1
+    return columns
 
 
 def _factor(study: Study, key: str, value: Any) -> tuple[str, Any]:

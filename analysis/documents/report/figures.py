@@ -17,6 +17,7 @@ from analysis.figures.maps import draw_study_maps
 from analysis.figures.spread import draw_spread
 from analysis.figures.survival import draw_incidence
 from analysis.figures.sweep import draw_study
+from analysis.formats.distinct_labels import distinct_labels
 from analysis.survival.curves import ending_curves
 from analysis.talks.experiment import talks_experiment, zone_figure
 from analysis.wording.labels import outcome_name, total_warning
@@ -95,9 +96,10 @@ def _single_points(data: ReportContext) -> Iterator[Drawing]:
 def _incidence(data: ReportContext, points: Sequence[ComparedArms]) -> Drawing:
     horizon = data.horizons[int(points[0].row["point"])]
     own, *others = (data.results.table.points[int(point.row["point"])].arms for point in points)
-    arms = {_label(data, points[0]): own[OWN]}
+    first_label, *labels = distinct_labels(_label(data, point) for point in points)
+    arms = {first_label: own[OWN]}
     arms |= {name: own[name] for name in (MONITORING_ONLY, UKRAINE_ALONE) if name in own}
-    arms |= {_label(data, point): other[OWN] for point, other in zip(points[1:], others, strict=True)}
+    arms |= {label: other[OWN] for label, other in zip(labels, others, strict=True)}
     curves = {label: ending_curves(arm.runs, horizon) for label, arm in arms.items()}
     caption = "Cumulative incidence of each ending, with pointwise intervals."
     if others:
