@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import SmallAmount, is_change
+from analysis.estimation.verdicts import is_change
 from analysis.wording import phrases
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import CeasefireFacts, Play
-from ceasefire.game.exercise.figures import cell, figure_words
+from ceasefire.game.exercise.figures import cell, figure_words, small_amount
 from ceasefire.game.exercise.story import ORDERS, ORDERS_GIVEN
-from ceasefire.game.treaties import MEASURES, RESPONSES, Regime
+from ceasefire.game.treaties import RESPONSES, Regime
 from environment.support.formatting import format_points, listed
 
 SHOWN = {"survival": 1, "war_risk": -1, "cost": -1}
@@ -46,11 +45,6 @@ def points_words(change: Estimate) -> str:
 def is_rise(change: Estimate) -> bool:
     """Return whether a paired difference is clear and positive."""
     return change.is_clear and change.value > 0
-
-
-def small_amount(measure: str, level: float) -> SmallAmount:
-    """Return what is small for a change in a measure from some level."""
-    return QUANTITIES[MEASURES[measure]].small_amount(level)
 
 
 def change_words(facts: CeasefireFacts, before: Regime, after: Regime, measure: str) -> str:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from analysis.estimation.quantities import QUANTITIES
+from analysis.estimation.verdicts import SmallAmount
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import CeasefireFacts, Figure
-from ceasefire.game.treaties import Regime
+from ceasefire.game.treaties import MEASURES, Regime
 from environment.support.formatting import fixed, format_percent, format_points, typeset
 
 LABELS = {
@@ -53,3 +55,8 @@ def estimate_cells(facts: CeasefireFacts, regime: Regime) -> content.Estimates:
         "war_risk": cell("war_risk", found["war_risk"]),
         "cost": cell("cost", found["cost"]),
     }
+
+
+def small_amount(measure: str, level: float) -> SmallAmount:
+    """Return what is small for a change in a measure from some level."""
+    return QUANTITIES[MEASURES[measure]].small_amount(level)

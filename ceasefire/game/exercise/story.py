@@ -7,9 +7,8 @@ from analysis.estimation.verdicts import Verdict, verdict_of
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire.game.crises import LEARNING_DAYS, Belief, EarlierTiers
 from ceasefire.game.exercise import content
-from ceasefire.game.exercise.comparisons import small_amount
 from ceasefire.game.exercise.facts import CeasefireFacts, Facts, Figure, Play
-from ceasefire.game.exercise.figures import cell
+from ceasefire.game.exercise.figures import cell, small_amount
 from ceasefire.game.order_effects import Survey
 from ceasefire.game.treaties import DAYS, RESPONSES
 from environment.support.formatting import counted, format_percent, format_points
