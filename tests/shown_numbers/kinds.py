@@ -1,0 +1,201 @@
+"""Every kind of result that a folder can hold, with the cases that it was asked to run."""
+
+from functools import partial
+
+import ceasefire
+from tests.shown_numbers.by_hand import (
+    AllAssumptions,
+    Assumptions,
+    Explanation,
+    Hypercube,
+    Kind,
+    Morris,
+    Number,
+    Ranges,
+    Ranking,
+    Sobol,
+)
+from tests.shown_numbers.invented_runs import strength
+
+
+def shares(*values, **settings):
+    """Return levels of reliability, as data and as printed labels have them."""
+    return {rf"{value:.0%}|\b{value}\b": {"reliability": value, **settings} for value in values}
+
+
+def sweep(**fields):
+    return partial(ceasefire.sweep, fields)
+
+
+def sampled(method, **fields):
+    keys = {"reliability": [0.2, 0.9], "response.preagreed_mean_hours": [6, 60]}
+    return sweep(sample={"method": method, "size": 4, "keys": keys}, **fields)
+
+
+def explanation(**options):
+    return ceasefire.sweep(THREE, **options).why("major_attacks", runs=400, progress=False)
+
+
+THREE = {"reliability": [0.2, 0.6, 0.9]}
+RELIABILITY = shares(0.2, 0.6, 0.9)
+FRAMEWORKS = {"plan|multi-tier": {}, "snapback": {"framework": "snapback"}}
+CHANGE = {"before": {}, "after|difference|80%": {"reliability": 0.8}}
+OPTIONS = {"as agreed": {}, "slow": {"arrival_hours": 72}, "firm": {"reliability": 0.8}}
+SWITCHES = {"all mechanisms|none|original": {}, "nobody|deterrence": {"left": 0.7}, "wear": {"left": 0.2}}
+SIDES = {"before|20%": {"reliability": 0.2}, "after|90%": {"reliability": 0.9}}
+DELAYS = {r"\b6\b": {"arrival_hours": 12}, r"\b60\b": {"arrival_hours": 66}}
+HOURS = {"18": {}, "72": {"arrival_hours": 72}}
+
+KINDS = {
+    "sweep": Kind(sweep(parameters=THREE), "UsualAnswer", (RELIABILITY,), stated=(51.1, 74.55)),
+    "curve": Kind(
+        sweep(parameters={"reliability": [0.1, 0.2, 0.41, 0.6, 0.9]}),
+        "UsualAnswer",
+        (shares(0.41, 0.1, 0.2, 0.6, 0.9),),
+        about="",
+        stated=(47.75, 74.55),
+    ),
+    "comparison": Kind(
+        partial(ceasefire.compare, "plan", "snapback"), "UsualAnswer", (FRAMEWORKS,), stated=(58.135, 52.641)
+    ),
+    "what-if": Kind(
+        partial(ceasefire.compare, changes={"reliability": 0.8}),
+        "WhatIfAnswer",
+        (CHANGE,),
+        stated=(58.135, 71.2),
+    ),
+    "what-if of two frameworks": Kind(
+        partial(ceasefire.compare, "plan", "snapback", changes={"reliability": 0.8}),
+        "WhatIfAnswer",
+        (FRAMEWORKS, CHANGE),
+        about="",
+        comparisons=3,
+        others={
+            "^change in .*snapback": Number(-0.067 * 2 * (0.8 - 0.41), "percentage points"),
+            "snapback": Number(-0.067 * 2 * 0.41, "percentage points"),
+        },
+    ),
+    "ranked assumptions": Assumptions(
+        partial(ceasefire.compare, assumptions=True),
+        "AssumptionRanking",
+        ({"before|unchanged|^(the )?plan$": {}} | shares(0.22, 0.8) | DELAYS,),
+        comparisons=4,
+        stated=(58.135, 37.7, 20.435, 13.065),
+        runs=240,
+        units=60,
+    ),
+    "ranges": Ranges(
+        partial(ceasefire.compare, reliability="0.2..0.8", quantity="cost"),
+        "QuantityResults",
+        (shares(0.2, 0.8) | {"plan|multi-tier": {"reliability": 0.5}},),
+        quantities=("cost",),
+        about="",
+        stated=(630, 1260),
+        tolerance=0.1,
+    ),
+    "grid at fixed parameters": Kind(
+        sweep(
+            parameters={"reliability": [0.2, 0.9], "arrival_hours": [18, 72]},
+            quantity="cost",
+            fixed_parameters=True,
+        ),
+        "QuantityResults",
+        (shares(0.2, 0.9), HOURS),
+        quantities=("cost",),
+        about="major_attacks",
+        comparisons=2,
+        stated=(735, -126),
+        units=400,
+    ),
+    "difference from a baseline": Kind(
+        partial(ceasefire.sweep, THREE, quantity="major_attacks", baseline="Ukraine alone"),
+        "QuantityResults",
+        (RELIABILITY,),
+        quantities=("major_attacks",),
+        about="",
+        stated=(1.74, 4.785),
+    ),
+    "several quantities": Kind(
+        sweep(parameters=THREE, quantity="survival", answer={"also": ["cost", "war_risk"]}),
+        "SeveralQuantities",
+        (RELIABILITY,),
+        quantities=("survival", "cost", "war_risk"),
+        about="",
+        stated=(51.1, 74.55, 630, 1365, 2.49, 5.395),
+    ),
+    "ranking": Ranking(
+        sweep(named={"option": OPTIONS}, figure={"ranking": "gains"}),
+        "Ranking",
+        (OPTIONS,),
+        comparisons=2,
+        stated=(58.135, 71.2, 1260, 850.5),
+    ),
+    "threshold": Kind(
+        sweep(parameters=THREE, target={"quantity": "major_attacks", "at_most": 4.515}),
+        "ThresholdAnswer",
+        (RELIABILITY,),
+        quantities=("major_attacks",),
+        about="",
+        stated=(70, 6.69, 3.645, 4.565),
+        others={"^threshold": Number(0.7, "%"), "^target": Number(4.515, "per year")},
+    ),
+    "threshold with a rival": Kind(
+        sweep(parameters=THREE, framework="snapback", target={"matches": "plan"}),
+        "ThresholdAnswer",
+        (shares(0.2, 0.6, 0.9, framework="snapback") | {"plan|multi-tier": {}},),
+        comparisons=6,
+        stated=(68.333, 48.42, 62.49, 58.135),
+        others={
+            "^threshold": Number(0.41 * 5 / 3, "%"),
+            "^target": Number(0.58135, "%", identity=("survival", strength())),
+        },
+    ),
+    "morris": Morris(sampled("morris"), "SampledResults", tolerance=1e-3, quantities=("violence",), runs=80),
+    "sobol": Sobol(
+        sampled("sobol", quantity="cost"),
+        "SensitivityResults",
+        quantities=("cost",),
+        about="major_attacks",
+        runs=80,
+        tolerance=1e-3,
+    ),
+    "latin-hypercube": Hypercube(
+        sampled("latin-hypercube"), "SampledResults", quantities=("violence",), runs=80
+    ),
+    "posterior": Kind(
+        sweep(sample={"method": "posterior", "size": 20}),
+        "UsualAnswer",
+        stated=(58.135, 37.7, 31),
+        runs=4,
+        units=20,
+    ),
+    "assumptions": AllAssumptions(
+        sweep(
+            sample={"method": "assumptions", "size": 20}, settings={"reliability": 0.41, "arrival_hours": 18}
+        ),
+        "Uncertainty",
+        stated=(20.435, 100, 0),
+        runs=4,
+        units=20,
+        others={"partners lower": Number(0, "%"), "partners raise": Number(1, "%")},
+    ),
+    "talks": Kind(
+        partial(ceasefire.sweep, {"talks.pressure": [0.2, 0.8]}),
+        "TalksResults",
+        (shares(0.2, 0.8),),
+        quantities=("agreed",),
+        about="talks_days",
+        stated=(45, 75),
+        units=400,
+    ),
+    "why": Explanation(
+        explanation,
+        "WhyResults",
+        (SWITCHES, SIDES),
+        quantities=("major_attacks",),
+        about="",
+        stated=(45.52, 6.69, 3.645, 32.63, 8.245, 2.49, 5.395),
+    ),
+}
+WHY_REOPENED = Kind(None, "QuantityResults", (SWITCHES, SIDES), quantities=("major_attacks",), comparisons=15)
+"""A folder of ``why`` opens as the runs behind its explanation."""

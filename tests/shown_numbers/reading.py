@@ -1,0 +1,291 @@
+"""Read numbers with their labels from tables, files and charts, as a reader would."""
+
+import io
+import re
+from dataclasses import dataclass, field, replace
+from html import unescape
+
+import numpy as np
+import pandas as pd
+from docx import Document
+from matplotlib.collections import LineCollection, PolyCollection
+from matplotlib.text import Annotation, Text
+from matplotlib.ticker import PercentFormatter
+
+NUMBER = r"(?<![\w.])[+-]?\d+(?:,\d{3})*(?:\.\d+)?"
+CELL = re.compile(rf"(?:(.*): )?({NUMBER})(%| points)?\*?(?: ([(\[])({NUMBER})(?: to|,) ({NUMBER})[)\]])?\*?")
+SPAN = re.compile(rf"({NUMBER}) to ({NUMBER})")
+CASE_HEADS = ("case", "comparison", "quantity", "key", "partners' reliability")
+SHARE = "a share of 1"
+
+
+@dataclass(frozen=True)
+class Shown:
+    """A number as a route gives it. Rounded numbers are text. `intervals` are by their level, which is 90 or 95."""
+
+    case: str
+    heading: str
+    value: float | str | None
+    intervals: dict = field(default_factory=dict)
+    start: str = ""
+    unit: str = ""
+    error: float = np.nan
+
+
+def flat(text):
+    return " ".join(str(text).replace("\N{MINUS SIGN}", "-").replace("\\", "").split())
+
+
+def _known(intervals):
+    return {name: ends for name, ends in intervals.items() if all(map(pd.notna, ends))}
+
+
+def _cases(frame):
+    """Yield each row of a long table, with the values that stand before its quantity."""
+    keys = frame.columns[: frame.columns.get_loc("quantity")]
+    for row in frame.dropna(subset="estimate").to_dict("records"):
+        yield " ".join(str(row[key]) for key in keys if pd.notna(row[key])), row
+
+
+def in_tidy(frame):
+    for case, row in _cases(frame):
+        intervals = _known({90: (row["p05"], row["p95"]), 95: (row.get("low"), row.get("high"))})
+        yield Shown(case, row["quantity"], row["estimate"], intervals, unit=SHARE, error=row["mc_error"])
+
+
+def in_numbers(frame):
+    """Read answer.csv, or the sheet that has the same table."""
+    for case, row in _cases(frame.astype({"compared_with": object}).fillna({"compared_with": ""})):
+        intervals = {
+            90: (row["low_90"], row["high_90"]),
+            95: (row["monte_carlo_low_95"], row["monte_carlo_high_95"]),
+        }
+        number = Shown(case, row["quantity"], row["estimate"], start=row["compared_with"])
+        yield replace(number, intervals=_known(intervals), unit=row["unit"], error=row["monte_carlo_error"])
+        if pd.notna(relative := row["relative_change_percent"]):
+            yield replace(number, heading=f"relative {number.heading}", value=relative)
+
+
+def in_sheet_of_cases(sheet):
+    rows = sheet[sheet.notna().sum(axis=1) > 1].to_numpy()
+    heads = [*rows[0]]
+    first = next(k for k, head in enumerate(heads) if head.endswith(")") and not head.endswith("(hours)"))
+    for row in rows[1:]:
+        cells = {head: cell for head, cell in zip(heads, row, strict=True) if pd.notna(cell)}
+        case = " ".join(
+            f"{cells[x]:g}%" if x.endswith("%") else str(cells[x]) for x in heads[:first] if x in cells
+        )
+        for head in (head for head in heads[first:] if head in cells and head.endswith(")")):
+            heading, _, unit = head.removesuffix(")").rpartition(" (")
+            names = {90: f"{head}: 90% interval", 95: f"{head}: 95% Monte Carlo interval"}
+            ends = {
+                key: (cells.get(f"{name}, low"), cells.get(f"{name}, high")) for key, name in names.items()
+            }
+            yield Shown(case, heading, cells[head], _known(ends), unit=unit)
+
+
+def _interval_named(heading, notes, marks):
+    """Return the level of the interval that a heading names, or else that the notes give for some marks."""
+    named = re.search(r"(9[05])% (?:interval|Monte)", heading) or re.search(
+        rf"(?:{marks})[^:.]*:[^.%]* (9[05])%", notes
+    )
+    return int(named[1]) if named else None
+
+
+def in_cell(case, heading, text, notes, start=""):
+    if not (cell := CELL.fullmatch(text)):
+        assert not re.search(r"\d", text), f"cannot read {text!r} under {heading!r}"
+        return
+    label, value, unit, bracket, *ends = cell.groups()
+    marks = "Square brackets|Brackets" if bracket == "[" else "Round brackets|Brackets|Levels|Low and high"
+    intervals = {_interval_named(heading, notes, marks): ends} if bracket else {}
+    yield Shown(
+        label or case,
+        heading,
+        value,
+        intervals,
+        start,
+        {"%": "%", " points": "percentage points"}.get(unit, ""),
+    )
+
+
+def _compared(text):
+    """Split a comparison into the words for its end and for its start."""
+    if ends := re.search(r"from (.+?) to (.+)", text):
+        return ends[2], ends[1]
+    if start := re.search(r"compared with (.+)", text, re.IGNORECASE):
+        return "", start[1]
+    return text, ""
+
+
+def in_table(table, notes):
+    heads, *rows = ([*map(flat, row)] for row in table)
+    heads = [head[:1].lower() + head[1:] for head in heads]
+    if heads[-2:] == ["low", "high"]:
+        heads = heads[:2]
+        rows = [[case, f"{value} ({low} to {high})"] for case, value, low, high in rows]
+    first = max(k for k, head in enumerate(heads) if k == 0 or head in CASE_HEADS) + 1
+    reference = next((" ".join(row[:first]) for row in rows if "reference" in row), "")
+    repeated = {"quantity": "", "comparison": ""}
+    case = ""
+    for row in rows:
+        if row[0].lower() == "difference":  # of the two rows above it
+            row[0] = f"{case}, difference"
+        labels = dict(zip(heads[:first], row, strict=False))
+        repeated = {head: labels.pop(head, "") or above for head, above in repeated.items()}
+        end, start = _compared(repeated["comparison"])
+        case = " ".join([end, *labels.values()]).strip()
+        for head, text in zip(heads[first:], row[first:], strict=True):
+            span = SPAN.fullmatch(text)
+            if span and head == "before and after":
+                yield from (Shown(case, "before", span[1]), Shown(case, "after", span[2]))
+            elif span and head == "5th to 95th percentile":
+                yield Shown(case, "", None, {90: span.groups()})
+            else:
+                column = head.partition(": ")[2]
+                heading = f"{repeated['quantity']} {head}".strip()
+                yield from in_cell(f"{case} {column}".strip(), heading, text, notes, start or reference)
+
+
+def printed_tables(text):
+    """Return the tables of a printed answer as lists of the cells in each line. Lines may continue a cell."""
+    blocks = [block for block in text.split("\n\n") if re.search(r"\S  +\S", block)]
+    return [[re.split(" {2,}", line.strip()) for line in block.splitlines()] for block in blocks]
+
+
+def markdown_tables(text):
+    blocks = [block.splitlines() for block in text.split("\n\n") if block.startswith("|")]
+    return [[line.split("|")[1:-1] for line in (heads, *rows)] for heads, _, *rows in blocks]
+
+
+def html_tables(text):
+    def inside(tag, markup):
+        return re.findall(rf"<{tag}\b[^>]*>(.*?)</{tag}>", markup, re.DOTALL)
+
+    return [
+        [[*map(unescape, inside("t[hd]", row))] for row in inside("tr", table)]
+        for table in inside("table", text)
+    ]
+
+
+def memo_parts(content):
+    """Return the tables and the text of a memo."""
+    document = Document(io.BytesIO(content))
+    tables = [[[cell.text for cell in row.cells] for row in table.rows] for table in document.tables]
+    return tables, flat(" ".join(paragraph.text for paragraph in document.paragraphs))
+
+
+def in_chart(figure):
+    """Read the points, intervals, baselines and written numbers of every panel."""
+    notes = flat(" ".join(text.get_text() for text in figure.findobj(Text)))
+
+    def in_panels(axes, labels):
+        labels = flat(axes.get_xlabel()) or labels[0], flat(axes.get_ylabel()) or labels[1]
+        if axes.yaxis_inverted():
+            yield from _in_rows(axes, labels[0], notes)
+        else:
+            yield from _in_curves(axes, labels, notes)
+        for child in axes.child_axes:
+            yield from in_panels(child, labels)
+
+    for axes in figure.axes:
+        yield from in_panels(axes, ("", ""))
+
+
+def _scale(axis):
+    return 100 if isinstance(axis.get_major_formatter(), PercentFormatter) else 1
+
+
+def _data_lines(axes):
+    for line in axes.lines:
+        if line.get_transform() == axes.transData:
+            name = flat(line.get_label())
+            yield line, "" if name.startswith("_") else name
+
+
+def _bar_through(axes, point, along):
+    """Return the ends of the bar or the band on which a point lies most centrally; None if it has none."""
+    outlines = []
+    for each in axes.collections:
+        if isinstance(each, LineCollection | PolyCollection):
+            outlines += [path.vertices for path in each.get_paths()]
+    crossings = (outline[np.isclose(outline[:, 1 - along], point[1 - along]), along] for outline in outlines)
+    bars = [np.array([ends.min(), ends.max()]) for ends in crossings if len(ends) > 1]
+    return min(bars, key=lambda bar: abs(bar.mean() - point[along]), default=None)
+
+
+def _point(axes, point, along, case, heading, notes, start=""):
+    """Yield a plotted point with its interval, and any number that is written at it."""
+    scale = _scale([axes.xaxis, axes.yaxis][along])
+    bar = None if "Band, for the difference" in notes else _bar_through(axes, point, along)
+    intervals = {} if bar is None else {_interval_named(heading, notes, "[Bb]ars|Shading|Band"): scale * bar}
+    yield Shown(case, heading, scale * point[along], intervals, start)
+    for text in axes.texts:
+        if isinstance(text, Annotation) and text.xycoords == "data" and np.allclose(text.xy, point):
+            written = re.fullmatch(rf"({NUMBER})%?(?: \(({NUMBER})%\))?", flat(text.get_text()))
+            if written and text.get_verticalalignment() != "top":
+                yield Shown(case, heading, written[1], start=start)
+            if written and written[2]:
+                yield Shown(case, f"relative {heading}", written[2], start=start)
+
+
+def _in_rows(axes, heading, notes):
+    margins = [
+        x for x in axes.texts if isinstance(x, Annotation) and x.xycoords == axes.get_yaxis_transform()
+    ]
+    titles = {x.xy[1]: flat(x.get_text()) for x in margins if x.xy[0] == 0 and x.get_weight() == "bold"}
+    rows = {x.xy[1]: flat(x.get_text()) for x in margins if x.xy[0] == 0 and x.xy[1] not in titles}
+    formatter = axes.yaxis.get_major_formatter()
+    rows = rows or {y: flat(formatter(y, k)) for k, y in enumerate(axes.get_yticks())}
+    for y, title in titles.items():
+        if (cell := CELL.fullmatch(title)) and cell[4]:  # the difference of a what-if
+            titles[y] = f"{cell[1]}, difference"
+            yield from in_cell(titles[y], heading, title.partition(": ")[2], notes)
+    legend = axes.get_legend()
+    marked = {}
+    if legend:
+        entries = zip(legend.legend_handles, legend.texts, strict=True)
+        marked = {handle.get_marker(): flat(text.get_text()) for handle, text in entries}
+    for line, name in _data_lines(axes):
+        points = line.get_xydata()
+        if line.get_marker() in ("|", "x") or (name and line.get_marker() == "None"):
+            yield Shown(name or marked[line.get_marker()], heading, _scale(axes.xaxis) * points[0, 0])
+        elif line.get_marker() == "None":  # an arrow
+            for end, point in zip(("low end", "high end"), points, strict=True):
+                yield from _point(axes, point, 0, "20%", f"{heading} {end}", notes)
+        elif line.get_marker() not in "<>":
+            for point in points:
+                row = rows[min(rows, key=lambda y, point=point: abs(y - point[1]))]
+                above = [title for y, title in titles.items() if y < point[1]]
+                end, start = _compared(above[-1] if above else "")
+                case = flat(f"{end} {row} {name if len(points) > 1 else ''} {axes.get_title()}")
+                yield from _point(axes, point, 0, case, heading, notes, start)
+    column = ""
+    for text in (x for x in margins if x.xy[0] == 1):
+        if text.xyann[1]:
+            column = flat(text.get_text())
+        else:
+            yield from in_cell(
+                rows[text.xy[1]], column, flat(text.get_text()), notes.replace("Bars", "Brackets")
+            )
+
+
+def _in_curves(axes, labels, notes):
+    across, heading = labels
+    ticks = axes.xaxis.get_major_formatter()
+    for line, name in _data_lines(axes):
+        points = line.get_xydata()
+        if name.startswith("Threshold"):
+            yield Shown("", "threshold", _scale(axes.xaxis) * points[0, 0])
+            yield Shown("", "threshold", re.findall(NUMBER, name)[0])
+        elif across.startswith("Percentile"):
+            if len(points) == 1:
+                yield Shown(f"percentile {points[0, 0]:g}", heading, points[0, 1])
+        elif line.get_marker() != "None":
+            for point in points:
+                x = round(point[0], 2 if len(points) > 3 else 1)  # series may be shifted apart
+                yield from _point(axes, point, 1, f"{ticks(x, 0)} {name}", heading, notes)
+        elif not name and line.get_linestyle() == "--":
+            yield Shown("", "target", _scale(axes.yaxis) * points[0, 1])
+        elif name:
+            yield from (Shown(name, heading, _scale(axes.yaxis) * y) for y in points[:, 1])

@@ -1,0 +1,148 @@
+"""Every kind of result shows what was run, on every route, fresh and reopened.
+
+Values must be right to their last digit. Margins must be within 13% of the normal ones, which tells the two kinds of
+interval apart, and equal on all routes.
+"""
+
+import base64
+import io
+import re
+from dataclasses import replace
+from typing import get_args
+
+import pandas as pd
+import pytest
+from matplotlib.figure import Figure
+
+import ceasefire
+from analysis.documents.stored_answer.single_file import answer_file
+from analysis.figures.axes import title_of
+from experiments.designs.sampling import Method
+from tests.shown_numbers import reading
+from tests.shown_numbers.checking import faults, sentence_faults, unstated
+from tests.shown_numbers.invented_runs import invented_model
+from tests.shown_numbers.kinds import KINDS, WHY_REOPENED
+from tests.support.command_line import ROOT
+from tests.support.tiers import long_except
+
+VARIANTS = {"curve", "posterior", "what-if of two frameworks"}
+"""The kinds whose answers share their code with another."""
+
+
+def csv_numbers(content):
+    return [*reading.in_numbers(pd.read_csv(io.BytesIO(content)))]
+
+
+def table_numbers(tables, notes):
+    return [number for table in tables for number in reading.in_table(table, reading.flat(notes))]
+
+
+def shown_by(result):
+    """Return the numbers of a result on the routes that need no folder, and the title of its chart."""
+    answer = result.displayed()
+    text = str(result)
+    for table, lines in zip(answer.tables, reading.printed_tables(text), strict=True):
+        for row in table[1:]:
+            assert [cell.split("\n")[0] for cell in row if cell] in lines
+    workbook = pd.ExcelFile(io.BytesIO(answer_file(result, ".xlsx")), engine="calamine")
+    axes = result.plot(Figure(layout="constrained").subplots())
+    return {
+        "print": table_numbers(answer.tables, text),
+        "notebook": table_numbers(reading.html_tables(result._repr_html_()), text),
+        "tidy": reading.in_tidy(result.tidy()),
+        "sheet of cases": reading.in_sheet_of_cases(pd.read_excel(workbook, "answer", header=None)),
+        "sheet of numbers": reading.in_numbers(pd.read_excel(workbook, "numbers")),
+        "chart": reading.in_chart(axes.figure),
+    }, title_of(axes)
+
+
+def in_memo(content, result):
+    tables, text = reading.memo_parts(content)
+    assert reading.flat(result.answer().lead) in text
+    return table_numbers(tables, text)
+
+
+def in_folder(result):
+    words = (result.folder / "answer.md").read_text("utf-8")
+    assert reading.flat(result.answer().lead) in reading.flat(words)
+    return {
+        "answer.md": table_numbers(reading.markdown_tables(words), words),
+        "answer.csv": csv_numbers((result.folder / "answer.csv").read_bytes()),
+        "memo": in_memo(result.memo().read_bytes(), result),
+    }
+
+
+def in_browser(folder, result, about=""):
+    from ceasefire.page.server.routes import load_endpoints
+
+    route = load_endpoints(folder.resolve().parent, print)["stored"].answer
+    request = {"folder": folder.name, "about": about}
+    screen = route(request)
+    assert screen["lead"] == result.answer().lead
+    tables = filter(None, [[screen["heads"], *screen["rows"]], screen["effects"]])
+    return {
+        "screen": table_numbers(tables, " ".join(screen["notes"])),
+        "downloaded numbers": csv_numbers(screen["numbers"].encode()),
+        "downloaded tidy table": reading.in_tidy(pd.read_csv(io.StringIO(screen["csv"]))),
+        "downloaded memo": in_memo(base64.b64decode(route(request | {"memo": True})["memo"]), result),
+    }
+
+
+def all_faults(stage, kind, result, further_routes):
+    stored = csv_numbers(answer_file(result, ".csv"))
+    routes, title = shown_by(result)
+    for route, numbers in {"saved CSV": stored, **routes, **further_routes}.items():
+        yield from (f"{stage}, {route}: {fault}" for fault in faults(kind, numbers, stored))
+    sentences = result.answer().sentences
+    yield from (f"{stage}: {fault}" for fault in sentence_faults(kind, [*sentences, title], stored))
+    if missing := unstated(kind, sentences):
+        yield f"{stage}: {missing} not in {sentences}"
+
+
+def writer_of(result):
+    numbers = result.answer().numbers
+    return getattr(numbers, "func", numbers).__qualname__.partition(".")[0]
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("name", long_except(KINDS, *KINDS.keys() - VARIANTS))
+def test_each_number_stands_under_its_case_its_unit_and_its_interval(name, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    # Charts are read from their figures, so no picture is rendered.
+    monkeypatch.setattr("ceasefire.page.tools.folders.answer_chart", lambda result: {})
+    monkeypatch.setattr("analysis.answers.exports.memo._Page.add_chart", lambda *arguments: None)
+    # Invented runs ignore the evenly spread draws, so their errors need no allowance for those.
+    monkeypatch.setattr("analysis.estimation.quantities.Arm.even_sets", None)
+    kind = KINDS[name]
+    with invented_model():
+        fresh = kind.make(runs=kind.runs, out="runs", workers=1, figures=False, progress=False)
+    assert writer_of(fresh) == kind.writer
+    kind = replace(kind, folder=fresh.folder)
+    problems = [*all_faults("fresh", kind, fresh, in_folder(fresh))]
+
+    reopened = ceasefire.load(fresh.folder)
+    kind = WHY_REOPENED if name == "why" else kind
+    problems += all_faults("reopened", kind, reopened, in_browser(fresh.folder, reopened))
+    if kind.about:
+        asked = reopened.about(kind.about)
+        kind = replace(kind, quantities=(kind.about,), stated=())
+        browser = in_browser(fresh.folder, asked, kind.about) if name == "sweep" else {}
+        problems += all_faults("about", kind, asked, browser)
+        if name != "why":
+            assert answer_file(fresh.about(kind.about), ".csv") == answer_file(asked, ".csv")
+    assert not problems, "\n".join(problems)
+
+
+def test_no_kind_of_result_is_left_out():
+    """A class that gives an answer its numbers, or that `load` can return, needs an entry in `KINDS`."""
+    writers = set()
+    for path in (ROOT / "analysis").rglob("*.py"):
+        text = path.read_text("utf-8")
+        for name, body in re.findall(r"^class (\w+)(.*?)(?=^class |\Z)", text, re.MULTILINE | re.DOTALL):
+            if re.search(r"^\([^)]*ExperimentResults|numbers=(partial\()?self\.", body):
+                writers.add(name)
+    delegating = {"Results", "ChangeResults"}
+    parts = {"RangeResults"}  # of the kind "ranges"
+    assert writers - {kind.writer for kind in KINDS.values()} == delegating | parts
+    assert {*get_args(Method.__value__)} < {*KINDS}
