@@ -43,11 +43,11 @@ class Case:
     beside
         Its cells in the columns to the right of the chart.
     colour, hollow
-        The style of its point. A hollow point is a reference, or a difference that is not clear.
+        The style of its point. A hollow point is a reference, or an undecided difference.
     baselines
         The shares to mark for monitoring only and for Ukraine alone.
     arrow
-        The start and the end of an arrow that replaces its point.
+        The start and the end of an arrow that replaces its point. A hollow case has only their two points.
     """
 
     label: str

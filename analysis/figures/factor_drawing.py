@@ -20,13 +20,15 @@ from matplotlib.transforms import Bbox, blended_transform_factory
 from scipy.optimize import isotonic_regression
 
 from analysis.effects.factorial import MOST_CASES, Levels, Place, evenly_chosen
+from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import NOTHING
 from analysis.figures.axes import axes_or_new
-from analysis.figures.case_chart import GRID, WIDTH, add_heading, heading_lines
+from analysis.figures.case_chart import GRID
 from analysis.figures.change_rows import Forest
-from analysis.figures.colours import GREY, SPARE, Colour
-from analysis.figures.factor_chart import MARKERS, FactorChart
+from analysis.figures.colours import BLACK, GREY, SPARE, Colour
+from analysis.figures.factor_chart import MARKERS, FactorChart, split_source
 from analysis.figures.frame import BASELINE_LINES, in_percent, label_ends, plain
+from analysis.figures.heading import WIDTH, add_heading, heading_height
 from analysis.wording.phrases import capital
 from environment.support.formatting import unrounded
 
@@ -39,7 +41,7 @@ COLUMN_WIDTH = 3.4
 """The width in inches of a column in a journal."""
 CHANGES_WIDTH = 3.0
 """The width in inches of the changes, if they are beside the levels."""
-CURVE_HEIGHT = 3.9
+CURVE_HEIGHT = 3.8
 """The height in inches of a curve and its gain, without their heading."""
 SERIES_COLOURS = (Colour.PLAN, *SPARE)
 LEAST_SPAN = 0.5
@@ -52,14 +54,16 @@ END_LETTERS = 36
 LOGARITHMIC = 100
 """The ratio of the largest to the smallest value from which geometrically spaced values get a logarithmic axis."""
 MOST_IN_LEGEND = 12
-MARK_ROW = 0.048
+ASSUMED_HEIGHT = 26
+"""The height in points of the label of the assumed case."""
+MARK_ROW = 0.05
 """The height of the label of a mark, as a share of the plot."""
 
 
 def plot_chart(chart: FactorChart, ax: Axes | None, finding: str = "", notes: Sequence[str] = ()) -> Axes:
     """Draw the chart, and return the axes of the levels. Without a `finding` it is plain, and one column wide."""
     drawing = _Drawing(chart, WIDTH if finding else COLUMN_WIDTH)
-    heading = 0.2 + 0.16 * heading_lines(finding, notes) if finding else 0
+    heading = heading_height(finding, notes)
     host = axes_or_new(ax, (drawing.full_width, drawing.height + heading))
     room = host.figure.bbox if len(host.figure.axes) == 1 else host.bbox
     drawing = _Drawing(chart, room.width / host.figure.dpi)
@@ -76,17 +80,39 @@ def plot_with_gain(
     levels: FactorChart, gain: FactorChart, ax: Axes | None, finding: str, notes: Sequence[str]
 ) -> Axes:
     """Draw a curve beside its gain over a baseline, and return the axes of the curve."""
-    host = axes_or_new(ax, (WIDTH, CURVE_HEIGHT + 0.16 * heading_lines(finding, notes)))
-    add_heading(host, finding, notes)
+    host = axes_or_new(ax, (WIDTH, CURVE_HEIGHT + heading_height(finding, notes)))
+    add_heading(host, finding, notes, gap=0 if levels.along.reported is None else ASSUMED_HEIGHT)
     figure, width = host.figure, host.figure.bbox.width / host.figure.dpi
     grid = figure.add_gridspec(1, 2, width_ratios=(5, 4))
     host.set_subplotspec(grid[0])
     left = _Drawing(replace(levels, labels_marks=True), width)
     left.draw(host)
     left.write_marks(host)
-    _Drawing(replace(gain, labels_marks=True), width).draw(figure.add_subplot(grid[1]))
+    gain_axes = figure.add_subplot(grid[1])
+    _Drawing(replace(gain, labels_marks=True), width).draw(gain_axes)
+    if (assumed := levels.along.reported) is not None:
+        _mark_assumed(host, levels, assumed, unit="", remark=levels.case_words(assumed))
+        _mark_assumed(gain_axes, gain, assumed, unit=" points", remark=f"added to {UKRAINE_ALONE}")
     figure.sca(host)
     return host
+
+
+def _mark_assumed(axes: Axes, chart: FactorChart, level: int, unit: str, remark: str) -> None:
+    """Ring the point of the assumed case, and join it to its value above the plot, where nothing can cover it."""
+    estimate = chart.estimates.get((level,), NOTHING)
+    if not estimate.is_known:
+        return
+    x = chart.along.values[level]
+    axes.scatter(x, estimate.value, s=110, facecolor="none", edgecolor=BLACK, linewidth=1.5, zorder=4)
+    top = axes.get_xaxis_transform()
+    leader = {"arrowstyle": "-", "color": BLACK, "linewidth": 1, "shrinkA": 0, "shrinkB": 5}
+    axes.annotate("", (x, estimate.value), (x, 1), textcoords=top, arrowprops=leader)
+    share = (top - axes.transAxes).transform((x, 1))[0]
+    alignment = ("left", "center", "right")[np.digitize(share, (0.25, 0.75))]
+    style: dict[str, Any] = {"xycoords": top, "textcoords": "offset points", "ha": alignment}
+    value = Formatter.fix_minus(chart.describe(estimate.value))
+    axes.annotate(f"Assumed case: {value}{unit}", (x, 1), (0, 15), size=9.5, weight="bold", **style)
+    axes.annotate(plain(remark), (x, 1), (0, 4), size=8, **style)
 
 
 def plot_grid(ax: Axes | None, charts: Sequence[FactorChart], title: str, notes: Sequence[str]) -> Axes:
@@ -101,7 +127,7 @@ def plot_grid(ax: Axes | None, charts: Sequence[FactorChart], title: str, notes:
     plot, left = max(each.plot_height for each in drawings), 5.5 * line / width
     step = above + plot + 4 * line
     height = (rows - 1) * step + plot
-    _grow(host, rows * step + 0.6 + (0.2 + 0.16 * heading_lines(title, notes) if title else 0))
+    _grow(host, rows * step + 0.6 + heading_height(title, notes))
     host.set(xticks=[], yticks=[], xlim=(0, 1), ylim=(0, 1), frame_on=False)
     panels = []
     for number, each in enumerate(drawings):
@@ -183,10 +209,14 @@ class _Drawing:
 
     def _end_labels(self) -> dict[str, str]:
         """Return the labels of the lines by their names. Series that need a long explanation are left to a legend."""
-        chart, labels = self.chart, self.names
+        chart = self.chart
         if chart.colour is not None and (factor := chart.factors[chart.colour]).key != "framework":
             labels = [*map(factor.condition, factor.levels)]
-        fit = chart.colour is None or max(map(len, labels)) <= END_LETTERS
+            longest = max(map(len, labels))
+        else:
+            labels = [*map(chart.end_label, self.names, chart.series(chart.panels[0]))]
+            longest = max(map(len, self.names))
+        fit = chart.colour is None or longest <= END_LETTERS
         series = dict(zip(self.names, labels, strict=True)) if fit else {}
         return series | {arm: arm for arm in chart.baselines}
 
@@ -219,11 +249,7 @@ class _Drawing:
             if unit
             else self.wrap(f"change in {self.chart.label}", CHANGES_WIDTH)
         )
-        are_clear = all(row.change.is_clear for rows in self.chart.changes.values() for row in rows)
-        key = [head, "Lines: 95% Monte Carlo intervals (simulation error)"]
-        if not are_clear:
-            key.append("Hollow points: no clear difference")
-        axes.set_xlabel("\n".join(key), size=font - 0.5, loc="right")
+        axes.set_xlabel("\n".join([head, *self.forest.key]), size=font - 0.5, loc="right")
         axes.tick_params(labelsize=self.font)
         host.figure.sca(host)
 
@@ -418,7 +444,7 @@ class _Drawing:
         for row, (line, (x, label)) in enumerate(zip(axes.lines[-len(marks) :], marks.items(), strict=True)):
             y = room * (row + 0.3) / (len(marks) + 0.5)
             line.set_ydata([y, 1])
-            text = plain(f"{tick_label(x, self.chart.along.is_share)}: {label}")
+            text = plain(f"{tick_label(x, self.chart.along.is_share)}: {split_source(label)[0]}")
             place = axes.get_xaxis_transform()
             axes.annotate(
                 text, (x, y), (2, 0), place, "offset points", color=GREY, fontsize=7, in_layout=False

@@ -12,10 +12,10 @@ import numpy as np
 from analysis.effects.factorial import evenly_chosen
 from analysis.estimation.reported import NOTHING
 from analysis.figures.axes import axes_or_new
-from analysis.figures.case_chart import WIDTH, add_heading, heading_lines
 from analysis.figures.factor_chart import FactorChart
 from analysis.figures.factor_drawing import COLUMN_WIDTH, tick_label
 from analysis.figures.frame import in_percent, plain
+from analysis.figures.heading import WIDTH, add_heading, heading_height
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
@@ -32,7 +32,7 @@ def has_numbers(chart: FactorChart) -> bool:
 
 def plot_heat_map(chart: FactorChart, ax: Axes | None, finding: str = "", notes: Sequence[str] = ()) -> Axes:
     """Draw a cell for each design point. Colours start at zero, so that noise does not look like a pattern."""
-    size = (WIDTH, 4 + 0.16 * heading_lines(finding, notes)) if finding else (COLUMN_WIDTH, 2.8)
+    size = (WIDTH, 3.8 + heading_height(finding, notes)) if finding else (COLUMN_WIDTH, 2.8)
     axes, font = axes_or_new(ax, size), 10 if finding else 7
     if finding:
         add_heading(axes, finding, notes, 1.5 * font)

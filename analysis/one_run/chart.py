@@ -6,8 +6,8 @@ import math
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from analysis.figures.case_chart import add_heading
 from analysis.figures.colours import GREY, Colour
+from analysis.figures.heading import add_heading
 from analysis.one_run.history import CeasefireHistory
 from analysis.one_run.summary import describe_run
 from analysis.wording.labels import VIOLATION_NAMES
@@ -57,11 +57,11 @@ def plot_violations(
     rows = dict(enumerate(VIOLATION_NAMES, 1))
     notes = [
         *remarks,
-        "Each violation is marked at its start and its highest level; a line shows its duration.",
+        "Lines: each violation's duration, at its highest level.",
     ]
     if ceasefire.scenario.framework.tiers:
         rows |= _plot_responses(ax, ceasefire)
-        notes.append("A triangle marks a call to respond, and is filled if the required strength arrived.")
+        notes.append("Filled triangles: the required strength arrived.")
     ax.set_yticks([*rows], [*map(capital, rows.values())])
     ax.set(xlim=(0, horizon), ylim=(min(rows) - 0.5, max(rows) + 0.5))
     ax.set_xlabel("Days since the cease-fire took effect")

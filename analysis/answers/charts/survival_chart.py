@@ -14,8 +14,9 @@ from analysis.answers.study_facts import Line
 from analysis.answers.words.main_table import MainTable
 from analysis.estimation.quantities import WAR, YEAR
 from analysis.figures.axes import axes_or_new
-from analysis.figures.case_chart import WIDTH, add_heading, heading_height, heading_lines, label_axis
+from analysis.figures.case_chart import label_axis
 from analysis.figures.frame import BASELINE_LINES, FRAMEWORK_LINES, label_ends, plain
+from analysis.figures.heading import WIDTH, add_heading, heading_height
 from analysis.survival.adjusted import ALIVE, adjusted_curves
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.phrases import capital
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 STEPS, LABEL_LETTERS = 120, 36
-MEAN_RISK = "The risk of direct war is the mean per year in force, over the whole period."
+MEAN_RISK = "Risks are means per year in force."
 LINE_HEIGHT = 0.16
 """The height of a line of a label, in inches."""
 
@@ -69,7 +70,7 @@ def plot_curves(ax: Axes | None, curves: Sequence[Curve], finding: str, notes: S
     labels = [*map(_label, curves)]
     label_height = LINE_HEIGHT * max(label.count("\n") + 1 for label in labels)
     height = max(3.2, label_height * len(curves))
-    axes = axes_or_new(ax, (WIDTH, height + 1.6 + heading_height(heading_lines(finding, notes))))
+    axes = axes_or_new(ax, (WIDTH, height + 0.55 + heading_height(finding, notes)))
     horizon = max(point.days for each in curves for point in each.answer.table.points.values())
     unit, days_per_unit = ("Years", YEAR) if horizon >= 2 * YEAR else ("Days", 1.0)
     styles, ends = cycle(FRAMEWORK_LINES), []
@@ -83,7 +84,7 @@ def plot_curves(ax: Axes | None, curves: Sequence[Curve], finding: str, notes: S
     axes.set(xlim=(0, horizon / days_per_unit), xlabel=f"{unit} since the cease-fire took effect")
     axes.xaxis.set_major_locator(MaxNLocator(6, integer=True))
     gap = label_height / height
-    top = 1 - gap / 2  # of the highest label's centre, so that it stays below the notes
+    top = 1 - gap / 2  # of the highest label's centre, so that it stays below the title
     axes.set_ylim(0, top)
     label_ends(axes, ends, gap / top, leaders=True)
     axes.set_ylim(0, 1)

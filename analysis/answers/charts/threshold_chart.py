@@ -9,9 +9,10 @@ import numpy as np
 
 from analysis.answers.threshold_answer import ThresholdAnswer
 from analysis.figures.axes import axes_or_new
-from analysis.figures.case_chart import WIDTH, add_heading, heading_height, heading_lines, label_axis
+from analysis.figures.case_chart import label_axis
 from analysis.figures.colours import BLACK, GREY, Colour
 from analysis.figures.frame import in_percent, label_ends, plain
+from analysis.figures.heading import WIDTH, add_heading, heading_height
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.notes import quantity_notes
 from analysis.wording.phrases import capital
@@ -34,7 +35,7 @@ def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
         *answer.caveats,
         *answer.assumptions,
     ]
-    axes = axes_or_new(ax, (WIDTH, 4.6 + heading_height(heading_lines(answer.finding(), notes))))
+    axes = axes_or_new(ax, (WIDTH, 3.6 + heading_height(answer.finding(), notes)))
     colour = Colour.HARM if answer.quantity == "war_risk" else Colour.PLAN
     values, goal, found = [*answer.tested.values()], answer.goal, answer.threshold.estimate
     levels, lows, highs = goal + np.array([(gap.value, gap.low, gap.high) for gap in answer.gaps]).T

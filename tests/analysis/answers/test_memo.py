@@ -12,8 +12,9 @@ from analysis.answers.answer import Answer
 from analysis.answers.exports.memo import ANNEX, AUTHORS, TITLE, write_memo
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.estimates import Estimate
-from analysis.figures.case_chart import WIDTH, add_heading, plot_cases
+from analysis.figures.case_chart import plot_cases
 from analysis.figures.case_rows import Case
+from analysis.figures.heading import WIDTH, add_heading
 from analysis.results import Results
 from environment.data.tables import states
 from environment.engine.compiler.kernel import ROOT

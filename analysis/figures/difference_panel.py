@@ -1,0 +1,36 @@
+"""Add the paired difference of a what-if beside its levels."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from analysis.figures.change_rows import ChangeRow, Forest
+from analysis.figures.frame import in_percent, plain
+from analysis.wording.phrases import capital
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+FONT = 8.5
+PANEL_WIDTH = 2.4
+"""The width of the panel in inches."""
+LETTERS_PER_INCH = 13
+
+
+def add_difference(levels: Axes, rows: Sequence[ChangeRow]) -> None:
+    """Give part of a figure to the changes in a share, each below its value and interval."""
+    figure = levels.figure
+    grid = figure.add_gridspec(1, 2, width_ratios=(6, 5), wspace=0.06)
+    levels.set_subplotspec(grid[0])
+    axes = figure.add_subplot(grid[1])
+    forest = Forest({row.line("points"): [row._replace(case="")] for row in rows}, _wrapped, PANEL_WIDTH)
+    forest.draw(axes, FONT, indent=0, room=0)
+    in_percent(axes.xaxis, symbol="")
+    axes.set_xlabel("\n".join(["Change in percentage points", *forest.key]), size=FONT - 1, loc="right")
+    figure.sca(levels)
+
+
+def _wrapped(text: str, width: float) -> str:
+    return plain(textwrap.fill(capital(text), int(width * LETTERS_PER_INCH)))
