@@ -26,7 +26,7 @@ from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.labels import describe_framework
 from analysis.wording.limits import IMPROVED_BY_ATTACK, limit_notes, scenario_caveats
-from analysis.wording.notes import GOOD_FAITH, NO_FORECAST
+from analysis.wording.notes import GOOD_FAITH, NO_FORECAST, Note
 from analysis.wording.setting_words import describe_setup
 from environment.errors import CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
@@ -305,10 +305,11 @@ class OutlookResults(Result):
         if self.scenario.ranges:
             sets += " and the given ranges"
         error = format_points(max(odds.survival.error for odds in self._odds.values()), 1)
+        matches = f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed})."
+        intervals = f"{marks}: 90% intervals over {sets}"
         return [
-            f"{marks}: 90% intervals over {sets}, weighted by how well they fit the news.",
-            f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed}). "
-            f"Monte Carlo standard error of survival: up to {error} points.",
+            Note(f"{intervals}, weighted by how well they fit the news.", brief=f"{intervals}."),
+            Note(f"{matches} Monte Carlo standard error of survival: up to {error} points.", brief=matches),
             f"No major attack is under way on day {self.news.day:,}.",
             "" if self.scenario.values[UNMEANT] else GOOD_FAITH,
             NO_FORECAST,

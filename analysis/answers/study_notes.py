@@ -31,6 +31,7 @@ from analysis.wording.notes import (
     Note,
     Rank,
     definitions,
+    unit_notes,
 )
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS
 from environment.support.formatting import (
@@ -40,6 +41,7 @@ from environment.support.formatting import (
     format_points,
 )
 from experiments.designs.study_model import HEADLINE_RUNS
+from experiments.settings.labels import label_of
 from experiments.settings.plain_names import expanded, without_calibrated
 from experiments.settings.ranges import ends_of
 from experiments.uncertainty.parameter_sets import COLUMN, KEEP_OTHERS
@@ -156,6 +158,12 @@ class StudyNotes(StudyFacts):
     def factor_definitions(self) -> list[Note]:
         """The notes that explain the names of the swept parameters."""
         return [RELIABILITY_NOTE] if RELIABILITY in self.table.parameters else []
+
+    @property
+    def unit_definitions(self) -> list[Note]:
+        """The notes that explain the units of the varied and the given settings."""
+        keys = {key for row in self._grid for key in self.study.settings_at(row)[1]}
+        return unit_notes(label_of(key).unit for key in keys)
 
     @property
     def survival_notes(self) -> list[Note]:

@@ -27,7 +27,7 @@ from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import RELIABILITY
 from analysis.wording.notes import ONLY_ERROR, Note, Rank, quantity_notes
 from analysis.wording.phrases import capital
-from analysis.wording.setting_words import is_share, setting_label, setting_name, value_words
+from analysis.wording.setting_words import is_share, setting_label, value_words
 from environment.support.formatting import (
     PARENTHESES,
     between,
@@ -239,7 +239,7 @@ class ThresholdAnswer(MainTable):
         """The study's own question, or else one that states the target."""
         if self.study.question != default_question({"parameters": {self.setting: None}}):
             return self.study.question
-        return f"For which values of {setting_name(self.setting)} is {self._topic} {self._condition()}?"
+        return f"For which values of {self.factor_noun(self.setting)} is {self._topic} {self._condition()}?"
 
     def rounded(self, value: float) -> str:
         """Return a value near the threshold with its unit, and with the digits that the interval supports."""
@@ -268,7 +268,9 @@ class ThresholdAnswer(MainTable):
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
         if self._why_unused:
-            return f"no threshold can be found for {setting_name(self.setting)}, because {self._why_unused}"
+            return (
+                f"no threshold can be found for {self.factor_noun(self.setting)}, because {self._why_unused}"
+            )
         return self._finding("")
 
     @cached_property
@@ -276,7 +278,7 @@ class ThresholdAnswer(MainTable):
         return why_unused(self.study).get(self.setting)
 
     def _finding(self, interval: str) -> str:
-        (status, found, rising), name = self.threshold, setting_name(self.setting)
+        (status, found, rising), name = self.threshold, self.factor_noun(self.setting)
         span = " to ".join(self._tested_words(0, -1))
         held = ""
         if self.rival is not None:

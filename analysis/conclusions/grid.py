@@ -24,6 +24,7 @@ from analysis.results import Results
 from analysis.storage.likely import gains_json
 from analysis.storage.results_folder import LESSER_COLUMNS, open_unchecked
 from analysis.storage.stored_tables import refuse_all_failed, store_table
+from analysis.wording.labels import outcome_caption
 from experiments.storage.folder import store_file, store_files
 from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
 
@@ -75,16 +76,15 @@ class Draft:
         calibrated = results.basis == CALIBRATED
         theory = self._closed_form() if len(study.varied()) == 2 or not calibrated else None
         drawn = None if calibrated else theory  # closed forms hold at fixed parameters
-        about = f"{study.title}: {study.question}"
         basis = (
             f"{replications_text(study, results.primary)} runs per point "
             f"{results.wording.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {study.seed}."
         ) + "".join(f" {caveat}" for caveat in study_caveats(study))
         basis = f"{outcome_note(results.wording, results.primary)} {basis}".lstrip()
-        caption = f"{about} Outcome: {study.outcomes[0]}; effect = 1 - framework / monitoring only. {basis}"
+        caption = f"{outcome_caption(study.outcomes[0])} {basis}"
         figures = results.main_figure() if results.table.points else {}
-        figures |= draw_study(results, caption, drawn) | draw_study_maps(results, f"{about} {basis}", drawn)
+        figures |= draw_study(results, caption, drawn) | draw_study_maps(results, basis, drawn)
         if ranking := main_ranking(results.wording):
             figures |= ranking.figure_files()
         files = {f"figures/{name}": data for name, data in figures.items()}

@@ -457,7 +457,8 @@ class _Drawing:
             for _, y in np.ma.compress_rows(np.ma.masked_invalid(line.get_xydata()))[-1:]:
                 text = Formatter.fix_minus(self.chart.describe(y))
                 if label := self.end_labels.get(name):
-                    text = f"{textwrap.fill(capital(label), 20)}: {text}"
+                    letters = 16 if self.is_beside else 20
+                    text = f"{textwrap.fill(capital(label), letters, break_on_hyphens=False)}: {text}"
                 rows = reversed(text.splitlines())  # labels at one height are stacked upwards
                 labels += [(right, y, row, str(line.get_color())) for row in rows]
         labels.sort(key=itemgetter(1))

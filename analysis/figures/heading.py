@@ -50,6 +50,8 @@ class Heading(NamedTuple):
             title = _wrap(finding, width, size, "bold")
             if len(title) <= TITLE_LINES:
                 break
+        if len(title) == TITLE_LINES and 4 * len(title[1]) < len(title[0]):  # no word stands alone
+            title = _wrap(finding, 0.85 * width, size, "bold")
         if len(title) > TITLE_LINES and width >= NARROW:
             title = title[:TITLE_LINES]
             title[-1] += "…"

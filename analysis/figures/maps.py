@@ -17,6 +17,8 @@ from matplotlib.patches import Rectangle
 
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.quantities import HOLDS, describe_period
+from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import SMALL_RELATIVE, SMALL_SHARE, SmallAmount, Verdict, verdict_of
 from analysis.figures.colours import PURPLE
 from analysis.figures.frame import ExactPercent, caption_below, headline, house_style, panels, plain, rendered
 from analysis.figures.sweep import (
@@ -32,6 +34,7 @@ from analysis.figures.sweep import (
 from analysis.formats.point_columns import varied
 from analysis.formats.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
 from analysis.wording.labels import RELIABILITY
+from analysis.wording.phrases import CANNOT_TELL
 from analysis.wording.setting_words import axis_label, setting_name, tick_words, value_words
 from environment.support.formatting import format_percent, format_points
 from experiments.designs.design import FULL
@@ -136,17 +139,18 @@ def _map(title: str, values: pd.DataFrame, rows: pd.DataFrame) -> Map:
     return Map(title, across, up, x, y, grid("effect"), grid("low"), grid("high"), grid("threshold"))
 
 
-def undecided(low: Floats, high: Floats) -> NDArray[np.bool_]:
-    """Return a mask of the intervals that include 0."""
-    unclear: NDArray[np.bool_] = (low <= 0) & (high >= 0)
-    return unclear
+def undecided(low: Floats, high: Floats, small: SmallAmount = SMALL_SHARE) -> NDArray[np.bool_]:
+    """Return a mask of the intervals that decide nothing, which includes those that are missing."""
+    intervals = zip(np.ravel(low), np.ravel(high), strict=True)
+    verdicts = [verdict_of(Estimate((start + end) / 2, start, end), small) for start, end in intervals]
+    return np.reshape([verdict is Verdict.UNDECIDED for verdict in verdicts], np.shape(low))
 
 
 def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
     """Return survival in the table format that `maps` reads; None if survival was not estimated.
 
     ``effect`` is the share that survives. ``low`` and ``high`` are the interval of the partners' contribution, and are
-    0 if there are too few runs for one.
+    NaN if there is none.
 
     Parameters
     ----------
@@ -157,8 +161,7 @@ def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
         return None
     own = rows_of_own_violator(headline, study)
     rows, controls = own[own["arm"] == FULL], own[own["arm"] != FULL].drop_duplicates("baseline")
-    unknown = rows[HOLDS + CONTRIBUTION_COLUMN].notna() & rows[f"{HOLDS}{CONTRIBUTION_COLUMN}_low"].isna()
-    ends = {end: rows[f"{HOLDS}{CONTRIBUTION_COLUMN}_{end}"].mask(unknown, 0.0) for end in ("low", "high")}
+    ends = {end: rows[f"{HOLDS}{CONTRIBUTION_COLUMN}_{end}"] for end in ("low", "high")}
     monitoring_only = rows["baseline"].map(controls.set_index("baseline")[HOLDS])
     return rows.assign(
         outcome=HOLDS,
@@ -212,8 +215,12 @@ class _MapWords(NamedTuple):
 def _effect_words(table: pd.DataFrame) -> _MapWords:
     """Return the texts of a heat map of effects."""
     primary = table[table["outcome"] == table["outcome"].iloc[0]]
-    legend = "Hatched: the interval includes 0. Lines: equal effects, each with its value."
+    legend = f"Hatched: {CANNOT_TELL} whether there is an effect. Lines: equal effects, each with its value."
     return _MapWords(finding(in_percent(table)), improvement_label(primary), legend, effect_words(primary))
+
+
+def _has_contribution(held: pd.DataFrame) -> bool:
+    return bool(held["ukraine_alone"].notna().any())
 
 
 def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> _MapWords:
@@ -230,10 +237,8 @@ def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> _MapWords:
     ]
     seen = f"Cease-fires that last {period}: {', '.join(spans)}."
     legend = f"Ranges in the title are over the other parameters. {seen}"
-    if held["low"].notna().any():
-        legend += (
-            " Hatched: the interval of the partners' contribution includes 0, or runs are too few for one."
-        )
+    if _has_contribution(held):
+        legend += f" Hatched: {CANNOT_TELL} whether partners add to survival."
     legend += " Lines: equal shares, each with its value."
     return _MapWords(held_finding(charts, period), f"cease-fires that last {period} (%)", legend, seen)
 
@@ -287,7 +292,11 @@ def draw_maps(
         grid = panels(figure, len(charts), across)
         lines = False
         for axes, each in zip(grid, charts, strict=True):
-            _panel(axes, each, scale)
+            if held is None:
+                hatched = undecided(each.low, each.high, SMALL_RELATIVE)
+            else:
+                hatched = undecided(each.low, each.high) & _has_contribution(held)
+            _panel(axes, each, scale, hatched)
             lines |= _boundary(axes, each)
         letters = int(figure.get_figwidth() * CAPTION_WIDTH)
         shades, percent = mpl.cm.ScalarMappable(scale, COLOURS), ExactPercent(symbol="")
@@ -306,9 +315,8 @@ def draw_study_maps(tables: StudyFrames, caption: str, theory: ClosedForms | Non
     return draw_maps(tables.primary, caption, theory.thresholds if theory else None, held, tables.study)
 
 
-def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:
+def _panel(axes: Axes, drawn: Map, scale: Normalize, hatched: NDArray[np.bool_]) -> None:
     shades = mpl.colormaps[COLOURS]
-    unsure = undecided(drawn.low, drawn.high)
     small = max(drawn.effect.shape) <= MOST_VALUES
     for up, across in product(range(len(drawn.y)), range(len(drawn.x))):
         value = drawn.effect[up, across]
@@ -323,10 +331,10 @@ def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:
             facecolor=shades(scale(value)),
             edgecolor=ink,
             lw=0,
-            hatch="///" if unsure[up, across] and not small else None,
+            hatch="///" if hatched[up, across] and not small else None,
         )
         axes.add_patch(cell)
-        if small and unsure[up, across]:  # a strip above the number, which hatching would strike through
+        if small and hatched[up, across]:  # a strip above the number, which hatching would strike through
             strip = (across - 0.5, up + 0.5 - STRIP), 1, STRIP
             axes.add_patch(Rectangle(*strip, facecolor="none", edgecolor=ink, lw=0, hatch="//////"))
         if small:

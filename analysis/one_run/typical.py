@@ -21,6 +21,7 @@ from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.one_run.explanation import explain_ending
 from analysis.one_run.history import CeasefireHistory, simulate_comparison, simulate_history
 from analysis.one_run.summary import ending_sentence, story_lines
+from analysis.wording.notes import Note
 from environment.errors import BadInput, CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from environment.support.spellings import CLASS_REFERENCE
@@ -40,7 +41,10 @@ ENDINGS = {
     "direct_war": "direct war between Russia and the partners",
 }
 
-CAVEAT = "Only the ending and the duration are typical; the other events belong to this one run."
+CAVEAT = Note(
+    "Only the ending and the duration are typical; the other events belong to this one run.",
+    brief="Only the ending and the duration are typical.",
+)
 
 
 class TypicalFailure(Result):

@@ -8,8 +8,11 @@ from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
 from environment.frameworks.text import describe_key
 from environment.parameters import Spec
-from environment.support.formatting import filled
+from environment.support.formatting import exact, filled
+from experiments.settings.plain_names import VIOLATOR
+from experiments.settings.scenario import resolve
 from experiments.settings.search import index_of, listed_names, ranked
+from experiments.settings.table import CLAUSE, all_settings
 
 WIDTH = 44
 TALKS = "ceasefire talks --explain"
@@ -57,11 +60,36 @@ def explain_parameters(
             if not found:
                 allowed = "a key, or a word from a parameter's description (`--explain` alone lists all)"
                 raise BadInput("--explain", query, allowed, nearest=fault.nearest) from None
-    matches = {name: meanings[key] for key, name in listed_names(found).items()}
-    lines = [f"{key:<{WIDTH}} {text}" for key, text in matches.items()]
+    names = listed_names(found)
+    matches = {name: meanings[key] for key, name in names.items()}
+    defaults = _defaults(command) if query else {}
+    remarks = {name: f" (default: {defaults[key]})" for key, name in names.items() if key in defaults}
+    lines = [f"{name:<{WIDTH}} {text}{remarks.get(name, '')}" for name, text in matches.items()]
     count = "1 parameter" if len(matches) == 1 else f"{len(matches)} parameters"
     notes = map(filled, warnings(matches) if query else [])
     return "\n\n".join(["\n".join(lines), *notes, f"{count}; {command} KEY describes one."])
+
+
+def _defaults(command: str) -> dict[str, str]:
+    """Return the defaults of a command's settings as they are typed. Those of clauses are the plan's."""
+    if command == TALKS:
+        from environment.talks import parameters
+
+        return {key: _typed(spec.value) for key, spec in parameters.schema().items()}
+    plan = resolve().canonical()["framework"]
+    defaults = {CLAUSE + key: _typed(value) for key, value in plan.items() if value is not None}
+    for row in all_settings():
+        if row.key == VIOLATOR or row.spec.status == "fitted":
+            defaults[row.key] = "calibrated"
+        elif row.has_default:
+            defaults[row.key] = _typed(row.spec.value)
+    return defaults
+
+
+def _typed(value: object) -> str:
+    if isinstance(value, list | tuple):
+        return ",".join(map(str, value))
+    return exact(value) if isinstance(value, float) else str(value)
 
 
 def meanings_of(specs: Mapping[str, Spec]) -> dict[str, str]:

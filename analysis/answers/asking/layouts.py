@@ -69,7 +69,10 @@ def what_if_layout(
         factors = [replace(factor, has_reference=False, keeps_order=False) for factor in factors]
     clauses, is_single = [describe_settings(each, reworded) for each in changes.values()], len(changes) == 1
     labels = ["before", "after"] if is_single else ["unchanged", *clauses]
-    phrases = [f"if {each}" if each and not long_list(each) else "after the change" for each in clauses]
+    phrases = [
+        f"if {wording.with_actors(each)}" if each and not long_list(each) else "after the change"
+        for each in clauses
+    ]
     values = labels if is_single else ["before", *changes]
     change = Factor(
         "case", values, "the change", ["before the change", *phrases], "case", labels, has_reference=True
@@ -113,7 +116,9 @@ def _factor(wording: StudyFacts, key: str) -> Factor:
         return replace(factor, has_reference=True, keeps_order=True)
     if not is_scale:
         return factor
-    axis = axis_label(key) if key == setting else f"{factor.head} ({axis_label(setting)})"
+    axis = (
+        wording.with_actors(axis_label(key)) if key == setting else f"{factor.head} ({axis_label(setting)})"
+    )
     return replace(factor, axis=axis, is_share=is_share(setting))
 
 
