@@ -25,7 +25,11 @@ def add_difference(levels: Axes, rows: Sequence[ChangeRow]) -> None:
     grid = figure.add_gridspec(1, 2, width_ratios=(6, 5), wspace=0.06)
     levels.set_subplotspec(grid[0])
     axes = figure.add_subplot(grid[1])
-    forest = Forest({row.line("points"): [row._replace(case="")] for row in rows}, _wrapped, PANEL_WIDTH)
+    changes = {}
+    for row in rows:
+        unlabelled = row._replace(case="")
+        changes[f"{row.case}:\n{unlabelled.line('points')}"] = [unlabelled]
+    forest = Forest(changes, _wrapped, PANEL_WIDTH)
     forest.draw(axes, FONT, indent=0, room=0)
     in_percent(axes.xaxis, symbol="")
     axes.set_xlabel("\n".join(["Change in percentage points", *forest.key]), size=FONT - 1, loc="right")
@@ -33,4 +37,5 @@ def add_difference(levels: Axes, rows: Sequence[ChangeRow]) -> None:
 
 
 def _wrapped(text: str, width: float) -> str:
-    return plain(textwrap.fill(capital(text), int(width * LETTERS_PER_INCH)))
+    letters = int(width * LETTERS_PER_INCH)
+    return plain("\n".join(textwrap.fill(line, letters) for line in capital(text).splitlines()))

@@ -179,7 +179,8 @@ class _Drawing:
             ) * self.line
         else:
             row = max(_lines(self.row_labels), (1.9 if chart.has_values else 0.6) * len(self.names)) + 0.7
-            self.panel_height = max(row * len(chart.levels), 9 if self.rows == 1 else 4) * self.line
+            least_lines = 9 if self.rows == 1 and not in_grid else 4
+            self.panel_height = max(row * len(chart.levels), least_lines) * self.line
         self.plot_height = self.rows * (self.panel_height + self.title_height) - self.title_height
         has_room = count == 1 and len(self.names) <= len(MARKERS) and not (self.is_narrow or in_grid)
         self.labels_ends = bool(along.axis) and has_room

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING
 
 from analysis.figures.axes import axes_or_new
 from analysis.figures.frame import plain
+from analysis.figures.heading import add_heading
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-TITLE_WIDTH, LABEL_WIDTH = 58, 70
+LABEL_WIDTH = 70
 
 
 def row_axes(ax: Axes | None, labels: Sequence[str]) -> Axes:
@@ -41,7 +42,6 @@ def label_row(axes: Axes, row: int, text: str, colour: str) -> None:
 
 def finish(axes: Axes, finding: str, x_label: str) -> Axes:
     """Set the finding as the title, label the x axis, and return the axes."""
-    axes.set_title(plain(textwrap.fill(finding, TITLE_WIDTH)), loc="left", fontsize=10, fontweight="bold")
     axes.set_xlabel(plain(textwrap.fill(x_label, LABEL_WIDTH)), fontsize=9)
     axes.spines[["top", "right"]].set_visible(False)
-    return axes
+    return add_heading(axes, finding, [])

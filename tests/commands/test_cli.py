@@ -141,3 +141,8 @@ def test_characters_that_the_terminal_lacks_are_escaped(tmp_path):
     )
     done = CliRunner(charset="ascii").invoke(main, ["frameworks", "check", str(tmp_path / "mine.toml")])
     assert done.exit_code == 0 and "\\u0141" in done.stdout
+
+
+def test_no_summary_of_a_command_is_cut_off():
+    commands = ceasefire("--help").stdout.partition("Everyday commands:")[2]
+    assert "quantities and events." in commands and "..." not in commands

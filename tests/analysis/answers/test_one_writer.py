@@ -258,9 +258,10 @@ def test_the_main_chart_shows_the_contribution_and_names_its_reference_values():
     survival, contribution = results.plot(Figure((7.4, 4.6), layout="constrained").subplots()).figure.axes
     assert contribution.lines[0].get_ydata() == pytest.approx(results.tidy("contribution")["estimate"])
     assert contribution.collections and contribution.get_position().x0 > survival.get_position().x1
-    texts = {each.get_gid() or each.get_text(): each.get_text() for each in survival.findobj(Text)}
-    assert all(any(mark.label in text for text in texts) for mark in results.study.figure.marks)
-    assert texts["notes"].count("\n") == 1
+    texts = {each.get_gid() or each.get_text(): each.get_text() for each in survival.figure.findobj(Text)}
+    assert {"41%: defence pacts honoured", "74.5%: alliances honoured"} <= {*texts}
+    assert "Berkemeier & Fuhrmann (22%, 41%, 50%); Leeds et al. (74.5%)" in " ".join(texts["notes"].split())
+    assert texts["notes"].strip().count("\n") <= 2
 
 
 @pytest.mark.slow

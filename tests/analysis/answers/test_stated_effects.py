@@ -16,6 +16,7 @@ import ceasefire
 from analysis.answers.exports.memo import write_memo
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import Verdict
 from analysis.estimation.vocabulary import vocabulary
 from analysis.figures.change_rows import ChangeRow, Forest
 from analysis.wording.notes import SURVIVORS, WHY_WITHHELD
@@ -165,9 +166,13 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     assert "rises" in about.finding() and "From 0% to 50%, however" in about.answer().paragraph
 
 
-@pytest.mark.parametrize(("runs", "is_drawn"), [(100, False), (10_000, True)])
-def test_a_chart_withholds_an_interval_that_rests_on_very_few_runs(runs, is_drawn):
-    row, axes = ChangeRow("", Estimate(0.01, 0.005, 0.02, runs=runs), "+1", ""), Figure().subplots()
+@pytest.mark.parametrize(
+    ("change", "is_drawn"), [(Estimate(0.01), False), (Estimate(0.01, -0.005, 0.02), True)]
+)
+def test_a_chart_draws_the_interval_of_a_change_or_says_that_the_runs_are_too_few(change, is_drawn):
+    row = ChangeRow("", change, "+1", "", Verdict.UNDECIDED)
+    axes = Figure().subplots()
+    assert ("too few runs" in row.size) != is_drawn
     Forest({"heading": [row]}, lambda text, _: text, 3).draw(axes, 8, 0, 0)
     assert (axes.dataLim.xmax == 0.02) == is_drawn
 

@@ -49,6 +49,7 @@ def test_it_is_no_parameter_and_the_whole_coalition_changes_nothing():
         ({KEY: "UK,Frnce"}, "did you mean 'France'"),
         ({KEY: ["Hungary"]}, "not one of Ukraine's partners"),
         ({KEY: "Ukraine"}, "one of Ukraine's partners"),
+        ({KEY: "EU"}, "the group europe .* or coalition, or a list of states"),
         ({KEY: []}, "name or code of a partner"),
         ({KEY: 2}, "name or code of a partner"),
         ({KEY: "UK", "state.Germany.takes_part": 1}, "either coalition_members or state.Germany.takes_part"),
@@ -70,11 +71,22 @@ def test_a_later_source_wins():
     assert rejoined == BY_HAND | {"state.DEU.takes_part": 1}
 
 
+def test_a_warning_gives_the_members_strength_and_who_never_fights():
+    northern = {KEY: "DNK,FIN,ISL,NOR,SWE,EST,LVA,LTU,POL"}  # 26 of 232 points
+    warning = scenario_warnings(resolve(settings=northern))[0].brief
+    assert "have 11% of the whole coalition's strength" in warning
+    assert "Finland" in warning and "Poland are assumed never to fight" in warning and "Sweden" not in warning
+    stronger = resolve(settings={KEY: "UK", "state.UK.strength": 206})  # as much as all others
+    fighting = resolve(settings=northern | {"response.fights_no_troops": 0.4})
+    warning = scenario_warnings(stronger, fighting)[0]
+    assert warning == "The chosen members have 11% to 50% of the whole coalition's strength."
+
+
 def test_the_united_states_is_said_to_take_part_only_if_it_does():
-    assert scenario_warnings(resolve(settings={KEY: "UK"})) == [UNITED_STATES_STAYS]
-    assert scenario_warnings(resolve(settings={KEY: "UK", "state.USA.takes_part": 0})) == []
-    assert scenario_warnings(resolve(settings={KEY: "UK,US"})) == []
-    assert scenario_warnings(resolve("multi-tier-europe", settings={KEY: "UK"})) == []
+    assert scenario_warnings(resolve(settings={KEY: "UK"}))[1:] == [UNITED_STATES_STAYS]
+    assert scenario_warnings(resolve(settings={KEY: "UK", "state.USA.takes_part": 0}))[1:] == []
+    assert scenario_warnings(resolve(settings={KEY: "UK,US"}))[1:] == []
+    assert scenario_warnings(resolve("multi-tier-europe", settings={KEY: "UK"}))[1:] == []
 
 
 @pytest.mark.parametrize("words", [("talks", "--set"), ("solve", "--set"), ("sweep", "--vary")])

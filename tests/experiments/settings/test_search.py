@@ -104,3 +104,17 @@ def test_a_misspelling_is_corrected_and_an_unrelated_name_gets_no_suggestion(typ
 def test_docstring_examples_run():
     failed, attempted = doctest.testmod(search)
     assert attempted and not failed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("word", "key", "default"),
+    [
+        ("improvised", "framework.tier_2.preparation", "pre-agreed"),
+        ("officially", "framework.tier_3.expected_hours", "96"),
+        ("consists", "coalition_members", "coalition"),
+    ],
+)
+def test_a_word_of_an_answer_finds_its_setting_with_its_default(word, key, default):
+    [line] = [line for line in printed("run", "--explain", word).splitlines() if line.startswith(f"{key} ")]
+    assert line.endswith(f"(default: {default})")
