@@ -23,7 +23,7 @@ from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE,
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import UNMEANT, WAR
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
-from analysis.estimation.verdicts import SmallAmount, is_change
+from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.estimation.vocabulary import Measure
 from analysis.figures.case_rows import Case, End
 from analysis.figures.colours import GREY, Colour
@@ -278,6 +278,7 @@ class RangeResults(Result):
             effect.change,
             beside=[self.change(effect)],
             colour=colour if self._is_change(effect) else GREY,
+            hollow=verdict_of(effect.change, self._small) is Verdict.UNDECIDED,
             arrow=(
                 End(effect.at_low, at_low, f"at {low_end}"),
                 End(effect.at_high, at_high, f"at {high_end}"),

@@ -14,6 +14,7 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.reported import NORMAL_95
 from analysis.figures.case_rows import Case
 from analysis.figures.colours import BLACK, Colour
+from analysis.wording.notes import Note
 from environment.support.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import issue_of
 from environment.talks.sentences import package_sentence
@@ -162,7 +163,10 @@ class PackageResults(Result):
         method.append(
             f"{marks} show 90% intervals over the calibrated parameters, from {self.survival.runs} runs."
         )
-        return [f"{package} {self.changed}" if self.changed else package, " ".join(method)]
+        brief = f"Stakes and red lines are judgement. ±: 95% Monte Carlo margin. {marks}: 90% intervals."
+        if FLEXIBLE_RUSSIA in self.verdicts:
+            brief += " A flexible Russia crosses red lines at a price."
+        return [f"{package} {self.changed}" if self.changed else package, Note(" ".join(method), brief=brief)]
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield each side's ``acceptance``, and the ``survival`` and ``war_risk`` of the signed package."""

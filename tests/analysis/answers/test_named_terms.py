@@ -1,7 +1,9 @@
 """An answer says who acts in a tier, and what a war-year is."""
 
 import pytest
+from matplotlib.figure import Figure
 
+import ceasefire
 from analysis.wording.tier_actors import tier_actors
 from experiments.settings.scenario import resolve
 from tests.support.toy_designs import toy_results
@@ -22,3 +24,14 @@ def test_an_answer_on_the_72_hours_names_the_united_states_if_it_leads(framework
     answer = toy_results(design, lambda _: 20).about("cost").answer()
     for text in (answer.question, answer.paragraph):
         assert ("tier 3 (led by the United States)" in text) == is_named
+
+
+@pytest.mark.slow
+def test_a_sweep_of_pressure_defines_the_war_year_once(tmp_path, unrendered):
+    settings = {"talks.on_the_table": "deployment", "worth.runs": 2}
+    results = ceasefire.sweep(
+        {"talks.pressure": [0, 1]}, settings=settings, runs=2, days=60, workers=1, out=tmp_path / "out"
+    )
+    chart = " ".join(text.get_text() for text in results.plot(Figure().subplots()).texts)
+    for text in (str(results), chart, str(results.about(["agreed", "talks_days"]))):
+        assert " ".join(text.split()).count("A war-year is") == 1

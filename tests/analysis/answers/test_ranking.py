@@ -25,6 +25,14 @@ def test_the_cheapest_change_must_be_clear_and_gain_five_points():
     assert [drawn[case] for case in cases] == [*table["change"][[*cases]]]
 
 
+def test_an_answer_mentions_neither_an_absent_asterisk_nor_the_cheapest_of_one():
+    clear = {"dear": (80, 0, 50.0)}
+    answer = ranked("gains", clear).answer()
+    assert "The only clear gain" in answer.paragraph and "cheapest" not in answer.paragraph
+    assert "asterisk" not in " ".join(answer.notes)
+    assert "asterisk" in " ".join(ranked("gains", clear | {"noisy": (150, 126, 2.0)}).answer().notes)
+
+
 def test_a_loss_that_is_clear_alone_is_noise_among_many_cases():
     loss = {"Netherlands": (38, 62, 30.0)}  # 2.4 standard errors
     assert ranked("losses", loss).summary().loc["Netherlands", "clear"]

@@ -103,3 +103,15 @@ def test_the_curves_end_at_survival_before_and_after(what_if):
 def test_a_memo_states_only_the_assumptions_that_are_unchanged(what_if):
     unchanged, changed = (what_if.results.reproduction(change=each).assumed for each in ({}, CHANGES))
     assert "41%" in unchanged and "41%" not in changed and "18 hours" in changed
+
+
+def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):
+    levels = what_if.plot(Figure((7.4, 3), layout="constrained").subplots())
+    _, panel = levels.figure.axes
+    before, after, _ = what_if.tidy("survival")["estimate"]
+    assert panel.lines[0].get_xdata()[0] == pytest.approx(after - before)
+    cell = what_if.answer().rows[-1][1]
+    expected = " ".join(cell.translate(str.maketrans("[]-", "()\N{MINUS SIGN}")).split())
+    assert " to " in expected
+    for axes in (panel, what_if.plot(Figure().subplots())):
+        assert expected in " ".join(word for text in axes.texts for word in text.get_text().split())
