@@ -6,6 +6,7 @@ import textwrap
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from analysis.estimation.reported import ONE_POINT
 from analysis.figures.change_rows import ChangeRow, Forest
 from analysis.figures.frame import in_percent, plain
 from analysis.wording.phrases import capital
@@ -20,7 +21,7 @@ LETTERS_PER_INCH = 13
 
 
 def add_difference(levels: Axes, rows: Sequence[ChangeRow]) -> None:
-    """Give part of a figure to the changes in a share, each below its value and interval."""
+    """Give part of a figure to the changes in survival, each below its value and interval."""
     figure = levels.figure
     grid = figure.add_gridspec(1, 2, width_ratios=(6, 5), wspace=0.06)
     levels.set_subplotspec(grid[0])
@@ -30,9 +31,13 @@ def add_difference(levels: Axes, rows: Sequence[ChangeRow]) -> None:
         unlabelled = row._replace(case="")
         changes[f"{row.case}:\n{unlabelled.line('points')}"] = [unlabelled]
     forest = Forest(changes, _wrapped, PANEL_WIDTH)
+    axes.update_datalim([(-ONE_POINT, 0), (ONE_POINT, 0)])  # so that a tiny change looks tiny
     forest.draw(axes, FONT, indent=0, room=0)
     in_percent(axes.xaxis, symbol="")
-    axes.set_xlabel("\n".join(["Change in percentage points", *forest.key]), size=FONT - 1, loc="right")
+    axes.set_xlabel(
+        "\n".join(["Change in survival, percentage points", *forest.key]), size=FONT - 1, loc="right"
+    )
+    levels.locator_params(axis="x", nbins=4 if len(rows) == 1 else 2)
     figure.sca(levels)
 
 
