@@ -48,7 +48,7 @@ def absolute_difference(
     change = _linearised(quantity, added, subtracted)
     estimate = with_interval(change, quantity, added, subtracted, scale=cases, comparisons=comparisons)
     most = len(added) * quantity.bounds[1]
-    return _cut(estimate, -most, most)
+    return estimate.limited(-most, most)
 
 
 def relative_difference(quantity: Quantity, after: Arm, before: Arm) -> Estimate:
@@ -70,7 +70,7 @@ def relative_difference(quantity: Quantity, after: Arm, before: Arm) -> Estimate
     ):
         largest_divisor = with_interval(divisor, quantity, [before], []).high
         estimate = replace(estimate, low=max(estimate.low, least_rise / largest_divisor))
-    return estimate if quantity.signed else _cut(estimate, -1.0, math.inf)
+    return estimate if quantity.signed else estimate.limited(-1.0, math.inf)
 
 
 def hall_difference(quantity: Quantity, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Estimate:
@@ -169,10 +169,3 @@ def _scenarios(quantity: Quantity, arms: Sequence[Arm]) -> Counter[Hashable]:
         for arm in arms
         if not quantity.is_ruled_out(arm)
     )
-
-
-def _cut(estimate: Estimate, least: float, most: float) -> Estimate:
-    """Cut an interval at the possible values, or at the estimate if residuals have pushed that beyond them."""
-    low = float(np.maximum(estimate.low, min(least, estimate.value)))
-    high = float(np.minimum(estimate.high, max(most, estimate.value)))
-    return replace(estimate, low=low, high=high)

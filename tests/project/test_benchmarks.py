@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import math
 import pkgutil
+from dataclasses import replace
 from importlib import import_module
 from typing import Any
 
@@ -20,6 +21,7 @@ from benchmarks import (
     own_agents,
     pairing,
     precision,
+    verdicts,
 )
 
 DAYS = 20.0
@@ -60,6 +62,18 @@ def test_a_benchmark_can_be_imported(name):
     for library in ("psutil", "gymnasium", "playwright"):
         pytest.importorskip(library)
     assert import_module(f"benchmarks.{name}").__doc__
+
+
+@pytest.mark.slow
+def test_verdicts_meet_their_aims_in_a_small_benchmark(capsys):
+    """With 150 studies in a cell, this detects false claims of 15% or a coverage of 84% in nine seeds of ten."""
+    kind = replace(verdicts.FIXED, runs=200, quantities=("holds", "attacks-change"))
+    verdicts.benchmark([kind], sizes=[80], resamples=150)
+    figures = last_line(capsys.readouterr().out)["fixed"]
+    assert figures["least_found"] >= 0.99
+    assert figures["most_false_claims"] <= 0.1
+    assert figures["least_coverage"] >= 0.89
+    assert figures["most_wrongly_small"] <= 0.05
 
 
 @pytest.mark.long

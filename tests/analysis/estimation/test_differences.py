@@ -54,6 +54,13 @@ def test_a_fall_in_every_pair_is_uncertain_by_three_runs():
     assert ends(difference("held", lasting(0, 40), lasting(40, 40))) == (-1, -37 / 40)
 
 
+def test_a_correction_for_several_comparisons_stops_at_100_points():
+    fall = difference("held", lasting(0, 40), lasting(39, 40))
+    assert fall.corrected(20).low == -1
+    assert fall.times(-100).corrected(20).high == 100
+    assert fall.corrected(20).high > fall.high
+
+
 def test_pairs_that_happen_to_be_equal_leave_room_for_three_runs():
     after = lasting(30, 40, scenario="a")
     before = lasting(30, 40, scenario="b")
