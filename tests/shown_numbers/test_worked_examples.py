@@ -10,7 +10,7 @@ import pytest
 from analysis.answers.answer import Answer
 from analysis.answers.exports.number_rows import Row
 from analysis.documents.stored_answer.answer_table import answer_table, case_table
-from analysis.effects.mechanisms import estimate_effect
+from analysis.effects.mechanisms import attribute
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import Arm
 from analysis.estimation.vocabulary import Measure
@@ -19,13 +19,19 @@ from analysis.formats.table_files import workbook
 from tests.support.toy_designs import toy_results, with_outcomes
 
 
+def constant_case(value):
+    return [Arm({"replication": np.arange(400), "own": np.full(400, value), "days_survived": np.ones(400)})]
+
+
 def test_a_fall_from_five_to_four_is_twenty_per_cent():
-    cases = [
-        [Arm({"replication": np.arange(40), "own": np.full(40, value), "days_survived": np.ones(40)})]
-        for value in (5.0, 4.0)
-    ]
-    change = estimate_effect(Measure.named("own", own_outcomes=["own"]), cases, is_relative=True)
-    assert change.effect.value == pytest.approx(-0.2)
+    """If a switch leaves a fall to 4.5, it removes half of the effect."""
+    switched = {
+        "none": [constant_case(5.0), constant_case(4.0)],
+        "deterrence": [constant_case(5.0), constant_case(4.5)],
+    }
+    changes = attribute(Measure.named("own", own_outcomes=["own"]), switched, is_relative=True).changes
+    assert changes["none"].effect.value == pytest.approx(-0.2)
+    assert changes["deterrence"].share.value == pytest.approx(0.5)
 
 
 def test_a_workbook_has_the_interval_that_its_heading_names():
