@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties
 from matplotlib.textpath import text_to_path
 from matplotlib.transforms import Bbox, ScaledTranslation, blended_transform_factory
@@ -30,6 +31,8 @@ TITLE_SIZES = (11, 10, 9, 8.5)
 """The font sizes of a title, of which it takes the largest that fits."""
 NOTE_SIZE = 7.5
 LINE_SPACING = 1.25
+AXIS_HEIGHT = 0.7
+"""The room in inches for the ticks and the label of a horizontal axis."""
 NOTES = "notes"
 """The id of the text below a plot."""
 
@@ -95,6 +98,9 @@ def add_heading(axes: Axes, finding: str, notes: Sequence[str], gap: float = 0) 
     else:
         corner = (across, partial(_extent_with_labels, axes))
         axes.annotate(text, (0.01, 0), (0, -8), corner, "offset points", va="top", **style)
+        if is_alone and isinstance(figure, Figure) and figure.get_layout_engine() is None:
+            margin = AXIS_HEIGHT + LINE_SPACING * NOTE_SIZE * len(heading.notes) / 72
+            figure.subplots_adjust(bottom=min(margin / figure.get_figheight(), figure.subplotpars.top / 2))
     return axes
 
 

@@ -8,7 +8,7 @@ from matplotlib.figure import Figure
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.charts.threshold_chart import plot_threshold
-from analysis.answers.ranking import Ranking
+from analysis.answers.ranking import COST_NOTE, Ranking
 from analysis.answers.threshold_answer import ThresholdAnswer
 from analysis.answers.usual_answer import UsualAnswer
 from analysis.answers.words.main_table import MainTable
@@ -16,12 +16,18 @@ from analysis.figures.axes import RESIZABLE, title_of
 from analysis.figures.case_chart import plot_cases
 from analysis.figures.frame import house_style, rendered
 from analysis.wording.assumptions import assuming_briefly
+from analysis.wording.notes import ONLY_ERROR
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 NAME = "estimates"
 RANKING_HEADS = ("Change,\npoints", "Direct war\nper year", "Cost\nper year")
+BRIEF_NOTES: dict[str, str] = {
+    COST_NOTE: "Cost: all responses, in deliveries of military support.",
+    ONLY_ERROR: "",
+}
+"""What a ranking's chart says in place of some notes of its table."""
 
 
 def draw_estimates(table: MainTable, description: str = "") -> dict[str, bytes]:
@@ -39,7 +45,8 @@ def plot_estimates(table: MainTable, ax: Axes | None) -> Axes:
         return plot_threshold(table, ax)
     if isinstance(table, Ranking):
         label = f"change in {table.survival_name}, percentage points"
-        notes = [*table.ranking_notes("Bars"), *table.limit_notes, *table.caveats, *table.assumptions]
+        notes = [BRIEF_NOTES.get(note, note) for note in table.ranking_notes("Bars")]
+        notes += [*table.limit_notes, *table.caveats, *table.assumptions]
         notes += assuming_briefly(table.settings)
         return plot_cases(
             ax, [*map(table.case, table.lines)], table.finding(), label, notes, RANKING_HEADS, "change"

@@ -25,9 +25,9 @@ def words_in(artist):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("columns", [1, 2])
-def test_the_notes_follow_the_data_and_stay_in_the_figure(columns):
-    figure = Figure((WIDTH, 4), layout="constrained")
+@pytest.mark.parametrize(("columns", "layout"), [(1, "constrained"), (2, "constrained"), (1, None)])
+def test_the_notes_follow_the_data_and_stay_in_the_figure(columns, layout):
+    figure = Figure((WIDTH, 4.8), layout=layout)
     axes = figure.subplots(1, columns, squeeze=False)[0, 0]
     axes.set_xlabel("Days")
     add_heading(axes, "survival rises " * 11, ["A warning. " * 20])

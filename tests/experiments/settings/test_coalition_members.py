@@ -76,10 +76,10 @@ def test_a_warning_gives_the_members_strength_and_who_never_fights():
     warning = scenario_warnings(resolve(settings=northern))[0].brief
     assert "have 11% of the whole coalition's strength" in warning
     assert "Finland" in warning and "Poland are assumed never to fight" in warning and "Sweden" not in warning
-    stronger = resolve(settings={KEY: "UK", "state.UK.strength": 206})  # as much as all others
+    stronger = resolve(settings={KEY: "UK", "state.UK.strength": 103})  # the others have 206
     fighting = resolve(settings=northern | {"response.fights_no_troops": 0.4})
     warning = scenario_warnings(stronger, fighting)[0]
-    assert warning == "The chosen members have 11% to 50% of the whole coalition's strength."
+    assert warning == "The chosen members have 11% to 33% of the whole coalition's strength."
 
 
 def test_the_united_states_is_said_to_take_part_only_if_it_does():
