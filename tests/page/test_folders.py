@@ -132,6 +132,7 @@ def test_the_menu_leads_to_the_newest_folder_another_quantity_and_its_chart(cont
     assert "80%" in page.locator("#folder-runs option:checked").inner_text()
     page.set_viewport_size({"width": 390, "height": 844})
     assert page.evaluate("() => document.documentElement.scrollWidth") <= 390
+    assert page.locator("#folder-answer .lead").bounding_box()["width"] > 300  # the chart is below it
     assert not Axe().run(page).response["violations"]
 
 

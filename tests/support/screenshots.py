@@ -25,7 +25,9 @@ def smaller(path: Path) -> None:
 
     with Image.open(path) as picture:
         flat = picture.convert("RGB")
-        flat.quantize(COLOURS, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(path, optimize=True)
+        # Without k-means, a large grey area can take the tint of a rare colour.
+        reduced = flat.quantize(COLOURS, Image.Quantize.MAXCOVERAGE, kmeans=1000, dither=Image.Dither.NONE)
+        reduced.save(path, optimize=True)
 
 
 def dashboard(browser: Browser, path: Path) -> None:

@@ -28,7 +28,7 @@ function downloads({ chart, numbers, csv, code }, { memo, failed }) {
 export function answerView(answer, actions) {
   const { question, lead, settings, heads, rows, effects, notes, untitled, title, csv } = answer;
   return [
-    make("div", { className: "overview" },
+    make("div", { className: "words-and-chart" },
       make("div", {},
         make("h3", { className: "finding" }, question), make("p", { className: "lead" }, lead),
         settings.length ? make("ul", {}, ...settings.map((each) => make("li", {}, each))) : "",
