@@ -91,13 +91,13 @@ def plot_with_gain(
     gain_axes = figure.add_subplot(grid[1])
     _Drawing(replace(gain, labels_marks=True), width).draw(gain_axes)
     if (assumed := levels.along.reported) is not None:
-        _mark_assumed(host, levels, assumed, unit="", remark=levels.case_words(assumed))
-        _mark_assumed(gain_axes, gain, assumed, unit=" points", remark=f"added to {UKRAINE_ALONE}")
+        _mark_assumed(host, levels, assumed, remark=levels.case_words(assumed))
+        _mark_assumed(gain_axes, gain, assumed, remark=f"over {UKRAINE_ALONE}")
     figure.sca(host)
     return host
 
 
-def _mark_assumed(axes: Axes, chart: FactorChart, level: int, unit: str, remark: str) -> None:
+def _mark_assumed(axes: Axes, chart: FactorChart, level: int, remark: str) -> None:
     """Ring the point of the assumed case, and join it to its value above the plot, where nothing can cover it."""
     estimate = chart.estimates.get((level,), NOTHING)
     if not estimate.is_known:
@@ -111,7 +111,7 @@ def _mark_assumed(axes: Axes, chart: FactorChart, level: int, unit: str, remark:
     alignment = ("left", "center", "right")[np.digitize(share, (0.25, 0.75))]
     style: dict[str, Any] = {"xycoords": top, "textcoords": "offset points", "ha": alignment}
     value = Formatter.fix_minus(chart.describe(estimate.value))
-    axes.annotate(f"Assumed case: {value}{unit}", (x, 1), (0, 15), size=9.5, weight="bold", **style)
+    axes.annotate(f"Assumed case: {value}", (x, 1), (0, 15), size=9.5, weight="bold", **style)
     axes.annotate(plain(remark), (x, 1), (0, 4), size=8, **style)
 
 

@@ -60,7 +60,7 @@ def test_both_panels_mark_the_assumed_case_only_if_it_was_run(middle):
     assert f"Fully reliable: {lasted[4]}%" in words_in(survival)
     if middle == 0.41:
         assert f"Assumed case: {lasted[2]}% at 41% reliability" in words_in(survival)
-        assert f"Assumed case: {lasted[2] - alone} points" in words_in(contribution)
+        assert f"Assumed case: +{lasted[2] - alone} points" in words_in(contribution)
     else:
         assert "Assumed case" not in words_in(survival.figure)
 
