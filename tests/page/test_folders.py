@@ -167,6 +167,7 @@ def test_a_link_gives_downloads_the_questions_of_all_folders_and_a_replay(contex
     page.wait_for_selector("#folder :last-child[data-named]", state="attached")
     assert ceasefire.load(root / "sweep").answer().question in page.inner_text("#folder :first-child")
     assert MARKUP in page.inner_text("#folder [value=failed]")
+    page.select_option("#folder-runs select", index=0)
     page.get_by_role("button", name="a run", exact=True).click()
     page.wait_for_selector("#which:has-text('20%')")
     page.go_back()
