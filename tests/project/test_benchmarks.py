@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import math
 import pkgutil
+import sys
 from dataclasses import replace
 from importlib import import_module
 from typing import Any
@@ -123,6 +124,18 @@ def test_why(capsys):
 
     why.benchmark(runs=8, rounds=1)
     assert_positive(last_line(capsys.readouterr().out), {"ratio_cpu"})
+
+
+@pytest.mark.long
+@pytest.mark.skipif(sys.platform != "linux", reason="the benchmark moves the cache with XDG_CACHE_HOME")
+def test_talks(capsys):
+    pytest.importorskip("psutil")
+    from benchmarks import talks
+
+    talks.benchmark(str(talks.ROOT), sweeps=["pressure"], runs=2)
+    figures = last_line(capsys.readouterr().out)["pressure"]
+    assert_positive(figures, {"ratio_cpu", "ratio_memory"})
+    assert figures["identical"]
 
 
 @pytest.mark.long
