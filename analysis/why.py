@@ -13,7 +13,7 @@ from typing import Any
 
 from analysis.answers.advice import advice_notes
 from analysis.answers.asking.chosen_cases import with_cases
-from analysis.answers.asking.leading_effect import LeadingEffect, Side
+from analysis.answers.asking.leading_effect import CaseArm, LeadingEffect
 from analysis.answers.changes import ChangeResults
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.reproduction import Reproduction
@@ -78,7 +78,7 @@ def explain(
         effect.is_relative,
         effect.change,
         effect.question,
-        effect.sentence(experiment.wording.opening),
+        effect.sentence(experiment.facts.opening),
         effect.other_changes(experiment),
         warnings,
         experiment.settings,
@@ -111,9 +111,9 @@ def explain(
     distinct = [*dict.fromkeys(group.recipe.digest for group in groups.values())]
 
     def answer(table: EstimateTable, folder: Path) -> WhyResults:
-        def arm(switch: int, side: Side) -> Any:
+        def arm(switch: int, side: CaseArm) -> Any:
             point = switch * len(distinct) + distinct.index(groups[side].recipe.digest)
-            return Side(table, point, OWN).runs(effect.measure)
+            return CaseArm(table, point, OWN).runs(effect.measure)
 
         switched = {
             key: [[arm(number, side) for side in case] for case in effect.cases]
@@ -138,7 +138,7 @@ def _parts(results: Results | ChangeResults) -> list[Results]:
     return [results.results, results._changed_results] if isinstance(results, ChangeResults) else [results]
 
 
-def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[Side, Group]:
+def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[CaseArm, Group]:
     """Return how each side of an effect was run; raise `CeasefireError` if the switches do not apply to it."""
     designs = {part.table: design_of(part.study) for part in _parts(results)}
     groups = {x: groups_of(designs[x.table], x.point, x.arm)[0] for case in effect.cases for x in case}
@@ -166,7 +166,7 @@ def _enough_runs(effect: LeadingEffect) -> int:
 def _study(
     results: Results | ChangeResults,
     effect: LeadingEffect,
-    groups: Mapping[Side, Group],
+    groups: Mapping[CaseArm, Group],
     tested: Sequence[str],
     runs: int,
     command: str,

@@ -31,7 +31,7 @@ def advice_notes(
     """
     if not difference.is_known or verdict_of(difference, small) is not Verdict.UNDECIDED:
         return []
-    facts = experiment.wording
+    facts = experiment.facts
     if facts.study.sample:
         return [Note("To decide, repeat the study with a larger sample.", topic=ADVICE)]
     runs = min(len(point.arms[OWN]) for point in facts.table.points.values())
@@ -53,7 +53,7 @@ def advice_notes(
 
 def _command(experiment: Experiment, runs: int, measure: Measure) -> str:
     """Return the command that gives the same answer from more runs; an empty text if no command can."""
-    facts = experiment.wording
+    facts = experiment.facts
     if experiment.asked or experiment.origin or len(facts.changes) > 1:
         return ""
     implied_baseline = vocabulary().get(measure.name, Selection(measure.name)).baseline

@@ -13,7 +13,7 @@ from analysis.answers.advice import advice_notes
 from analysis.answers.answer import Answer
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.cases import Cases
-from analysis.answers.exports.number_rows import Row
+from analysis.answers.exports.number_rows import NumberRow
 from analysis.answers.exports.tidy import MAIN, factors, selections
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
@@ -92,22 +92,23 @@ class RangeResults(Result):
         source: Callable[[], ResultsFolder] | None = None,
         baseline: str = "",
     ) -> None:
-        ranged, study = ranged_points(wording), wording.study
+        facts = wording  # the keyword has its released name
+        ranged, study = ranged_points(facts), facts.study
         if not ranged:
             raise BadInput(
                 "settings", study.settings, "at least one range, such as reliability=between(0.15, 0.6)"
             )
         if point is None:
-            point = wording.named if wording.axis and wording.named in ranged else min(ranged)
+            point = facts.named if facts.axis and facts.named in ranged else min(ranged)
         self.point = whole_number("point", point)
         if self.point not in ranged:
             raise BadInput(
                 "point", point, f"a design point with a range, from {min(ranged)} to {max(ranged)}"
             )
-        self.measure = Measure.of(wording.table, quantity, baseline)
-        if reason := self.measure.why_unknown(wording.table, self.point):
+        self.measure = Measure.of(facts.table, quantity, baseline)
+        if reason := self.measure.why_unknown(facts.table, self.point):
             raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}")
-        self.wording, self.quantity, self.ranges = wording, quantity, ranged[self.point]
+        self.facts, self.quantity, self.ranges = facts, quantity, ranged[self.point]
         self._source = source
 
     @cached_property
@@ -115,7 +116,7 @@ class RangeResults(Result):
         """The effect of each range, the largest first; empty if the ranges cannot be ranked."""
         from experiments.settings.scenario import may_affect_ukraine_alone
 
-        table, study = self.wording.table, self.wording.study
+        table, study = self.facts.table, self.facts.study
         key, baseline, arm = self.measure.selection
         arms = table.recorded(key, self.point, baseline, arm)
         with suppress(NotRecorded):  # Ukraine alone only reduces the noise
@@ -146,19 +147,19 @@ class RangeResults(Result):
             [f"{self.label(each)} ({' to '.join(self.ends(each))})", *self.levels(each), self.change(each)]
             for each in self.effects
         ]
-        settings = self.wording.study.settings_at(self.wording.study.grid()[self.point])[1]
-        has_good_faith = not expanded(settings).get(UNMEANT, (self.wording.defaults or {}).get(UNMEANT))
-        notes = [*self.notes(), *self.wording.limit_notes, GOOD_FAITH if has_good_faith else "", NO_FORECAST]
+        settings = self.facts.study.settings_at(self.facts.study.grid()[self.point])[1]
+        has_good_faith = not expanded(settings).get(UNMEANT, (self.facts.defaults or {}).get(UNMEANT))
+        notes = [*self.notes(), *self.facts.limit_notes, GOOD_FAITH if has_good_faith else "", NO_FORECAST]
         notes += self._advice()
         return Answer(question, self.sentences(), heads, rows, notes, self.settings, numbers=self.numbers)
 
-    def numbers(self) -> Iterator[Row]:
+    def numbers(self) -> Iterator[NumberRow]:
         """Yield the quantity at both ends of each range, and the change between them."""
         for effect in self.effects:
             low, high = (f"{self.label(effect)}: {end}" for end in self.ends(effect))
-            yield Row.level({"end_of_range": low}, self.measure, Estimate(effect.at_low))
-            yield Row.level({"end_of_range": high}, self.measure, Estimate(effect.at_high))
-            yield Row.change({"end_of_range": high}, self.measure, effect.change, low)
+            yield NumberRow.level({"end_of_range": low}, self.measure, Estimate(effect.at_low))
+            yield NumberRow.level({"end_of_range": high}, self.measure, Estimate(effect.at_high))
+            yield NumberRow.change({"end_of_range": high}, self.measure, effect.change, low)
 
     def summary(self) -> pd.DataFrame:
         """Return one row per range, the most important first.
@@ -240,6 +241,11 @@ class RangeResults(Result):
             reproduction.remark = f"{call} then gives this table."
         return reproduction
 
+    @property
+    def wording(self) -> StudyNotes:
+        """The `facts` of the study, under their released name."""
+        return self.facts
+
     @cached_property
     def cases(self) -> Cases[int]:
         """The ranges by their place in `effects`, compared by the size of their change."""
@@ -254,7 +260,7 @@ class RangeResults(Result):
     def _small(self) -> SmallAmount:
         """What is small for a change over any of the ranges."""
         _, baseline, arm = self.measure.selection
-        level = self.wording.table.get(self.measure.quantity.key, self.point, arm=baseline or arm)
+        level = self.facts.table.get(self.measure.quantity.key, self.point, arm=baseline or arm)
         return self.measure.small_amount(level.value)
 
     def _is_change(self, effect: RangeEffect) -> bool:
@@ -265,7 +271,7 @@ class RangeResults(Result):
         difference = self.effects[0].change
         if self._is_change(self.effects[0]) and self.cases.rivals:
             difference = self.cases.lead(0, self.cases.rivals[0])
-        return advice_notes(Experiment.of(self.wording), difference, self._small, self.measure)
+        return advice_notes(Experiment.of(self.facts), difference, self._small, self.measure)
 
     def _between_effects(self, first: int, second: int) -> Estimate:
         return self.effects[first].minus(self.effects[second])
@@ -289,12 +295,12 @@ class RangeResults(Result):
     def settings(self) -> str:
         """The study's settings and the ranges, in words."""
         return describe_setup(
-            {**as_simulated(self.wording.study).settings, **self.ranges}, self.wording.study.scenario
+            {**as_simulated(self.facts.study).settings, **self.ranges}, self.facts.study.scenario
         )
 
     @property
     def _fixed_settings(self) -> str:
-        study = self.wording.study
+        study = self.facts.study
         fixed = {
             key: x
             for key, x in as_simulated(study).settings.items()
@@ -304,16 +310,16 @@ class RangeResults(Result):
 
     @property
     def _runs(self) -> int:
-        return len(self.wording.table.points[self.point].arms[OWN])
+        return len(self.facts.table.points[self.point].arms[OWN])
 
     @property
     def _noun(self) -> str:
-        is_contribution = self.measure.selection == (self.wording.table.survival, UKRAINE_ALONE, OWN)
+        is_contribution = self.measure.selection == (self.facts.table.survival, UKRAINE_ALONE, OWN)
         return f"the {CONTRIBUTION}" if is_contribution else self.measure.noun
 
     @property
     def _is_survival(self) -> bool:
-        return self.measure.selection == (self.wording.table.survival, "", OWN)
+        return self.measure.selection == (self.facts.table.survival, "", OWN)
 
     @property
     def _change_head(self) -> str:
@@ -333,9 +339,9 @@ class RangeResults(Result):
             return f"at most {MOST_RANGES} ranges can be ranked"
         if not self.effects:
             return f"at least {FEWEST_RUNS} runs are needed to tell which range matters"
-        place = self.wording.at(self.point)
-        if "framework" not in self.wording.table.parameters:
-            place = f"under {self.wording.subject(self.point)} ({place})"
+        place = self.facts.at(self.point)
+        if "framework" not in self.facts.table.parameters:
+            place = f"under {self.facts.subject(self.point)} ({place})"
         subject = self._noun if self.measure.selection.arm else f"{self._noun} {place}"
         first, *others = self.effects
         if not others and self._is_change(first):
@@ -407,14 +413,14 @@ class RangeResults(Result):
 
     def notes(self) -> list[str]:
         """Return the notes on the method, and the caveats of the frameworks."""
-        return [*self.method_notes(), *quantity_notes(self.measure), *self.wording.caveats]
+        return [*self.method_notes(), *quantity_notes(self.measure), *self.facts.caveats]
 
     def method_notes(self) -> list[Note]:
         """Return the notes on the values and on their intervals."""
         values = self.measure.axis if self.measure.kind == "amount" else self._noun
         return definitions(
             [
-                f"Values: {values}, fitted to {self._runs:,} runs (seed {self.wording.study.seed}) and averaged over "
+                f"Values: {values}, fitted to {self._runs:,} runs (seed {self.facts.study.seed}) and averaged over "
                 "all else that is uncertain.",
                 "Brackets: simultaneous 95% Monte Carlo intervals.",
             ]
@@ -441,31 +447,31 @@ class RangeResults(Result):
         return f"{size} ({interval})" if interval else size
 
 
-def ranged_points(wording: StudyNotes) -> Mapping[int, dict[str, str]]:
+def ranged_points(facts: StudyNotes) -> Mapping[int, dict[str, str]]:
     """Return the ranges of each completed design point that has some."""
-    return {point: ranges for point, ranges in wording.ranges.items() if point in wording.table.points}
+    return {point: ranges for point, ranges in facts.ranges.items() if point in facts.table.points}
 
 
-def _quantities(wording: StudyNotes, point: int) -> list[str]:
-    chosen = selections(MAIN, wording.table.survival)
-    return [name for name, selection in chosen.items() if selection.estimate(wording.table, point).is_known]
+def _quantities(facts: StudyNotes, point: int) -> list[str]:
+    chosen = selections(MAIN, facts.table.survival)
+    return [name for name, selection in chosen.items() if selection.estimate(facts.table, point).is_known]
 
 
-def main_ranking(wording: StudyNotes) -> RangeResults | None:
+def main_ranking(facts: StudyNotes) -> RangeResults | None:
     """Return the ranking for survival that a study shows, or None if it has no ranges or they cannot be ranked."""
-    ranking = RangeResults(wording) if ranged_points(wording) else None
+    ranking = RangeResults(facts) if ranged_points(facts) else None
     return ranking if ranking and ranking.effects else None
 
 
-def ranges_table(wording: StudyNotes) -> pd.DataFrame:
+def ranges_table(facts: StudyNotes) -> pd.DataFrame:
     """Return `RangeResults.summary` for every design point and quantity, for ``ranges.csv`` and JSON."""
-    places = factors(wording.study, wording.table) if wording.ranges else {}
+    places = factors(facts.study, facts.table) if facts.ranges else {}
     rows = []
-    for point in ranged_points(wording):
+    for point in ranged_points(facts):
         place = {
             f"{key}_value" if key in ("setting", *COLUMNS) else key: x for key, x in places[point].items()
         }
-        for quantity in _quantities(wording, point):
-            records = RangeResults(wording, quantity, point).summary().reset_index().to_dict("records")
+        for quantity in _quantities(facts, point):
+            records = RangeResults(facts, quantity, point).summary().reset_index().to_dict("records")
             rows += [{"point": point, **place, "quantity": quantity} | record for record in records]
     return pd.DataFrame(rows)

@@ -13,12 +13,12 @@ import pandas as pd
 from analysis.answers.advice import advice_notes
 from analysis.answers.answer import Answer
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.exports.number_rows import PERCENT, Row, compared_rows, level_rows
+from analysis.answers.exports.number_rows import PERCENT, NumberRow, compared_rows, level_rows
 from analysis.answers.exports.tidy import MAIN
-from analysis.answers.study_facts import Line
+from analysis.answers.study_facts import TableLine
 from analysis.answers.usual_answer import table_numbers
 from analysis.answers.without_effect import why_unused
-from analysis.answers.words.main_table import Column, MainTable
+from analysis.answers.words.main_table import MainTable, QuantityColumn
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN, WAR
 from analysis.estimation.reported import Estimate
@@ -88,19 +88,19 @@ class ThresholdAnswer(MainTable):
         )
 
     @property
-    def outcome_columns(self) -> list[Column]:
+    def outcome_columns(self) -> list[QuantityColumn]:
         """The risk of direct war, which alone accompanies survival."""
-        return [Column(self.war_head, WAR)]
+        return [QuantityColumn(self.war_head, WAR)]
 
-    def _numbers(self) -> Iterator[Row]:
+    def _numbers(self) -> Iterator[NumberRow]:
         experiment = Experiment.of(self)
         unit = PERCENT if is_share(self.setting) else label_of(self.setting).unit or "number"
-        yield Row({}, f"threshold of {setting_label(self.setting)}", unit, self.threshold.estimate)
+        yield NumberRow({}, f"threshold of {setting_label(self.setting)}", unit, self.threshold.estimate)
         yield from compared_rows(experiment.factorial(self.quantity, self.study.baseline))
         yield from level_rows(experiment.factorial("survival"))
         yield from table_numbers(self, experiment)
 
-    def _entry(self, line: Line) -> str:
+    def _entry(self, line: TableLine) -> str:
         """Return the quantity in a line of the table, with its interval."""
         key, baseline, arm = self.measure.selection
         if line.arm and (baseline or arm):
@@ -195,7 +195,7 @@ class ThresholdAnswer(MainTable):
         value = self._value(self.setting, self._grid[point][self.setting])
         return f"{value} {self.at(point)}" if point == self.rival else value
 
-    def title(self, line: Line, as_stored: bool = False) -> str:
+    def title(self, line: TableLine, as_stored: bool = False) -> str:
         """Return the label of a line, or else a name that tells its design point from all others."""
         if line.label:
             return line.label

@@ -12,7 +12,7 @@ import pandas as pd
 from analysis.answers.answer import Answer
 from analysis.answers.cases import Cases
 from analysis.answers.caveats import study_caveats
-from analysis.answers.study_facts import Line
+from analysis.answers.study_facts import TableLine
 from analysis.answers.words.totals import explain_total, format_rate, yearly_rate
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
@@ -75,7 +75,7 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     ]
     rows = [
         [
-            wording.title(Line("", point)),
+            wording.title(TableLine("", point)),
             percent(row["effect"], row["low"], row["high"]),
             _cell(results.table.row(results.table.survival, point), 0),
             _cell(results.table.get(WAR, point), 1),
@@ -158,7 +158,7 @@ def _cases(results: Results, effects: pd.DataFrame, outcome: str) -> Cases[int]:
 
     cases = {
         point: Case(
-            results.wording.title(Line("", point)),
+            results.wording.title(TableLine("", point)),
             Estimate(row["effect"], row["low"], row["high"]),
             table.get(WAR, point),
             phrase=results.wording.at(point),

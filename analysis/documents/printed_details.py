@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from analysis.answers.study_facts import Line
+from analysis.answers.study_facts import TableLine
 from analysis.answers.words.main_table import MainTable
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
@@ -96,7 +96,7 @@ def harm_tables(uncertainty: Uncertainty) -> Iterator[str]:
 
 
 def _table(answer: MainTable, title: str, note: str, columns: Sequence[Column]) -> Iterator[str]:
-    def has_estimate(line: Line, column: Column) -> bool:
+    def has_estimate(line: TableLine, column: Column) -> bool:
         return answer.row(line, column.quantity, column.baseline).is_known
 
     shown = [column for column in columns if any(has_estimate(line, column) for line in answer.lines)]
@@ -108,7 +108,7 @@ def _table(answer: MainTable, title: str, note: str, columns: Sequence[Column]) 
         yield "\n".join([title, note, "", table.text()])
 
 
-def _cell(answer: MainTable, line: Line, column: Column) -> str:
+def _cell(answer: MainTable, line: TableLine, column: Column) -> str:
     row = answer.row(line, column.quantity, column.baseline)
     digits = 1 if column.baseline else 0
     if not row.is_known:

@@ -12,7 +12,7 @@ import pandas as pd
 
 from analysis.answers.answer import Answer
 from analysis.answers.caveats import study_caveats
-from analysis.answers.exports.number_rows import Row
+from analysis.answers.exports.number_rows import NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.without_effect import as_simulated, study_notes
@@ -138,12 +138,12 @@ class SensitivityResults(Result):
             numbers=self._numbers,
         )
 
-    def _numbers(self) -> Iterator[Row]:
+    def _numbers(self) -> Iterator[NumberRow]:
         """Yield every index of each parameter."""
         measure, names = self._measure, {"second": "second order", **self._indices}
         for factors, _, estimate in self.estimate_rows():
             case = {key: value for key, value in factors.items() if key != "baseline"}
-            row = Row.change(
+            row = NumberRow.change(
                 case | {"index": names[case["index"]]}, measure, estimate, measure.selection.baseline
             )
             unit = "share of variance" if self._is_sobol else row.unit

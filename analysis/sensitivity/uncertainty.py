@@ -17,7 +17,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer
-from analysis.answers.exports.number_rows import PERCENT, POINTS, Row
+from analysis.answers.exports.number_rows import PERCENT, POINTS, NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes
@@ -234,16 +234,16 @@ class Uncertainty(Result):
             numbers=self._numbers,
         )
 
-    def _numbers(self) -> Iterator[Row]:
+    def _numbers(self) -> Iterator[NumberRow]:
         """Yield each quantity's mean and median over all assumptions, and the shares of harm and help."""
         medians = self.summary()["median"]
         for _, name, estimate in self.estimate_rows():
             if name in SHARES_OF_SETS:
-                yield Row({"statistic": "share"}, SHARES_OF_SETS[name], PERCENT, estimate)
+                yield NumberRow({"statistic": "share"}, SHARES_OF_SETS[name], PERCENT, estimate)
                 continue
             quantity, baseline = ROWS[name].label.removesuffix(", points"), ROWS[name].baseline
             for statistic, value in (("mean", estimate), ("median", Estimate(medians[name]))):
-                yield Row(
+                yield NumberRow(
                     {"statistic": statistic}, quantity, POINTS if baseline else PERCENT, value, baseline
                 )
 

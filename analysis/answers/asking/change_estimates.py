@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from analysis.answers.exports.number_rows import POINTS, Row
+from analysis.answers.exports.number_rows import POINTS, NumberRow
 from analysis.answers.exports.tidy import Selection
 from analysis.answers.words.main_table import MainTable
 from analysis.estimation.estimate_table import (
@@ -36,23 +36,23 @@ class ChangeEstimates:
     The *main result* is the partners' contribution or, for two frameworks, the difference in their survival.
     """
 
-    wording: MainTable
+    facts: MainTable
     after: EstimateTable
 
     @property
     def changes(self) -> Sequence[Mapping[str, Any]]:
         """The settings of each change."""
-        return self.wording.changes
+        return self.facts.changes
 
     @property
     def survival(self) -> str:
         """The key of survival to the longer horizon."""
-        return LASTS if LASTS in (self.wording.table.survival, self.after.survival) else HOLDS
+        return LASTS if LASTS in (self.facts.table.survival, self.after.survival) else HOLDS
 
     @property
     def own_outcomes(self) -> tuple[str, ...]:
         """The outcomes that the user's agents report before the change, after it, or in both cases."""
-        return (*self.wording.table.own_outcomes, *self.after.own_outcomes)
+        return (*self.facts.table.own_outcomes, *self.after.own_outcomes)
 
     def changed(self, point: int, change: int) -> int:
         """Return the design point of a framework after one of the changes."""
@@ -64,14 +64,14 @@ class ChangeEstimates:
 
     def terms(self, change: int, arms: Sequence[tuple[int, str]]) -> tuple[list[Arm], list[Arm]]:
         """Return the runs that `move` adds, and those that it subtracts."""
-        before = [self.wording.table.points[point].arms[arm] for point, arm in arms]
+        before = [self.facts.table.points[point].arms[arm] for point, arm in arms]
         after = [self.after.points[self.changed(point, change)].arms[arm] for point, arm in arms]
         return [after[0], *before[1:]], [before[0], *after[1:]]
 
     @cached_property
     def answer_arms(self) -> list[tuple[int, str]]:
         """The (design point, arm) pairs whose difference in survival is the main result."""
-        points, named = [*self.wording.table.points], self.wording.named
+        points, named = [*self.facts.table.points], self.facts.named
         return (
             [(points[1], OWN), (points[0], OWN)]
             if len(points) == 2
@@ -82,7 +82,7 @@ class ChangeEstimates:
     def name(self) -> str:
         """The main result in words."""
         (first, _), (second, baseline) = self.answer_arms
-        subject = self.wording.subject
+        subject = self.facts.subject
         return (
             f"the {CONTRIBUTION}" if baseline else f"survival under {subject(first)} minus {subject(second)}"
         )
@@ -90,7 +90,7 @@ class ChangeEstimates:
     @cached_property
     def before(self) -> Estimate:
         """The main result without any change."""
-        first, second = (self.wording.table.points[point].arms[arm] for point, arm in self.answer_arms)
+        first, second = (self.facts.table.points[point].arms[arm] for point, arm in self.answer_arms)
         return linear_combination(self.survival, [first], [second])
 
     @cached_property
@@ -107,7 +107,7 @@ class ChangeEstimates:
         self, selection: Selection, point: int, change: int = 0
     ) -> tuple[Estimate, Estimate, Estimate]:
         """Return a quantity before and after a change, and the paired difference."""
-        tables = (self.wording.table, point), (self.after, self.changed(point, change))
+        tables = (self.facts.table, point), (self.after, self.changed(point, change))
         is_own = selection.key in self.own_outcomes
         before, after = (
             NOTHING if is_own and selection.key not in table.own_outcomes else selection.estimate(table, at)
@@ -122,9 +122,9 @@ class ChangeEstimates:
         quantity = measured_quantity(selection.key, self.own_outcomes)
         return before, after, linear_combination(quantity, [new[0], *old[1:]], [old[0], *new[1:]])
 
-    def numbers(self, conditions: Sequence[str]) -> Iterator[Row]:
+    def numbers(self, conditions: Sequence[str]) -> Iterator[NumberRow]:
         """Yield the main result, and how far each change moves it. `conditions` are the changes in words."""
-        yield Row({"case": BEFORE}, self.name.removeprefix("the "), POINTS, self.before)
+        yield NumberRow({"case": BEFORE}, self.name.removeprefix("the "), POINTS, self.before)
         for number in self.ranked:
             move = self.moves[number].corrected(len(conditions)).monte_carlo
-            yield Row({"case": conditions[number]}, f"change in {self.name}", POINTS, move, BEFORE)
+            yield NumberRow({"case": conditions[number]}, f"change in {self.name}", POINTS, move, BEFORE)

@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.effects.factorial import Cell, Layout, Place
+from analysis.effects.factorial import DesignCell, Layout, Place
 from analysis.estimation.event_counts import as_list, check_choice
 from analysis.wording.assumptions import with_clauses
 from environment.errors import BadInput
@@ -43,7 +43,7 @@ def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Exper
     )
 
 
-def _matching(cells: Mapping[Place, Cell], where: Mapping[str, Any]) -> Mapping[Place, Cell]:
+def _matching(cells: Mapping[Place, DesignCell], where: Mapping[str, Any]) -> Mapping[Place, DesignCell]:
     if not isinstance(where, Mapping):
         raise BadInput("where", where, 'a dictionary such as {"reliability": 0.5}')
     columns = dict.fromkeys(name for cell in cells.values() for name in cell.columns)

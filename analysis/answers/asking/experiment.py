@@ -40,7 +40,7 @@ class Experiment(NamedTuple):
         The cases to which the layout is restricted, as a phrase: "at 50% reliability".
     """
 
-    wording: StudyNotes
+    facts: StudyNotes
     layout: Layout
     settings: str
     notes: Sequence[str] = ()
@@ -53,9 +53,9 @@ class Experiment(NamedTuple):
     scope: str = ""
 
     @classmethod
-    def of(cls, wording: StudyNotes) -> Experiment:
+    def of(cls, facts: StudyNotes) -> Experiment:
         """Return the whole of a study."""
-        return cls(wording, study_layout(wording), wording.settings)
+        return cls(facts, study_layout(facts), facts.settings)
 
     def factorial(self, quantity: str, baseline: str = "") -> Factorial:
         """Return a quantity over the design; raise `BadInput` if its name or its baseline is unknown."""

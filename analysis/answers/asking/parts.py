@@ -19,7 +19,7 @@ from analysis.answers.asking.replayed import (
     with_totals,
     without_outcomes,
 )
-from analysis.effects.factorial import Cell, Factor, Layout, Place
+from analysis.effects.factorial import DesignCell, Factor, Layout, Place
 from analysis.estimation.event_counts import Count, check_choice
 from analysis.estimation.event_kinds import LABELS, PARTNERS, PERIODS
 from analysis.estimation.own_quantity import OwnQuantity
@@ -33,7 +33,7 @@ SHORT_REMAINDER = 0.15
 """The share of a period that is added to the last whole one, as the 365th day is to week 52."""
 
 
-class Span(NamedTuple):
+class CodeRange(NamedTuple):
     """The codes of one part: from `first` up to, but without, `end`."""
 
     first: int
@@ -74,7 +74,7 @@ def with_parts(
         for table, cases in arms.items()
         for case, arm in cases.items()
     }
-    cells: dict[Place, Cell] = {}
+    cells: dict[Place, DesignCell] = {}
     for level in factor.levels:
         tables = {
             table: table.with_arms({case: parts[table, case][level] for case in cases}, defined)
@@ -82,7 +82,7 @@ def with_parts(
         }
         for place, (table, point, columns, labels) in layout.cells.items():
             columns = {**columns, column: factor.values[level]}
-            cells[*place, level] = Cell(tables[table], point, columns, [*labels, factor.labels[level]])
+            cells[*place, level] = DesignCell(tables[table], point, columns, [*labels, factor.labels[level]])
     divided = Layout([*layout.factors, factor], dict(sorted(cells.items())), [*layout.heads, factor.head])
     return experiment._replace(layout=divided, condition="")
 
@@ -99,13 +99,13 @@ def _undivided(experiment: Experiment, quantity: str | OwnQuantity, by: str) -> 
     }
 
 
-def _periods(by: str, days: float) -> tuple[Factor, list[Span]]:
+def _periods(by: str, days: float) -> tuple[Factor, list[CodeRange]]:
     """Return the periods up to a horizon, with their codes."""
     last = max(math.ceil(24 * days / PERIODS[by] - SHORT_REMAINDER), 1)
     numbers = range(1, last + 1)
     phrases, labels = [f"in {by} {number}" for number in numbers], [str(number) for number in numbers]
     factor = Factor(by, numbers, f"the {by}", phrases, by, labels, f"{by} of the cease-fire")
-    return factor, [Span(number - 1, number if number < last else math.inf) for number in numbers]
+    return factor, [CodeRange(number - 1, number if number < last else math.inf) for number in numbers]
 
 
 def _possible_codes(by: str, counts: Collection[Count], arms: Arms) -> set[int]:
@@ -122,7 +122,7 @@ def _possible_codes(by: str, counts: Collection[Count], arms: Arms) -> set[int]:
     return codes
 
 
-def _values(by: str, codes: Sequence[int]) -> tuple[Factor, list[Span]]:
+def _values(by: str, codes: Sequence[int]) -> tuple[Factor, list[CodeRange]]:
     """Return some values of a field, with their codes."""
     values = [LABELS[by][code] if code >= 0 else "none" for code in codes]
     head, labels = by.replace("_", " "), [_label(by, value) for value in values]
@@ -132,7 +132,9 @@ def _values(by: str, codes: Sequence[int]) -> tuple[Factor, list[Span]]:
         phrases = [f"for {who(label)}" for label in labels]
     else:
         phrases = [f"for “{label}”" for label in labels]
-    return Factor(by, values, f"the {head}", phrases, head, labels), [Span(code, code + 1) for code in codes]
+    return Factor(by, values, f"the {head}", phrases, head, labels), [
+        CodeRange(code, code + 1) for code in codes
+    ]
 
 
 def _label(by: str, value: Any) -> str:
@@ -147,7 +149,7 @@ def _label(by: str, value: Any) -> str:
 
 
 def _parts(
-    arm: Arm, tally: pd.DataFrame, by: str, spans: Sequence[Span], undivided: Collection[str]
+    arm: Arm, tally: pd.DataFrame, by: str, spans: Sequence[CodeRange], undivided: Collection[str]
 ) -> list[Arm]:
     """Return an arm for each part, with only its events and, for a period, its time. `undivided` columns stay whole."""
     shared = {**without_outcomes(arm).runs, **{column: arm.runs[column] for column in undivided}}

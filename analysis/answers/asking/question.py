@@ -38,7 +38,7 @@ type Asked = str | Count | Ratio | OwnQuantity
 
 
 @dataclass(frozen=True)
-class Question:
+class QuantityQuestion:
     """The arguments of `ExperimentResults.about` that decide its answer."""
 
     quantity: Asked | Sequence[Asked]

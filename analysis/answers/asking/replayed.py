@@ -38,11 +38,11 @@ def with_all_columns(
 
 
 def _with_tables(experiment: Experiment, tables: Mapping[EstimateTable, EstimateTable]) -> Experiment:
-    layout, wording = experiment.layout, experiment.wording
+    layout, facts = experiment.layout, experiment.facts
     cells = {place: cell._replace(table=tables[cell.table]) for place, cell in layout.cells.items()}
-    if wording.table in tables and not experiment.same_days:  # the wording needs whole runs
-        wording = replace(wording, table=tables[wording.table])
-    return experiment._replace(layout=layout._replace(cells=cells), wording=wording)
+    if facts.table in tables and not experiment.same_days:  # the wording needs whole runs
+        facts = replace(facts, table=tables[facts.table])
+    return experiment._replace(layout=layout._replace(cells=cells), facts=facts)
 
 
 def arms_of(experiment: Experiment, names: Collection[str]) -> Arms:

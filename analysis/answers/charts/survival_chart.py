@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import numpy as np
 from matplotlib.ticker import MaxNLocator
 
-from analysis.answers.study_facts import Line
+from analysis.answers.study_facts import TableLine
 from analysis.answers.words.main_table import MainTable
 from analysis.estimation.quantities import WAR, YEAR
 from analysis.figures.axes import axes_or_new
@@ -32,11 +32,11 @@ LINE_HEIGHT = 0.16
 """The height of a line of a label, in inches."""
 
 
-class Curve(NamedTuple):
+class LabelledCurve(NamedTuple):
     """A line of a study's table, with its name in a legend and the words that begin its label."""
 
     answer: MainTable
-    line: Line
+    line: TableLine
     name: str
     words: str
 
@@ -50,7 +50,9 @@ def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
     for line in lines:
         title = answer.title(line)
         curves.append(
-            Curve(answer, line, title, answer.at(line.point) if has_values and not line.arm else title)
+            LabelledCurve(
+                answer, line, title, answer.at(line.point) if has_values and not line.arm else title
+            )
         )
     notes = [
         *assuming_briefly(answer.settings),
@@ -65,7 +67,7 @@ def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
     return plot_curves(ax, curves, finding, notes)
 
 
-def plot_curves(ax: Axes | None, curves: Sequence[Curve], finding: str, notes: Sequence[str]) -> Axes:
+def plot_curves(ax: Axes | None, curves: Sequence[LabelledCurve], finding: str, notes: Sequence[str]) -> Axes:
     """Plot survival curves, which may belong to different studies, and return the axes."""
     labels = [*map(_label, curves)]
     label_height = LINE_HEIGHT * max(label.count("\n") + 1 for label in labels)
@@ -92,7 +94,7 @@ def plot_curves(ax: Axes | None, curves: Sequence[Curve], finding: str, notes: S
     return add_heading(axes, finding, notes)
 
 
-def _label(curve: Curve) -> str:
+def _label(curve: LabelledCurve) -> str:
     answer, line, _, words = curve
     survival, war = answer.row(line, answer.table.survival), answer.row(line, WAR)
     *lines, last = textwrap.wrap(f"{capital(words)}:", LABEL_LETTERS)

@@ -25,12 +25,12 @@ def format_rate(rate: Measure, found: Estimate) -> str:
     return estimated(found.value, found.low, found.high, rate.quantity.digits)
 
 
-def explain_total(wording: StudyFacts, outcome: str, point: int | None = None) -> str:
+def explain_total(facts: StudyFacts, outcome: str, point: int | None = None) -> str:
     """Return the warning about a total per run, followed by any yearly rate; empty for other outcomes.
 
     The rate is given at a design point or, by default, at those where it is lowest and highest.
     """
-    rate, table = yearly_rate(outcome), wording.table
+    rate, table = yearly_rate(outcome), facts.table
     if rate is None:
         return total_warning(outcome)
     candidates = table.points if point is None else [point]
@@ -38,24 +38,24 @@ def explain_total(wording: StudyFacts, outcome: str, point: int | None = None) -
     if not known:
         return total_warning(outcome)
     known.sort(key=lambda each: rate.estimate(table, each).value)
-    return f"{total_warning(outcome)} {_rate_sentence(wording, rate, sorted({known[0], known[-1]}))}"
+    return f"{total_warning(outcome)} {_rate_sentence(facts, rate, sorted({known[0], known[-1]}))}"
 
 
-def outcome_note(wording: StudyFacts, effects: pd.DataFrame) -> str:
+def outcome_note(facts: StudyFacts, effects: pd.DataFrame) -> str:
     """Return what a reader must know beside the effects on one outcome; empty if there is nothing to add."""
     if effects.empty:
         return ""
     outcome = str(effects["outcome"].iloc[0])
     is_undefined = effects["effect"].isna().all() and effects["runs"].any()
     undefined = f"The outcome has no relative effect, because {ZERO_BASELINE}." if is_undefined else ""
-    return f"{undefined} {explain_total(wording, outcome)}".strip()
+    return f"{undefined} {explain_total(facts, outcome)}".strip()
 
 
-def _rate_sentence(wording: StudyFacts, rate: Measure, points: Iterable[int]) -> str:
-    table, unit = wording.table, f" {rate.quantity.unit}".rstrip()
+def _rate_sentence(facts: StudyFacts, rate: Measure, points: Iterable[int]) -> str:
+    table, unit = facts.table, f" {rate.quantity.unit}".rstrip()
     levels, baselines = [], []
     for point in points:
-        place = wording.at(point) if len(table.points) > 1 else f"under {wording.subject(point)}"
+        place = facts.at(point) if len(table.points) > 1 else f"under {facts.subject(point)}"
         levels.append(f"{format_rate(rate, rate.estimate(table, point))}{unit} {place}")
         baseline = table.get(rate.selection.key, point, arm=MONITORING_ONLY)
         baselines.append(format_rate(rate, baseline) if baseline.value else "none")
