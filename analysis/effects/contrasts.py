@@ -18,7 +18,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import combinations, pairwise
-from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -44,7 +43,7 @@ INFERENCES = (
 )  # fmt: skip
 """The interval and p-value columns of `contrasts`, which are unreliable with few effective pairs."""
 LEAST_RESAMPLES, MOST_RESAMPLES = 2000, 10_000
-WORK = 20_000_000
+DRAW_BUDGET = 20_000_000
 """Budget of random draws that sets the number of bootstrap resamples. Simultaneous intervals need many."""
 SEED = 1
 MOST_POINTS = 60
@@ -91,21 +90,24 @@ def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
     """
     points = range(len(table))
     first: Sequence[int] = points
-    names: dict[str, Any] = {"second": CONTROL, "other": -1}
+    second_labels: str | list[str] = CONTROL
+    second_points: int | list[int] = -1  # the baseline is not a design point
     scales = {name: paired_estimates(table, outcome, name) for name in SCALES}
     if kind == PAIRS:
-        pairs = [*(pairwise(points) if len(points) > MOST_POINTS else combinations(points, 2))]
-        first, second = [a for a, _ in pairs], [b for _, b in pairs]
-        scales = {name: each.difference(first, second) for name, each in scales.items()}
-        names = {"second": [table.labels[b] for b in second], "other": [table.points[b] for b in second]}
+        pairs = list(pairwise(points) if len(points) > MOST_POINTS else combinations(points, 2))
+        first = [index for index, _ in pairs]
+        second = [index for _, index in pairs]
+        scales = {name: estimates.difference(first, second) for name, estimates in scales.items()}
+        second_labels = [table.labels[index] for index in second]
+        second_points = [table.points[index] for index in second]
     effect = scales["effect"]
     joint = simultaneous_intervals(effect)
     return pd.DataFrame(
         {
-            "first": [table.labels[a] for a in first],
-            "second": names["second"],
-            "point": [table.points[a] for a in first],
-            "other": names["other"],
+            "first": [table.labels[index] for index in first],
+            "second": second_labels,
+            "point": [table.points[index] for index in first],
+            "other": second_points,
             "outcome": outcome,
             "pairs": table.size,
             "deciding": effect.deciding,
@@ -125,13 +127,20 @@ def p_values(each: Paired) -> dict[str, Floats]:
     """Return two-sided p-values for true values of 0: uncorrected, and by Holm and Benjamini-Hochberg."""
     from statsmodels.stats.multitest import multipletests  # slow to import, and a sweep does not need it
 
-    plain = 2 * special.stdtr(max(1, len(each.influence) - 1), -np.abs(each.statistic))
-    plain = np.where((each.error > 0) & (not each.too_few_blocks), plain, math.nan)
-    tested = np.isfinite(plain)
-    columns = {"p": plain, "p_holm": np.full(len(plain), math.nan), "p_bh": np.full(len(plain), math.nan)}
+    degrees_of_freedom = max(1, len(each.influence) - 1)
+    uncorrected = 2 * special.stdtr(degrees_of_freedom, -np.abs(each.statistic))
+    is_testable = (each.error > 0) & (not each.too_few_blocks)
+    uncorrected = np.where(is_testable, uncorrected, math.nan)
+    tested = np.isfinite(uncorrected)
+    columns = {
+        "p": uncorrected,
+        "p_holm": np.full(len(uncorrected), math.nan),
+        "p_bh": np.full(len(uncorrected), math.nan),
+    }
     for name, method in (("p_holm", "holm"), ("p_bh", "fdr_bh")):
         if tested.any():
-            columns[name][tested] = multipletests(plain[tested], 1 - CONFIDENCE, method)[1]
+            _, corrected, *_ = multipletests(uncorrected[tested], 1 - CONFIDENCE, method)
+            columns[name][tested] = corrected
     return columns
 
 
@@ -144,46 +153,62 @@ def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousInterv
     min-p of Westfall and Young 1993). Unlike Bonferroni's bound, this uses the correlation from common random numbers
     and does not assume t-distributed tails.
     """
-    error, size = each.error, len(each.influence)
-    moving = np.flatnonzero(np.isfinite(error) & (error > 0))
-    low, p = np.where(error == 0, each.value, math.nan), np.full(len(error), math.nan)
+    error = each.error
+    size = len(each.influence)
+    varying = np.flatnonzero(np.isfinite(error) & (error > 0))
+    low = np.where(error == 0, each.value, math.nan)
     high = low.copy()
+    p = np.full(len(error), math.nan)
     if each.too_few_blocks:
-        return SimultaneousIntervals(p.copy(), p.copy(), p)
-    if not len(moving):
+        return SimultaneousIntervals(low=np.full_like(p, math.nan), high=np.full_like(p, math.nan), p=p)
+    if not len(varying):
         return SimultaneousIntervals(low, high, p)
-    part = each[moving]
-    resamples = min(MOST_RESAMPLES, max(LEAST_RESAMPLES, WORK // max(size, len(moving))))
-    here = np.abs(part.statistic)
-    blocks = np.array_split(np.arange(len(moving)), -(-len(moving) * resamples // BOOTSTRAP_BATCH))
-    drawn, rarest, observed = np.empty((resamples, len(moving))), np.ones(resamples), np.empty(len(moving))
-    for block in if_long(blocks, "resampling comparisons", "block", many=4):
-        each_drawn = _deviations(part.influence[:, block], resamples, seed)
-        drawn[:, block] = in_order = np.sort(each_drawn, axis=0)
-        rarest = np.minimum(rarest, _tails(in_order, each_drawn).min(axis=1))
-        observed[block] = _tails(in_order, here[None, block])[0]
-    rarest.sort()
-    level = float(np.quantile(rarest, 1 - CONFIDENCE))
-    reach = drawn[int(np.quantile(np.arange(resamples), 1 - level, method="higher"))]
-    low[moving], high[moving] = corrected_interval(
-        part.value, part.influence, np.maximum(reach, t_quantile(size))
-    )
-    p[moving] = (1 + np.searchsorted(rarest, observed, side="right")) / (1 + resamples)
+    tested = each[varying]
+    affordable_resamples = DRAW_BUDGET // max(size, len(varying))
+    resamples = min(MOST_RESAMPLES, max(LEAST_RESAMPLES, affordable_resamples))
+    critical_values, p_corrected = _min_p_bootstrap(tested, resamples, seed)
+    critical_values = np.maximum(critical_values, t_quantile(size))
+    low[varying], high[varying] = corrected_interval(tested.value, tested.influence, critical_values)
+    p[varying] = p_corrected
     return SimultaneousIntervals(low, np.minimum(high, each.most), np.minimum(p, 1.0))
 
 
-def _tails(drawn: Floats, statistics: Floats) -> Floats:
-    """Return the share of bootstrap statistics (`drawn`, sorted per column) at or above each of `statistics`."""
-    columns = [
-        len(drawn) - np.searchsorted(drawn[:, k], statistics[:, k], side="left")
-        for k in range(drawn.shape[1])
+def _min_p_bootstrap(estimates: Paired, resamples: int, seed: int) -> tuple[Floats, Floats]:
+    """Return each comparison's critical t statistic and its p-value, both corrected for multiple testing."""
+    count = len(estimates.value)
+    observed_statistics = np.abs(estimates.statistic)
+    batch_count = math.ceil(count * resamples / BOOTSTRAP_BATCH)
+    batches = np.array_split(np.arange(count), batch_count)
+    distributions = np.empty((resamples, count))
+    smallest_p = np.ones(resamples)  # over all comparisons, in each resample
+    observed_p = np.empty(count)
+    for batch in if_long(batches, "resampling comparisons", "block", many=4):
+        statistics = _deviations(estimates.influence[:, batch], resamples, seed)
+        sorted_statistics = np.sort(statistics, axis=0)
+        distributions[:, batch] = sorted_statistics
+        smallest_p = np.minimum(smallest_p, _tail_shares(sorted_statistics, statistics).min(axis=1))
+        observed_p[batch] = _tail_shares(sorted_statistics, observed_statistics[None, batch])[0]
+    smallest_p.sort()
+    significance_level = float(np.quantile(smallest_p, 1 - CONFIDENCE))
+    critical_rank = int(np.quantile(np.arange(resamples), 1 - significance_level, method="higher"))
+    extreme_counts = np.searchsorted(smallest_p, observed_p, side="right")
+    return distributions[critical_rank], (1 + extreme_counts) / (1 + resamples)
+
+
+def _tail_shares(distributions: Floats, statistics: Floats) -> Floats:
+    """Return the share of each sorted column of `distributions` that is at or above each of its `statistics`."""
+    resamples = len(distributions)
+    counts = [
+        resamples - np.searchsorted(distributions[:, column], statistics[:, column], side="left")
+        for column in range(distributions.shape[1])
     ]
-    return (np.column_stack(columns) + 1) / (len(drawn) + 1)
+    return (np.column_stack(counts) + 1) / (resamples + 1)
 
 
 def _deviations(influence: Floats, resamples: int, seed: int) -> Floats:
     """Return the absolute skewness-corrected t statistics of bootstrap resamples, of shape (resamples, k)."""
-    size, skew = len(influence), skewness(influence)
+    size = len(influence)
+    skew = skewness(influence)
     deviations = []
     for weights in _weights(size, resamples, seed):
         mean = weights @ influence
@@ -197,15 +222,16 @@ def _deviations(influence: Floats, resamples: int, seed: int) -> Floats:
 def _weights(size: int, resamples: int, seed: int) -> Iterator[Floats]:
     """Yield bootstrap weights in chunks, with one row per resample and one column per pair."""
     if resamples * size <= CHUNK:
-        yield _kept_weights(size, resamples, seed)
+        yield _cached_weights(size, resamples, seed)
         return
-    random, step = np.random.default_rng(seed), max(1, CHUNK // size)
+    random = np.random.default_rng(seed)
+    step = max(1, CHUNK // size)
     for first in range(0, resamples, step):
         yield _drawn_weights(random, size, min(step, resamples - first))
 
 
 @lru_cache(maxsize=1)  # tables with equal numbers of pairs share their weights
-def _kept_weights(size: int, resamples: int, seed: int) -> Floats:
+def _cached_weights(size: int, resamples: int, seed: int) -> Floats:
     weights = _drawn_weights(np.random.default_rng(seed), size, resamples)
     weights.flags.writeable = False
     return weights

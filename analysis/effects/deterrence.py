@@ -88,6 +88,8 @@ def effect_part(
         Outcomes of the same replications in two neighbouring arms.
     control
         Their outcomes with monitoring only.
+    few
+        The number of effective pairs below which there is no interval.
     """
     if len(control) and bool(np.array_equal(upper, lower)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
@@ -116,15 +118,18 @@ def added_risk(
         return NOTHING
     only_treated = int(np.count_nonzero(treated & ~control))
     only_control = int(np.count_nonzero(control & ~treated))
-    high, low = (only_treated + 1) / (size + 2), (only_control + 1) / (size + 2)
-    error = math.sqrt((high + low - (high - low) ** 2) / (size + 2))
+    treated_share = (only_treated + 1) / (size + 2)
+    control_share = (only_control + 1) / (size + 2)
+    centre = treated_share - control_share
+    error = math.sqrt((treated_share + control_share - centre**2) / (size + 2))
     pairs = Paired.mean(treated.astype(float) - control)
     units = pairs.by_block(blocks)
     widening = max(1.0, float(units.error / pairs.error)) if pairs.error > 0 else 1.0
-    reach = float(special.ndtri(0.5 + confidence / 2)) * error * widening
+    half_width = float(special.ndtri(0.5 + confidence / 2)) * error * widening
     difference = (only_treated - only_control) / size
-    ends = max(-1.0, high - low - reach), min(1.0, high - low + reach)
-    return clustered_estimate(Estimate(difference, *ends, error), units)
+    low = max(-1.0, centre - half_width)
+    high = min(1.0, centre + half_width)
+    return clustered_estimate(Estimate(difference, low, high, error), units)
 
 
 def added_war_risk(
@@ -136,25 +141,27 @@ def added_war_risk(
     effective pairs, a rare-event interval is used if one arm has no risk at all, and otherwise there is no interval.
     For 0/1 indicators of war, it is `added_risk`.
     """
-    above, below = treated.values, control.values
+    treated_risks = treated.values
+    control_risks = control.values
     if not treated.chances:
-        return added_risk(above > 0, below > 0, confidence, blocks)
-    if len(above) < 2:
+        return added_risk(treated_risks > 0, control_risks > 0, confidence, blocks)
+    if len(treated_risks) < 2:
         return NOTHING
-    if np.array_equal(above, below) and above.any():
+    if np.array_equal(treated_risks, control_risks) and treated_risks.any():
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    units = Paired.mean(above - below).by_block(blocks)
-    difference, one_sided = units.to_estimate(confidence), not below.any() or not above.any()
-    if math.isnan(difference.low) or difference.error == 0 or (one_sided and units.deciding < FEW):
+    units = Paired.mean(treated_risks - control_risks).by_block(blocks)
+    difference = units.to_estimate(confidence)
+    has_riskless_arm = not control_risks.any() or not treated_risks.any()
+    lacks_interval = math.isnan(difference.low) or difference.error == 0
+    if lacks_interval or (has_riskless_arm and units.deciding < FEW):
         low = high = math.nan
-        if one_sided and not units.too_few_blocks:
-            ends = rare_event_interval(block_sums(above + below, blocks), MOST_PER_EXCHANGE, confidence)
-            low, high = (end / len(above) for end in ends)
-        difference = (
-            replace(difference, low=-high, high=-low)
-            if below.any()
-            else replace(difference, low=low, high=high)
-        )
+        if has_riskless_arm and not units.too_few_blocks:
+            block_risks = block_sums(treated_risks + control_risks, blocks)
+            ends = rare_event_interval(block_risks, MOST_PER_EXCHANGE, confidence)
+            low, high = (end / len(treated_risks) for end in ends)
+        if control_risks.any():  # the risk is the baseline's, so the framework lowers it
+            low, high = -high, -low
+        difference = replace(difference, low=low, high=high)
     return difference.within(-1.0, 1.0)
 
 
@@ -194,33 +201,31 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     """
     for number, outcome in enumerate(outcomes):
         if outcome not in runs.columns or not _is_numeric(runs[outcome]):
-            known = [str(name) for name in runs.select_dtypes("number").columns]
-            suggestion = nearest(outcome, known)
-            raise BadInput(f"outcomes.{number}", outcome, ", ".join(known), where="study", nearest=suggestion)
+            allowed = [str(name) for name in runs.select_dtypes("number").columns]
+            suggestion = nearest(outcome, allowed)
+            raise BadInput(
+                f"outcomes.{number}", outcome, ", ".join(allowed), where="study", nearest=suggestion
+            )
     nested = [arm for arm in NESTED if arm in set(runs["arm"])]
-    points = {
-        point: dict(zip(arms, common_replications([*arms.values()]), strict=True))
-        for point, arms in arms_by_point(runs, nested).items()
-    }
-    first = runs.drop_duplicates("point").set_index("point")
-    labels = {
-        point: {
-            "framework": str(first.at[point, "framework"]),
-            **place_cells({key: first.at[point, key] for key in parameters}),
-        }
-        for point in points
-    }
-    return pd.DataFrame(
-        [
-            {**labels[point], "outcome": outcome, **_effect_row(arms, outcome), "point": point}
-            for outcome in outcomes
-            for point, arms in if_long(points.items(), f"estimating effects on {outcome}", "point")
-        ]
-    )
+    paired_arms = {}
+    for point, arms in arms_by_point(runs, nested).items():
+        paired_runs = common_replications(list(arms.values()))
+        paired_arms[point] = dict(zip(arms, paired_runs, strict=True))
+    design = runs.drop_duplicates("point").set_index("point")
+    labels = {}
+    for point in paired_arms:
+        framework = str(design.at[point, "framework"])
+        settings = {key: design.at[point, key] for key in parameters}
+        labels[point] = {"framework": framework, **place_cells(settings)}
+    rows = []
+    for outcome in outcomes:
+        for point, arms in if_long(paired_arms.items(), f"estimating effects on {outcome}", "point"):
+            rows.append({**labels[point], "outcome": outcome, **_effect_row(arms, outcome), "point": point})
+    return pd.DataFrame(rows)
 
 
 def _is_numeric(column: pd.Series) -> bool:
-    """Return whether a column holds no text. That of an outcome is empty if every run has failed."""
+    """Return whether a column holds no text. An empty column, left when every run fails, counts as numeric."""
     return pd.api.types.infer_dtype(column) not in ("string", "categorical")
 
 
@@ -240,20 +245,22 @@ def as_improvements(table: pd.DataFrame) -> pd.DataFrame:
 
     `effect.csv` keeps relative falls, in which a cease-fire that lasts longer has a negative effect.
     """
-    flipped, rises = table.copy(), table["outcome"].map(improvement_sign) < 0
+    flipped = table.copy()
+    higher_is_better = table["outcome"].map(improvement_sign) < 0
     for name in ("effect", *PARTS):
-        ends = ("low", "high") if name == "effect" else (f"{name}_low", f"{name}_high")
+        prefix = "" if name == "effect" else f"{name}_"
+        low, high = f"{prefix}low", f"{prefix}high"
         if name in table:
-            flipped.loc[rises, name] = -table.loc[rises, name]
-        if ends[0] in table:
-            flipped.loc[rises, ends[0]] = -table.loc[rises, ends[1]]
-            flipped.loc[rises, ends[1]] = -table.loc[rises, ends[0]]
+            flipped.loc[higher_is_better, name] = -table.loc[higher_is_better, name]
+        if low in table:
+            flipped.loc[higher_is_better, low] = -table.loc[higher_is_better, high]
+            flipped.loc[higher_is_better, high] = -table.loc[higher_is_better, low]
     return flipped
 
 
 def effect_file(table: pd.DataFrame) -> pd.DataFrame:
     """Select the leading columns of effect.csv from a table of effects."""
-    return joined(table)[[*COLUMNS]]
+    return joined(table)[list(COLUMNS)]
 
 
 def effect_csv(table: pd.DataFrame) -> str:
@@ -263,28 +270,33 @@ def effect_csv(table: pd.DataFrame) -> str:
 
 def days_gained(full: Runs, control: Runs) -> Estimate:
     """Estimate the days that a framework adds to mean survival within the horizon."""
-    days, before = (adjusted_outcome(rows, "days_survived") for rows in (full, control))
-    return mean_difference(days, before, FEW, blocks=blocks_of(full))
+    days, control_days = (adjusted_outcome(runs, "days_survived") for runs in (full, control))
+    return mean_difference(days, control_days, FEW, blocks=blocks_of(full))
 
 
 def _effect_row(arms: dict[str, Runs], outcome: str) -> dict[str, float]:
-    control, full = arms[OBSERVE_ONLY], arms[FULL]
-    effect, wars, wars_before = effect_on(outcome, full, control), war_risk(full), war_risk(control)
-    parts, blocks = dict.fromkeys(PARTS, NOTHING), blocks_of(full)
+    control = arms[OBSERVE_ONLY]
+    full = arms[FULL]
+    effect = effect_on(outcome, full, control)
+    wars = war_risk(full)
+    wars_before = war_risk(control)
+    blocks = blocks_of(full)
+    parts = dict.fromkeys(PARTS, NOTHING)
     if not math.isnan(effect.value) and all(arm in arms for arm in NESTED):
         levels = [adjusted_outcome(arms[arm], outcome) for arm in (OBSERVE_ONLY, *NESTED)]
-        falls = (
-            effect_part(upper, lower, levels[0], FEW, blocks=blocks) for upper, lower in pairwise(levels)
-        )
-        parts = dict(zip(PARTS, falls, strict=True))
-    days, days_before = (adjusted_outcome(rows, "days_survived") for rows in (full, control))
-    gain, risk = days_gained(full, control), added_war_risk(wars, wars_before, blocks=blocks)
-    means = {"war": wars.values, "war_before": wars_before.values, "days": days, "days_before": days_before}
+        for part, (upper, lower) in zip(PARTS, pairwise(levels), strict=True):
+            parts[part] = effect_part(upper, lower, control=levels[0], few=FEW, blocks=blocks)
+    days = adjusted_outcome(full, "days_survived")
+    days_before = adjusted_outcome(control, "days_survived")
+    gain = days_gained(full, control)
+    risk = added_war_risk(wars, wars_before, blocks=blocks)
+    samples = {"war": wars.values, "war_before": wars_before.values, "days": days, "days_before": days_before}
     row = {"effect": effect.value, "low": effect.low, "high": effect.high}
     row |= {"runs": len(days), "error": effect.error}
     for part, estimate in parts.items():
         row |= estimate.columns(part)
-    row |= {name: float(np.mean(each)) if len(each) else math.nan for name, each in means.items()}
+    for name, values in samples.items():
+        row[name] = float(np.mean(values)) if len(values) else math.nan
     row |= {"direct_war_risk": risk.value, "direct_war_low": risk.low, "direct_war_high": risk.high}
     return row | {"days_gained": gain.value, "days_low": gain.low, "days_high": gain.high}
 
@@ -296,5 +308,8 @@ def replications(study: Study, table: pd.DataFrame) -> int:
 
 def replications_text(study: Study, table: pd.DataFrame) -> str:
     """Format the number of runs per design point, as a range if the points differ in it."""
-    least, most = int(table["runs"].min()), replications(study, table)
-    return str(most) if study.precision is None or least == most else f"{least} to {most}"
+    least = int(table["runs"].min())
+    most = replications(study, table)
+    if study.precision is None or least == most:
+        return str(most)
+    return f"{least} to {most}"

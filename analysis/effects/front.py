@@ -15,7 +15,7 @@ import pandas as pd
 from analysis.effects.contrasts import CHUNK, SEED
 from analysis.effects.deterrence import DIRECT_WAR, added_war_risk
 from analysis.effects.panel import Panel, paired_estimates
-from analysis.estimation.estimates import CONFIDENCE, Floats, block_sums
+from analysis.estimation.estimates import CONFIDENCE, Estimate, Floats, block_sums
 from analysis.estimation.residuals import WarRisk
 from analysis.wording.labels import improvement_sign
 
@@ -40,23 +40,20 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
     """
     effect = paired_estimates(table, outcome)
     low, high = effect.interval()
-    wars, wars_before = (
-        [WarRisk(column, table.compensated) for column in each[DIRECT_WAR].T]
-        for each in (table.treated, table.control)
-    )
-    risks = [
-        added_war_risk(above, below, blocks=table.blocks)
-        for above, below in zip(wars, wars_before, strict=True)
-    ]
-    risk = np.array([each.value for each in risks])
-    often, dominated = _bootstrap_front(table, outcome, seed)
+    risks = _added_war_risks(table)
+    risk = np.array([estimate.value for estimate in risks])
+    front_chance, dominance_chance = _bootstrap_front(table, outcome, seed)
     if effect.too_few_blocks:
-        often, dominated = often * math.nan, dominated * math.nan
-    known = np.isfinite(effect.value)
-    beaten = [
-        "; ".join(table.labels[j] for j in np.flatnonzero(dominated[:, k] >= CONFIDENCE))
-        for k in range(len(table))
-    ]
+        front_chance = np.full_like(front_chance, math.nan)
+        dominance_chance = np.full_like(dominance_chance, math.nan)
+    has_effect = np.isfinite(effect.value)
+    beaten_by = []
+    for point in range(len(table)):
+        better_points = np.flatnonzero(dominance_chance[:, point] >= CONFIDENCE)
+        beaten_by.append("; ".join(table.labels[better] for better in better_points))
+    improvement = improvement_sign(outcome) * effect.value
+    dominance = dominates(improvement[None], risk[None])[0]  # the runs are a single sample
+    is_dominated = dominance.any(axis=0)
     return pd.DataFrame(
         {
             "point": table.points,
@@ -65,14 +62,23 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
             "low": low,
             "high": high,
             "risk": risk,
-            "risk_low": [each.low for each in risks],
-            "risk_high": [each.high for each in risks],
-            "on_front": known
-            & ~dominates(improvement_sign(outcome) * effect.value[None], risk[None])[0].any(axis=0),
-            "chance": np.where(known, often, np.nan),
-            "beaten_by": beaten,
+            "risk_low": [estimate.low for estimate in risks],
+            "risk_high": [estimate.high for estimate in risks],
+            "on_front": has_effect & ~is_dominated,
+            "chance": np.where(has_effect, front_chance, np.nan),
+            "beaten_by": beaten_by,
         }
     )
+
+
+def _added_war_risks(panel: Panel) -> list[Estimate]:
+    """Estimate the risk of direct war that the framework adds at each design point."""
+    risks = []
+    for treated, control in zip(panel.treated[DIRECT_WAR].T, panel.control[DIRECT_WAR].T, strict=True):
+        treated_risk = WarRisk(treated, panel.compensated)
+        control_risk = WarRisk(control, panel.compensated)
+        risks.append(added_war_risk(treated_risk, control_risk, blocks=panel.blocks))
+    return risks
 
 
 def dominates(effect: Floats, risk: Floats) -> NDArray[np.bool_]:
@@ -88,31 +94,37 @@ def dominates(effect: Floats, risk: Floats) -> NDArray[np.bool_]:
     ndarray
         (b, p, p): whether the first point dominates the second.
     """
-    more, less = effect[:, :, None] - effect[:, None, :], risk[:, None, :] - risk[:, :, None]
+    effect_gained = effect[:, :, None] - effect[:, None, :]
+    risk_avoided = risk[:, None, :] - risk[:, :, None]
     with np.errstate(invalid="ignore"):
-        dominated: NDArray[np.bool_] = (more >= 0) & (less >= 0) & ((more > 0) | (less > 0))
-    return dominated
+        no_worse = (effect_gained >= 0) & (risk_avoided >= 0)
+        better_in_one = (effect_gained > 0) | (risk_avoided > 0)
+    dominance: NDArray[np.bool_] = no_worse & better_in_one
+    return dominance
 
 
-def _bootstrap_front(table: Panel, outcome: str, seed: int) -> tuple[Floats, Floats]:
+def _bootstrap_front(panel: Panel, outcome: str, seed: int) -> tuple[Floats, Floats]:
     """Return bootstrap probabilities that each point is on the front, and that each point dominates each other one."""
-    points, random = len(table), np.random.default_rng(seed)
-    on_front, dominance = np.zeros(points), np.zeros((points, points))
+    point_count = len(panel)
+    random = np.random.default_rng(seed)
+    on_front = np.zeros(point_count)
+    dominance = np.zeros((point_count, point_count))
     columns = [
-        table.treated[outcome],
-        table.control[outcome],
-        table.treated[DIRECT_WAR],
-        table.control[DIRECT_WAR],
+        panel.treated[outcome],
+        panel.control[outcome],
+        panel.treated[DIRECT_WAR],
+        panel.control[DIRECT_WAR],
     ]
-    stacked = block_sums(np.hstack(columns), table.blocks)
+    stacked = block_sums(np.hstack(columns), panel.blocks)
     size = len(stacked)
-    step = max(1, min(CHUNK // max(1, size), CHUNK // points**2))
-    for first in range(0, RESAMPLES, step):
-        number = min(step, RESAMPLES - first)
-        weights = random.multinomial(size, np.full(size, 1 / size), number) / size
-        above, below, war, war_before = np.split(weights @ stacked, 4, axis=1)
+    chunk_size = max(1, min(CHUNK // max(1, size), CHUNK // point_count**2))
+    for first in range(0, RESAMPLES, chunk_size):
+        resamples = min(chunk_size, RESAMPLES - first)
+        weights = random.multinomial(size, np.full(size, 1 / size), resamples) / size
+        treated, control, treated_war, control_war = np.split(weights @ stacked, len(columns), axis=1)
         with np.errstate(divide="ignore", invalid="ignore"):
-            beats = dominates(improvement_sign(outcome) * (1 - above / below), war - war_before)
+            improvement = improvement_sign(outcome) * (1 - treated / control)
+            beats = dominates(improvement, treated_war - control_war)
         on_front += np.count_nonzero(~beats.any(axis=1), axis=0)
         dominance += beats.sum(axis=0)
     return on_front / RESAMPLES, dominance / RESAMPLES

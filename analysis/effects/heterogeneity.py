@@ -62,7 +62,9 @@ def homogeneity_test(table: Panel, outcome: str) -> HypothesisTest:
     """Test whether the effect on an outcome is equal at all design points of a panel."""
     effect = paired_estimates(table, outcome)
     null = f"the effect on {outcome} is the same at all {len(table)} points"
-    return joint_test(null, effect, _orthogonal(np.ones((len(table), 1))), np.zeros(len(table), np.int64))
+    weights = _orthogonal(np.ones((len(table), 1)))
+    single_group = np.zeros(len(table), np.int64)
+    return joint_test(null, effect, weights, single_group)
 
 
 def joint_test(
@@ -83,23 +85,27 @@ def joint_test(
     size = len(effect.influence)
     if not test.restrictions or size > MOST_PERMUTED:
         return test
-    values = effect.influence + (effect.value - (0.0 if line is None else line))
-    return replace(test, p=_permuted(values, weights, groups))
+    residuals = effect.value if line is None else effect.value - line
+    values = effect.influence + residuals
+    return replace(test, p=_permutation_p_value(values, weights, groups))
 
 
-def _permuted(values: Floats, weights: Floats, groups: NDArray[np.int64]) -> float:
+def _permutation_p_value(values: Floats, weights: Floats, groups: NDArray[np.int64]) -> float:
     """Return the permutation p-value: the share of within-pair permutations with a statistic at least as large."""
-    random, inside = np.random.default_rng(SEED), [np.flatnonzero(groups == g) for g in np.unique(groups)]
-    seen = float(np.sum((values.mean(axis=0) @ weights) ** 2))
-    step, larger = max(1, EXCHANGED_AT_ONCE // values.size), 0
-    for first in range(0, PERMUTATIONS, step):
-        number = min(step, PERMUTATIONS - first)
-        means = np.empty((number, values.shape[1]))
-        for places in inside:
-            part = np.broadcast_to(values[:, places], (number, len(values), len(places)))
-            means[:, places] = random.permuted(part, axis=2).mean(axis=1)
-        larger += int(np.count_nonzero(np.sum((means @ weights) ** 2, axis=1) >= seen * (1 - ZERO_TOLERANCE)))
-    return (1 + larger) / (1 + PERMUTATIONS)
+    random = np.random.default_rng(SEED)
+    points_by_group = [np.flatnonzero(groups == group) for group in np.unique(groups)]
+    observed_statistic = float(np.sum((values.mean(axis=0) @ weights) ** 2))
+    chunk_size = max(1, EXCHANGED_AT_ONCE // values.size)
+    extreme_count = 0
+    for first in range(0, PERMUTATIONS, chunk_size):
+        permutations = min(chunk_size, PERMUTATIONS - first)
+        means = np.empty((permutations, values.shape[1]))
+        for points in points_by_group:
+            copies = np.broadcast_to(values[:, points], (permutations, len(values), len(points)))
+            means[:, points] = random.permuted(copies, axis=2).mean(axis=1)
+        statistics = np.sum((means @ weights) ** 2, axis=1)
+        extreme_count += int(np.count_nonzero(statistics >= observed_statistic * (1 - ZERO_TOLERANCE)))
+    return (1 + extreme_count) / (1 + PERMUTATIONS)
 
 
 def wald_test(null: str, each: Paired) -> HypothesisTest:
@@ -108,23 +114,22 @@ def wald_test(null: str, each: Paired) -> HypothesisTest:
     The sample covariance of n pairs has rank at most n - 1. If it reaches that rank and there are more estimates still,
     the statistic has no known distribution and the result is NaN.
     """
+    untestable = HypothesisTest(null, statistic=math.nan, restrictions=0, p=math.nan)
     if each.too_few_blocks or not len(each.value) or not np.isfinite(each.value).all():
-        return HypothesisTest(null, math.nan, 0, math.nan)
+        return untestable
     size = len(each.influence)
-    scale, vectors = np.linalg.eigh(each.covariance)
-    varying = scale > ZERO_TOLERANCE * max(float(scale[-1]), 0.0)
-    restrictions = int(np.count_nonzero(varying)) if scale[-1] > 0 else 0
-    if not restrictions or restrictions == size - 1 < len(each.value):
-        return HypothesisTest(null, math.nan, 0, math.nan)
-    along = each.value @ vectors[:, varying]
-    statistic = float(np.sum(along**2 / scale[varying]))
-    share = (size - restrictions) / (restrictions * (size - 1))
-    return HypothesisTest(
-        null,
-        statistic,
-        restrictions,
-        float(special.fdtrc(restrictions, size - restrictions, share * statistic)),
-    )
+    eigenvalues, eigenvectors = np.linalg.eigh(each.covariance)
+    largest = float(eigenvalues[-1])
+    varying = eigenvalues > ZERO_TOLERANCE * max(largest, 0.0)
+    restrictions = int(np.count_nonzero(varying)) if largest > 0 else 0
+    has_too_few_pairs = restrictions == size - 1 and restrictions < len(each.value)
+    if not restrictions or has_too_few_pairs:
+        return untestable
+    projections = each.value @ eigenvectors[:, varying]
+    statistic = float(np.sum(projections**2 / eigenvalues[varying]))
+    hotelling_factor = (size - restrictions) / (restrictions * (size - 1))
+    p = float(special.fdtrc(restrictions, size - restrictions, hotelling_factor * statistic))
+    return HypothesisTest(null, statistic, restrictions, p)
 
 
 def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
@@ -144,13 +149,16 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
         column = pd.to_numeric(table.values[name], errors="coerce").to_numpy(float)
         if np.isnan(column).any() or len(np.unique(column)) < 2:
             continue
-        groups = _settings(table.values.drop(columns=name))
-        design = np.column_stack([column, *(groups == g for g in np.unique(groups))]).astype(float)
-        solve = np.linalg.pinv(design)
-        slope = effect.combined(solve[:1].T)
+        groups = _setting_codes(table.values.drop(columns=name))
+        intercepts = [groups == group for group in np.unique(groups)]
+        design = np.column_stack([column, *intercepts]).astype(float)
+        pseudoinverse = np.linalg.pinv(design)
+        slope_weights = pseudoinverse[:1].T
+        slope = effect.combined(slope_weights)
         low, high = slope.interval(few=FEW)
-        within = joint_test("", effect, _orthogonal(design[:, 1:]), groups)
-        rest = joint_test("", effect, _orthogonal(design), groups, design @ (solve @ effect.value))
+        constancy_test = joint_test("", effect, _orthogonal(design[:, 1:]), groups)
+        fitted_effects = design @ (pseudoinverse @ effect.value)
+        linearity_test = joint_test("", effect, _orthogonal(design), groups, line=fitted_effects)
         rows.append(
             {
                 "parameter": name,
@@ -158,26 +166,28 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
                 "slope": slope.value[0],
                 "low": low[0],
                 "high": high[0],
-                "p_same": within.p,
-                "p_line": rest.p,
+                "p_same": constancy_test.p,
+                "p_line": linearity_test.p,
             }
         )
     return pd.DataFrame(rows, columns=["parameter", "values", "slope", "low", "high", "p_same", "p_line"])
 
 
-def _settings(values: pd.DataFrame) -> NDArray[np.int64]:
+def _setting_codes(values: pd.DataFrame) -> NDArray[np.int64]:
     """Return an integer code for each design point's combination of parameter values."""
     if values.empty or not len(values.columns):
         return np.zeros(len(values), np.int64)
-    return values.astype(str).agg("\0".join, axis=1).factorize()[0].astype(np.int64)
+    settings = values.astype(str).agg("\0".join, axis=1)
+    codes, _ = settings.factorize()
+    return codes.astype(np.int64)
 
 
 def _orthogonal(design: Floats) -> Floats:
     """Return an orthonormal basis of the orthogonal complement of a design matrix's columns."""
-    left, scale, _ = np.linalg.svd(design, full_matrices=True)
-    rank = int(np.count_nonzero(scale > ZERO_TOLERANCE * scale[0]))
-    rest: Floats = left[:, rank:]
-    return rest
+    left_vectors, singular_values, _ = np.linalg.svd(design, full_matrices=True)
+    rank = int(np.count_nonzero(singular_values > ZERO_TOLERANCE * singular_values[0]))
+    basis: Floats = left_vectors[:, rank:]
+    return basis
 
 
 def interactions(table: Panel, outcome: str) -> pd.DataFrame:
@@ -191,16 +201,17 @@ def interactions(table: Panel, outcome: str) -> pd.DataFrame:
         much more the effect changes along the first parameter at the second's later value than at its earlier
         one; null: 0) with ``low, high``, and ``p, p_holm, p_bh`` over all rows.
     """
-    effect, names = paired_estimates(table, outcome), list(table.values.columns)
+    effect = paired_estimates(table, outcome)
+    names = list(table.values.columns)
     rows: list[dict[str, Any]] = []
     weights: list[Floats] = []
     for first, second in combinations(names, 2):
         others = table.values.drop(columns=[first, second])
-        groups = _settings(others)
+        groups = _setting_codes(others)
         for group in np.unique(groups):
-            inside = np.flatnonzero(groups == group)
-            setting = ", ".join(str(value) for value in others.iloc[inside[0]])
-            for row, weight in _squares(table.values, inside, first, second):
+            points = np.flatnonzero(groups == group)
+            setting = ", ".join(str(value) for value in others.iloc[points[0]])
+            for row, weight in _grid_cells(table.values, points, first, second):
                 rows.append(row | {"others": setting})
                 weights.append(weight)
     if not rows:
@@ -212,28 +223,36 @@ def interactions(table: Panel, outcome: str) -> pd.DataFrame:
     return blank_unreliable(tested, estimates.deciding, numbers.keys() - {"interaction"}, table.blocks)
 
 
-def _squares(
-    values: pd.DataFrame, inside: NDArray[np.int64], first: str, second: str
+def _grid_cells(
+    values: pd.DataFrame, points: NDArray[np.int64], first: str, second: str
 ) -> list[tuple[dict[str, Any], Floats]]:
     """Return each cell of a two-parameter grid, with the weights that give its difference in differences."""
-    place = {(values[first].iloc[k], values[second].iloc[k]): int(k) for k in inside}
-    one, two = (list(dict.fromkeys(values[name].iloc[inside])) for name in (first, second))
+    point_by_values = {
+        (values[first].iloc[point], values[second].iloc[point]): int(point) for point in points
+    }
+    first_values = list(dict.fromkeys(values[first].iloc[points]))
+    second_values = list(dict.fromkeys(values[second].iloc[points]))
     squares = []
-    for a, b in pairwise(one):
-        for c, d in pairwise(two):
-            corners = [place.get(corner) for corner in ((a, c), (b, c), (a, d), (b, d))]
-            known = [corner for corner in corners if corner is not None]
-            if len(known) < len(corners):
+    for first_from, first_to in pairwise(first_values):
+        for second_from, second_to in pairwise(second_values):
+            corners = [
+                (first_from, second_from),
+                (first_to, second_from),
+                (first_from, second_to),
+                (first_to, second_to),
+            ]
+            if not all(corner in point_by_values for corner in corners):
                 continue
+            corner_points = [point_by_values[corner] for corner in corners]
             weight = np.zeros(len(values))
-            weight[known] = (1.0, -1.0, -1.0, 1.0)
+            weight[corner_points] = (1.0, -1.0, -1.0, 1.0)
             row = {
                 "first": first,
-                "first_from": a,
-                "first_to": b,
+                "first_from": first_from,
+                "first_to": first_to,
                 "second": second,
-                "second_from": c,
-                "second_to": d,
+                "second_from": second_from,
+                "second_to": second_to,
             }
             squares.append((row, weight))
     return squares

@@ -51,9 +51,9 @@ class Panel:
     Parameters
     ----------
     points, labels
-        (p,): numbers of the design points, and the values varied there, joined by a comma.
+        The number of each design point, and its varied values joined by commas.
     values
-        (p rows): the parameters varied, one column each.
+        The varied values, with one row per design point and one column per parameter.
     replications
         The n replication numbers.
     treated, control
@@ -62,7 +62,7 @@ class Panel:
     compensated
         Whether the runs had residuals for that adjustment.
     blocks
-        (n,): the block of each replication, which is then the independent unit; None at fixed parameters.
+        The block of each replication, which is then the independent unit; None at fixed parameters.
     """
 
     points: tuple[int, ...]
@@ -106,30 +106,35 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     BadInput
         If one of `outcomes` is not a numeric outcome of the runs.
     """
-    known = outcomes_in(runs, parameters)
+    allowed = outcomes_in(runs, parameters)
     for outcome in outcomes:
-        if outcome not in known:
-            raise BadInput("outcome", outcome, ", ".join(known), nearest=nearest(outcome, known))
+        if outcome not in allowed:
+            raise BadInput("outcome", outcome, ", ".join(allowed), nearest=nearest(outcome, allowed))
     design = runs[runs["arm"] == FULL].drop_duplicates("point").sort_values("point")
     values = design[list(parameters)].reset_index(drop=True)
-    pairs = arms_by_point(runs).values()
-    arms = common_replications([arm[name] for name in (FULL, OBSERVE_ONLY) for arm in pairs])
-    names = tuple(dict.fromkeys((*outcomes, DAYS)))
+    point_arms = arms_by_point(runs).values()
+    treated = [arms[FULL] for arms in point_arms]
+    control = [arms[OBSERVE_ONLY] for arms in point_arms]
+    paired_runs = common_replications(treated + control)
+    names = tuple(dict.fromkeys((*outcomes, DAYS)))  # without duplicates
+    labels = (", ".join(map(cell, row)) for row in values.itertuples(index=False))
     return Panel(
-        tuple(int(point) for point in design["point"]),
-        tuple(distinct_labels(", ".join(map(cell, row)) for row in values.itertuples(index=False))),
-        values,
-        np.asarray(arms[0]["replication"], np.int64),
-        _columns(arms[: len(pairs)], names),
-        _columns(arms[len(pairs) :], names),
-        has_residuals(runs),
-        blocks_of(arms[0]),
+        points=tuple(int(point) for point in design["point"]),
+        labels=tuple(distinct_labels(labels)),
+        values=values,
+        replications=np.asarray(paired_runs[0]["replication"], np.int64),
+        treated=_columns(paired_runs[: len(treated)], names),
+        control=_columns(paired_runs[len(treated) :], names),
+        compensated=has_residuals(runs),
+        blocks=blocks_of(paired_runs[0]),
     )
 
 
 def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
     """Return, for each outcome, an array with one row per replication and one column per arm."""
-    columns = {name: np.column_stack([adjusted_outcome(rows, name) for rows in arms]) for name in names}
+    columns = {}
+    for name in names:
+        columns[name] = np.column_stack([adjusted_outcome(rows, name) for rows in arms])
     columns[DIRECT_WAR] = np.column_stack([war_risk(rows).values for rows in arms])
     return columns
 
@@ -141,20 +146,24 @@ def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paire
     is not. If the outcome is 0 in every run under the framework, the effect is 1 and its error is NaN. Calibrated runs
     have one influence per block.
     """
-    treated, control, most = table.treated[outcome], table.control[outcome], np.full(len(table), math.inf)
+    treated = table.treated[outcome]
+    control = table.control[outcome]
+    upper_bounds = np.full(len(table), math.inf)
     if scale == "difference":
-        found = Paired.mean(treated) - Paired.mean(control)
+        comparison = Paired.mean(treated) - Paired.mean(control)
     elif scale == "log_ratio":
-        above, below = treated.mean(axis=0), control.mean(axis=0)
+        treated_mean = treated.mean(axis=0)
+        control_mean = control.mean(axis=0)
         with np.errstate(divide="ignore", invalid="ignore"):
-            value = np.where((above > 0) & (below > 0), np.log(above / below), math.nan)
-            found = Paired(value, treated / above - control / below)
+            both_positive = (treated_mean > 0) & (control_mean > 0)
+            log_ratio = np.where(both_positive, np.log(treated_mean / control_mean), math.nan)
+            comparison = Paired(log_ratio, treated / treated_mean - control / control_mean)
     else:
         fall = 1 - Paired.ratio(treated, control)
-        found = Paired(fall.value, np.where(treated.any(axis=0), fall.influence, math.nan))
+        comparison = Paired(fall.value, np.where(treated.any(axis=0), fall.influence, math.nan))
         never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
-        most[never_negative] = 1.0  # a non-negative outcome can fall by at most 100%
-    same = np.all(treated == control, axis=0)
-    return Paired(np.where(same, 0.0, found.value), np.where(same, 0.0, found.influence), most).by_block(
-        table.blocks
-    )
+        upper_bounds[never_negative] = 1.0  # a non-negative outcome can fall by at most 100%
+    is_identical = np.all(treated == control, axis=0)
+    values = np.where(is_identical, 0.0, comparison.value)
+    influence = np.where(is_identical, 0.0, comparison.influence)
+    return Paired(values, influence, upper_bounds).by_block(table.blocks)

@@ -44,8 +44,8 @@ def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
     Returns
     -------
     Estimate
-        Whole numbers of pairs, with the interval that the pilot leaves; nan from too small a pilot. They are at least
-        2, or enough for `FEWEST_BLOCKS` blocks, which is also the answer where no pair varies.
+        Whole numbers of pairs, with an interval for the pilot's uncertainty; NaN if the pilot is too small. The
+        minimum is 2 pairs, or enough for `FEWEST_BLOCKS` blocks, which is also the answer if no pair varies.
     """
     size = len(influence)
     deviation = float(np.std(influence, ddof=1)) if size >= FEWEST_PILOT_PAIRS else math.nan
@@ -53,13 +53,21 @@ def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
         return NOTHING
 
     def pairs(units: float) -> float:
-        return float(np.ceil(block * max(np.ceil(units), 2 if block == 1 else FEWEST_BLOCKS)))
+        fewest_units = 2 if block == 1 else FEWEST_BLOCKS
+        whole_units = max(np.ceil(units), fewest_units)
+        return float(np.ceil(block * whole_units))
 
     if deviation == 0:
-        return Estimate(pairs(0), pairs(0), pairs(0), 0.0)
-    reach = t_quantile(size) * _error_of_log(influence)
+        minimum = pairs(0)
+        return Estimate(minimum, minimum, minimum, 0.0)
+    log_margin = t_quantile(size) * _error_of_log(influence)
     z = float(special.ndtri(0.5 + CONFIDENCE / 2))
-    value, low, high = (pairs((2 * z * s / width) ** 2) for s in deviation * np.exp([0.0, -reach, reach]))
+
+    def pairs_needed(standard_deviation: float) -> float:
+        return pairs((2 * z * standard_deviation / width) ** 2)
+
+    deviation_and_limits = deviation * np.exp([0.0, -log_margin, log_margin])
+    value, low, high = map(pairs_needed, deviation_and_limits)
     return Estimate(value, low, high, math.nan)
 
 
@@ -67,10 +75,10 @@ def _error_of_log(influence: Floats) -> float:
     """Return the jackknife standard error of the logarithm of the standard deviation."""
     size = len(influence)
     squares = (influence - np.mean(influence)) ** 2
-    left_out = (np.sum(squares) - size / (size - 1) * squares) / (size - 2)
-    if not float(np.min(left_out)) > 0:  # a single pair accounts for all the variance
+    jackknife_variances = (np.sum(squares) - size / (size - 1) * squares) / (size - 2)
+    if not float(np.min(jackknife_variances)) > 0:  # a single pair accounts for all the variance
         return math.inf
-    logs = 0.5 * np.log(left_out)
+    logs = 0.5 * np.log(jackknife_variances)
     return math.sqrt((size - 1) / size * float(np.sum((logs - np.mean(logs)) ** 2)))
 
 
@@ -94,8 +102,8 @@ def detectable_difference(influence: Floats, runs: int | None = None, block: flo
     size = len(influence) if runs is None else runs / block
     if len(influence) < 2:
         return math.nan
-    both = float(special.ndtri(0.5 + CONFIDENCE / 2) + special.ndtri(POWER))
-    return both * float(np.std(influence, ddof=1)) / math.sqrt(size)
+    z_sum = float(special.ndtri(0.5 + CONFIDENCE / 2) + special.ndtri(POWER))
+    return z_sum * float(np.std(influence, ddof=1)) / math.sqrt(size)
 
 
 def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
@@ -111,8 +119,8 @@ def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
     """
     effect = paired_estimates(table, outcome)
     low, high = effect.interval()
-    steps = np.diff(effect.influence).T
-    undefined, block = [math.nan], table.size / max(1, len(effect.influence))
+    step_influences = np.diff(effect.influence).T
+    pairs_per_block = table.size / max(1, len(effect.influence))
     columns = {
         "point": table.points,
         "label": table.labels,
@@ -121,13 +129,15 @@ def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
         "width": high - low,
         "wanted": width,
     }
-    needed = pd.DataFrame([runs_needed(each, width, block).columns("needed") for each in effect.influence.T])
-    return (
-        pd.DataFrame(columns)
-        .join(needed)
-        .assign(
-            step=[*np.diff(effect.value), *undefined],
-            step_needed=[*(runs_needed(step, width, block).value for step in steps), *undefined],
-            detectable=[*map(detectable_difference, steps), *undefined],
-        )
+    needed = [
+        runs_needed(influence, width, pairs_per_block).columns("needed") for influence in effect.influence.T
+    ]
+    rows = pd.DataFrame(columns).join(pd.DataFrame(needed))
+    step_needed = [runs_needed(influence, width, pairs_per_block).value for influence in step_influences]
+    detectable = [detectable_difference(influence) for influence in step_influences]
+    # The last design point has no next one to be compared with.
+    return rows.assign(
+        step=[*np.diff(effect.value), math.nan],
+        step_needed=[*step_needed, math.nan],
+        detectable=[*detectable, math.nan],
     )
