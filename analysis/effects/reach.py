@@ -1,7 +1,9 @@
 """Find the value of a swept parameter at which an outcome improves by a target share, or meets a study's target.
 
-`find_threshold` does the latter from the table of estimates, and `find_target_value` does the former from the runs.
-There, the effect at each tested value is a paired ratio of means, adjusted for variance reduction
+`find_threshold` finds where a study's target is met, from the table of estimates.
+
+`find_target_value` finds where an outcome improves by a target share, from the runs.
+Its effect at each tested value is a paired ratio of means, adjusted for variance reduction
 (`analysis.estimation.residuals`), and is interpolated linearly between values. The interval is a percentile bootstrap
 over whole replications, or over blocks for calibrated runs. A threshold outside the tested range is reported as such.
 """
@@ -9,7 +11,7 @@ over whole replications, or over blocks for calibrated runs. A threshold outside
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -54,6 +56,7 @@ RESAMPLES = 2000
 GROUPS = 2000
 """Number of equal groups into which replications are merged before resampling, if there are many."""
 CHUNK = 2_000_000
+"""Maximum number of bootstrap draws made at once."""
 SEED = 1
 
 
@@ -72,9 +75,9 @@ class ResponseCurve:
     sign
         -1 where a rise is the improvement.
     kept
-        (p,): share of their commitments that partners keep, where the runs say so.
+        The share of their commitments that partners keep at each value, if the runs record it.
     blocks
-        (n,): the block of each replication; None at fixed parameters.
+        The block of each replication; None at fixed parameters.
     """
 
     values: Floats
@@ -106,10 +109,9 @@ class ResponseCurve:
 
     def paired(self) -> Paired:
         """Return the improvement at each parameter value as a paired estimate."""
-        left = Paired.ratio(self.amount, self.time) / Paired.ratio(self.amount_before, self.time_before)
-        return Paired(
-            self.improvement()[0], np.nan_to_num(-self.sign * left.influence, posinf=0.0, neginf=0.0)
-        ).by_block(self.blocks)
+        ratio = Paired.ratio(self.amount, self.time) / Paired.ratio(self.amount_before, self.time_before)
+        influence = np.nan_to_num(-self.sign * ratio.influence, posinf=0.0, neginf=0.0)
+        return Paired(self.improvement()[0], influence).by_block(self.blocks)
 
     def influence(self) -> Floats:
         """Return the influence of each replication, or block, on the improvement at each parameter value."""
@@ -117,18 +119,30 @@ class ResponseCurve:
 
     def grouped(self) -> ResponseCurve:
         """Return the curve with its rows summed by block and, if there are many, into `GROUPS` groups."""
-        parts = (self.amount, self.time, self.amount_before, self.time_before)
         if self.blocks is not None:
-            above, time, before, time_before = (block_sums(part, self.blocks) for part in parts)
-            return ResponseCurve(self.values, above, time, before, time_before, self.sign).grouped()
-        size = len(self) // GROUPS
-        if size < 2:
+            by_block = self._summed(lambda rows: block_sums(rows, self.blocks))
+            return by_block.grouped()
+        group_size = len(self) // GROUPS
+        if group_size < 2:
             return self
-        rows = size * GROUPS
-        above, time, before, time_before = (
-            part[:rows].reshape(GROUPS, size, -1).sum(axis=1) for part in parts
+
+        def group_sums(rows: Floats) -> Floats:
+            groups = rows[: group_size * GROUPS].reshape(GROUPS, group_size, -1)
+            sums: Floats = groups.sum(axis=1)
+            return sums
+
+        return self._summed(group_sums)
+
+    def _summed(self, sum_rows: Callable[[Floats], Floats]) -> ResponseCurve:
+        """Return a curve without blocks, with `sum_rows` applied to the numerators and denominators."""
+        return ResponseCurve(
+            values=self.values,
+            amount=sum_rows(self.amount),
+            time=sum_rows(self.time),
+            amount_before=sum_rows(self.amount_before),
+            time_before=sum_rows(self.time_before),
+            sign=self.sign,
         )
-        return ResponseCurve(self.values, above, time, before, time_before, self.sign)
 
 
 @dataclass(frozen=True)
@@ -163,19 +177,24 @@ def crossing(values: Floats, improvement: Floats, target: float) -> Floats:
     Curves are interpolated linearly. The result is -inf if the target is met everywhere, and inf if it is not met at
     the last value.
     """
-    below = ~(improvement >= target)
-    last = np.where(below.any(axis=1), len(values) - 1 - np.argmax(below[:, ::-1], axis=1), -1)
-    inside = (last >= 0) & (last < len(values) - 1)
-    rows, left = np.flatnonzero(inside), last[inside]
+    misses = ~(improvement >= target)  # NaN also misses the target
+    last_index = len(values) - 1
+    steps_from_end = np.argmax(misses[:, ::-1], axis=1)
+    last_miss = np.where(misses.any(axis=1), last_index - steps_from_end, -1)
+    crosses = (last_miss >= 0) & (last_miss < last_index)
+    rows = np.flatnonzero(crosses)
+    left = last_miss[crosses]
     start, end = improvement[rows, left], improvement[rows, left + 1]
     share = np.where(np.isfinite(start), (target - start) / (end - start), 1.0)
-    crossings = np.where(last < 0, -math.inf, math.inf)
+    crossings = np.where(last_miss < 0, -math.inf, math.inf)
     crossings[rows] = values[left] + share * (values[left + 1] - values[left])
     return crossings
 
 
 class Threshold(NamedTuple):
-    """Where a target is met. Only with the status `REACHED` is there a value, above which it is met if `rising`.
+    """The value of a parameter at which a target is just met.
+
+    There is a value only if the status is `REACHED`. The target is met above it if `rising`, and otherwise below it.
 
     A limit of the interval is infinite if the tested values do not bound it. A target that is `ALWAYS` or `NEVER`
     met has such a one-sided interval if one end of the range is within Monte Carlo error of it.
@@ -187,41 +206,47 @@ class Threshold(NamedTuple):
 
 
 def find_threshold(values: Sequence[float], surpluses: Sequence[Estimate]) -> Threshold:
-    """Find the value at which a target is just met, given by how much it is exceeded at some ascending values.
+    """Find the value at which a target is just met, from the surplus over the target at some ascending values.
 
     The surpluses and their confidence limits are interpolated linearly. The interval spans the values at which this
-    band includes zero (inverse estimation), so it allows for the pairing and the even spread of the runs as they do.
+    band includes zero (inverse estimation). Like those limits, it allows for the pairing and even spread of the runs.
 
     >>> found = find_threshold([0, 10], [Estimate(-4, -5, -3), Estimate(6, 5, 7)]).estimate
     >>> found.value, found.low, found.high
     (4.0, 3.0, 5.0)
     """
-    curves = np.array([(each.value, each.low, each.high) for each in surpluses]).T
+    curves = np.array([(surplus.value, surplus.low, surplus.high) for surplus in surpluses]).T
     if np.isnan(curves).any():
         return Threshold(TOO_FEW)
-    tested, met = np.asarray(values, float), curves[0] >= 0
+    tested = np.asarray(values, float)
+    met = curves[0] >= 0
     if met.all() or not met.any():
         status = ALWAYS if met[0] else NEVER
         if surpluses[0].is_clear == surpluses[-1].is_clear:
             return Threshold(status)
+        # The threshold may lie near the unclear end. The surplus rises if the last value clearly meets the target,
+        # or the first clearly misses it.
         rising = bool(met[0]) == surpluses[-1].is_clear
         bounds = _zero_of(tested, curves if rising else -curves)
         return Threshold(status, Estimate(low=bounds.low, high=bounds.high), rising)
-    clearly_met = [each.value > 0 for each in surpluses if each.corrected(len(values)).is_clear]
-    if np.count_nonzero(np.diff(clearly_met)) > 1:
+    clearly_met = [surplus.value > 0 for surplus in surpluses if surplus.corrected(len(values)).is_clear]
+    sign_changes = np.count_nonzero(np.diff(clearly_met))
+    if sign_changes > 1:
         return Threshold(TWICE)
     rising = bool(met[-1])
-    if met[0] == met[-1] or not clearly_met or clearly_met != sorted(clearly_met, reverse=not rising):
+    is_monotonic = clearly_met == sorted(clearly_met, reverse=not rising)
+    if met[0] == met[-1] or not clearly_met or not is_monotonic:
         return Threshold(UNCLEAR)
     return Threshold(REACHED, _zero_of(tested, curves if rising else -curves), rising)
 
 
 def _zero_of(values: Floats, curves: Floats) -> Estimate:
     """Return where a rising curve is zero. `curves` has three rows: the estimate and its two confidence limits."""
-    last = crossing(values, curves, 0.0)
-    first = -crossing(-values[::-1], -curves[:, ::-1], 0.0)
-    value = np.clip([first[0], last[0]], values[0], values[-1]).mean()  # they differ only if the curve wavers
-    low, high = float(first.min()), float(last.max())
+    last_crossings = crossing(values, curves, 0.0)
+    # A curve's first crossing is the last crossing of its mirror image. The two differ only if the curve wavers.
+    first_crossings = -crossing(-values[::-1], -curves[:, ::-1], 0.0)
+    value = np.clip([first_crossings[0], last_crossings[0]], values[0], values[-1]).mean()
+    low, high = float(first_crossings.min()), float(last_crossings.max())
     return Estimate(float(value), low, high, (high - low) / (2 * NORMAL_95))
 
 
@@ -233,47 +258,51 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     target
         The improvement over monitoring only; 0.5 means a fall by half.
     """
-    found = curve.paired()
-    improvement = found.value
-    known = np.isfinite(improvement)
-    if len(curve) > 1 and not known.any() and curve.amount.any():
+    estimates = curve.paired()
+    improvement = estimates.value
+    is_defined = np.isfinite(improvement)
+    if len(curve) > 1 and not is_defined.any() and curve.amount.any():
         return TargetValue(NO_BASELINE)
-    if len(curve) < 2 or not known.any():
+    if len(curve) < 2 or not is_defined.any():
         return TargetValue(TOO_FEW)
-    rising = bool(improvement[known][-1] >= improvement[known][0])
-    low, high = found.interval()
-    end = int(np.flatnonzero(known)[-1 if rising else 0])
-    known_end = TargetValue(
+    rising = bool(improvement[is_defined][-1] >= improvement[is_defined][0])
+    low, high = estimates.interval()
+    defined_indices = np.flatnonzero(is_defined)
+    best_index = int(defined_indices[-1] if rising else defined_indices[0])
+    undecided = TargetValue(
         TOO_FEW,
         rising=rising,
-        best=float(improvement[end]),
-        best_low=float(low[end]),
-        best_high=float(high[end]),
+        best=float(improvement[best_index]),
+        best_low=float(low[best_index]),
+        best_high=float(high[best_index]),
     )
-    order = slice(None) if rising else slice(None, None, -1)
-    values = (curve.values if rising else -curve.values)[order]
-    value = float(crossing(values, improvement[None, order], target)[0])
+    # `crossing` needs a rising curve, so a falling one is mirrored, and the result is mirrored back.
+    direction = 1 if rising else -1
+    values = direction * curve.values[::direction]
+    estimates = estimates[::direction]
+    value = float(crossing(values, improvement[None, ::direction], target)[0])
+    last_index = len(values) - 1
     if not math.isfinite(value):
-        place = 0 if value < 0 else len(values) - 1
-        decided = _is_reliable(found[order][[place]])
-        return replace(known_end, status=(EVERYWHERE if value < 0 else NOWHERE) if decided else TOO_FEW)
+        is_met_everywhere = value < 0
+        deciding_index = 0 if is_met_everywhere else last_index
+        if not _is_reliable(estimates[[deciding_index]]):
+            return undecided
+        return replace(undecided, status=EVERYWHERE if is_met_everywhere else NOWHERE)
     left = int(np.searchsorted(values, value, side="right")) - 1
-    if not _is_reliable(found[order][[left, min(left + 1, len(values) - 1)]]):
-        return known_end
-    answers = np.concatenate(
-        [crossing(values, part[:, order], target) for part in _resampled(curve.grouped())]
-    )
+    right = min(left + 1, last_index)
+    if not _is_reliable(estimates[[left, right]]):
+        return undecided
+    crossings = [crossing(values, chunk[:, ::direction], target) for chunk in _resampled(curve.grouped())]
     tail = (1 - CONFIDENCE) / 2
-    span = np.quantile(
-        answers, [tail, 1 - tail], method="inverted_cdf"
-    )  # no interpolation, since values may be infinite
-    least, most = (float(each) for each in (span if rising else -span[::-1]))
-    return replace(known_end, status=REACHED, value=value if rising else -value, low=least, high=most)
+    # The quantiles are not interpolated, since crossings may be infinite.
+    limits = np.quantile(np.concatenate(crossings), [tail, 1 - tail], method="inverted_cdf")
+    least, most = direction * limits[::direction]
+    return replace(undecided, status=REACHED, value=direction * value, low=float(least), high=float(most))
 
 
-def _is_reliable(some: Paired) -> bool:
+def _is_reliable(estimates: Paired) -> bool:
     """Return whether all estimates rest on enough effective replications, and at least one of them varies."""
-    return not some.unreliable().any() and bool(some.influence.any())
+    return not estimates.unreliable().any() and bool(estimates.influence.any())
 
 
 def _resampled(curve: ResponseCurve) -> Iterator[Floats]:
@@ -285,12 +314,16 @@ def _resampled(curve: ResponseCurve) -> Iterator[Floats]:
 @lru_cache(maxsize=1)  # all curves of a sweep have the same number of rows
 def _counts(size: int) -> tuple[NDArray[np.int16], ...]:
     """Return chunks of bootstrap counts: how often each replication occurs in each resample."""
-    random, step, counts = np.random.default_rng(SEED), max(1, CHUNK // size), []
-    for first in range(0, RESAMPLES, step):
-        number = min(step, RESAMPLES - first)
-        drawn = random.integers(0, size, (number, size)) + size * np.arange(number)[:, None]
-        counts.append(np.bincount(drawn.ravel(), minlength=number * size).reshape(number, size))
-    return tuple(each.astype(np.int16) for each in counts)
+    random = np.random.default_rng(SEED)
+    chunk_size = max(1, CHUNK // size)
+    chunks = []
+    for first in range(0, RESAMPLES, chunk_size):
+        resamples = min(chunk_size, RESAMPLES - first)
+        draws = random.integers(0, size, (resamples, size))
+        offsets = size * np.arange(resamples)[:, None]  # gives each resample its own bins
+        counts = np.bincount((draws + offsets).ravel(), minlength=resamples * size)
+        chunks.append(counts.reshape(resamples, size).astype(np.int16))
+    return tuple(chunks)
 
 
 def response_curves(
@@ -309,27 +342,38 @@ def response_curves(
     loss
         As for `analysis.effects.study_tables.headline_rows`.
     """
-    typed = sorted(typed_arms(runs, loss), key=lambda arms: TYPES.index(arms[0]))
-    arms = {names: arms_by_point(runs, (names[2],), names[1]) for names in typed}
+    incentives = sorted(typed_arms(runs, loss), key=lambda incentive: TYPES.index(incentive.violator))
+    runs_by_incentive = {
+        incentive: arms_by_point(runs, (incentive.framework_arm,), incentive.baseline_arm)
+        for incentive in incentives
+    }
     design = runs[runs["arm"] == FULL].drop_duplicates("point").sort_values("point")
     for name in parameters:
         numbers = pd.to_numeric(design[name].astype(object), errors="coerce")
         if name == LOSS or numbers.isna().any() or numbers.nunique() < 2:
             continue
-        others = [key for key in parameters if key != name]
-        texts = design[others].map(cell).agg(", ".join, axis=1) if others else pd.Series("", design.index)
-        for at, rows in design.groupby(texts, sort=False):
+        other_parameters = [key for key in parameters if key != name]
+        if other_parameters:
+            other_settings = design[other_parameters].map(cell).agg(", ".join, axis=1)
+        else:
+            other_settings = pd.Series("", design.index)
+        for setting, rows in design.groupby(other_settings, sort=False):
             points = rows.assign(number=numbers[rows.index]).sort_values("number")
             if len(points) < 2:
                 continue
-            for (violator, _, full), by_point in arms.items():
-                tested = [
-                    (float(value), by_point[int(point)][full], by_point[int(point)][OBSERVE_ONLY])
-                    for value, point in zip(points["number"], points["point"], strict=True)
-                ]
+            for incentive, runs_by_point in runs_by_incentive.items():
+                tested = []
+                for value, point in zip(points["number"], points["point"], strict=True):
+                    arms = runs_by_point[int(point)]
+                    tested.append((float(value), arms[incentive.framework_arm], arms[OBSERVE_ONLY]))
                 for outcome in outcomes:
-                    place = {"outcome": outcome, "violator": violator, "parameter": name, "at": str(at)}
-                    yield place, response_curve(tested, outcome)
+                    labels = {
+                        "outcome": outcome,
+                        "violator": incentive.violator,
+                        "parameter": name,
+                        "at": str(setting),
+                    }
+                    yield labels, response_curve(tested, outcome)
 
 
 def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> ResponseCurve:
@@ -342,21 +386,48 @@ def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> Re
     outcome
         A column of the runs, or `ATTACKS`.
     """
-    complete = common_replications([rows for _, *pair in arms for rows in pair])
-    above, below = ([_counted(rows, outcome) for rows in complete[side::2]] for side in (0, 1))
-    sign = 1 if outcome == ATTACKS else improvement_sign(outcome)
-    amount, over, before, over_before = (
-        np.column_stack([each[place] for each in side]) for side in (above, below) for place in (0, 1)
+    all_runs: list[Runs] = []
+    for _, treated_runs, control_runs in arms:
+        all_runs += [treated_runs, control_runs]
+    paired_runs = common_replications(all_runs)
+    treated = paired_runs[0::2]
+    control = paired_runs[1::2]
+    amount, time = _ratio_columns(treated, outcome)
+    amount_before, time_before = _ratio_columns(control, outcome)
+    return ResponseCurve(
+        values=np.array([value for value, _, _ in arms]),
+        amount=amount,
+        time=time,
+        amount_before=amount_before,
+        time_before=time_before,
+        sign=1 if outcome == ATTACKS else improvement_sign(outcome),
+        kept=_shares_kept(treated),
+        blocks=blocks_of(treated[0]),
     )
-    sums = np.array(
-        [[part.sum() for part in QUANTITIES[COMMITMENTS_KEPT].sums(Arm(rows))] for rows in complete[::2]]
-    )
-    kept = sums[:, 0] / sums[:, 1] if sums[:, 1].all() else None
-    values = np.array([value for value, *_ in arms])
-    return ResponseCurve(values, amount, over, before, over_before, sign, kept, blocks_of(complete[0]))
 
 
-def _counted(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
+def _shares_kept(arms: Sequence[Runs]) -> Floats | None:
+    """Return the share of commitments that partners keep in each arm; None if some arm has no commitments."""
+    totals = []
+    for runs in arms:
+        kept, due = QUANTITIES[COMMITMENTS_KEPT].sums(Arm(runs))
+        totals.append([kept.sum(), due.sum()])
+    total_kept, total_due = np.array(totals).T
+    if not total_due.all():
+        return None
+    shares: Floats = total_kept / total_due
+    return shares
+
+
+def _ratio_columns(arms: Sequence[Runs], outcome: str) -> tuple[Floats, Floats]:
+    """Return an outcome's numerators and denominators, with one row per replication and one column per arm."""
+    terms = [_ratio_terms(runs, outcome) for runs in arms]
+    numerators = np.column_stack([numerator for numerator, _ in terms])
+    denominators = np.column_stack([denominator for _, denominator in terms])
+    return numerators, denominators
+
+
+def _ratio_terms(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
     """Return each run's numerator and denominator of an outcome: years in force for attacks, otherwise 1."""
     if outcome == ATTACKS:
         return QUANTITIES[ATTACKS].sums(Arm(rows))
@@ -370,12 +441,12 @@ def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], targe
     limits of its interval.
     """
     rows: list[dict[str, Any]] = []
-    for place, curve in curves:
-        found = find_target_value(curve, target)
+    for labels, curve in curves:
+        result = find_target_value(curve, target)
         tested = {"first": curve.values[0], "last": curve.values[-1], "runs": len(curve)}
         kept = {
-            COMMITMENTS_KEPT + end: curve.kept_at(at)
-            for end, at in zip(ENDS, (found.value, found.low, found.high), strict=True)
+            COMMITMENTS_KEPT + suffix: curve.kept_at(value)
+            for suffix, value in zip(ENDS, (result.value, result.low, result.high), strict=True)
         }
-        rows.append({**place, "target": target, **vars(found), **tested, **kept})
+        rows.append({**labels, "target": target, **vars(result), **tested, **kept})
     return pd.DataFrame(rows)

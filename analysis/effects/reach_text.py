@@ -28,38 +28,51 @@ PLURAL = ("major attacks", "days", "violations", "deadlines")
 
 def reach_sentence(row: Mapping[Any, Any]) -> str:
     """Return a sentence that describes one row of `analysis.effects.reach.reach_table`."""
-    outcome, parameter = str(row["outcome"]), str(row["parameter"])
+    outcome = str(row["outcome"])
+    parameter = str(row["parameter"])
     name = NAMES.get(outcome, outcome_subject(outcome))
-    many = name.startswith(PLURAL)
+    is_plural = name.startswith(PLURAL)
     change = "rise" if outcome != ATTACKS and improvement_sign(outcome) < 0 else "fall"
-    changes = change if many else f"{change}s"
-    subject, by = capital(name), describe_target(float(row["target"]))
-    at = f" ({row['at']})" if row["at"] else ""
+    verb = change if is_plural else f"{change}s"
+    subject = capital(name)
+    by_target = describe_target(float(row["target"]))
+    claim = f"{subject} {verb} {by_target}"
+    context = f" ({row['at']})" if row["at"] else ""
     status = row["status"]
     if status == NO_BASELINE:
-        return f"{subject} cannot {change} {by}{at}: these runs have none with monitoring only."
+        return f"{subject} cannot {change} {by_target}{context}: these runs have none with monitoring only."
     if status == TOO_FEW:
-        return f"These runs are too few to say at which value of {setting_name(parameter)} {name} {changes} {by}{at}."
+        return (
+            f"These runs are too few to say at which value of {setting_name(parameter)} "
+            f"{name} {verb} {by_target}{context}."
+        )
     if status == EVERYWHERE:
-        tested = f"{_value(parameter, row['first'])} to {_value(parameter, row['last'])}"
+        tested = f"{_format_value(parameter, row['first'])} to {_format_value(parameter, row['last'])}"
         tested += _unit(parameter)
-        return f"{subject} {changes} {by} or more at every tested value of {setting_name(parameter)}, {tested}{at}."
+        return f"{claim} or more at every tested value of {setting_name(parameter)}, {tested}{context}."
     if status == NOWHERE:
         end = row["last"] if row["rising"] else row["first"]
+        auxiliary = "do" if is_plural else "does"
         return (
-            f"{subject} {'do' if many else 'does'} not {change} {by} within the range tested: the {change} at its end, "
-            f"{_place(parameter, end)}, is {_best(row)}{at}."
+            f"{subject} {auxiliary} not {change} {by_target} within the range tested: the {change} at its end, "
+            f"{_where_clause(parameter, end)}, is {_best_improvement(row)}{context}."
         )
+    return f"{claim} once {_threshold_clause(parameter, row)}{context}."
+
+
+def _threshold_clause(parameter: str, row: Mapping[Any, Any]) -> str:
+    """Return the condition under which the target is reached, as a clause that fits after "once"."""
     bound = "at least" if row["rising"] else "at most"
-    value = _value(parameter, row["value"])
-    span = f"[{_end(parameter, row['low'], row)}, {_end(parameter, row['high'], row)}]"
-    setting = f"{value} {span}{_unit(parameter)}"
-    kept, *ends = (100 * row.get(COMMITMENTS_KEPT + end, math.nan) for end in ENDS)
+    value = _format_value(parameter, row["value"])
+    low = _format_limit(parameter, row["low"], row)
+    high = _format_limit(parameter, row["high"], row)
+    setting = f"{value} [{low}, {high}]{_unit(parameter)}"
+    kept, kept_low, kept_high = (100 * row.get(COMMITMENTS_KEPT + suffix, math.nan) for suffix in ENDS)
     if parameter == RELIABILITY and not math.isnan(kept):
-        known = "" if math.isnan(sum(ends)) else f" [{ends[0]:.0f}, {ends[1]:.0f}]"
-        once = f"partners keep {bound} {kept:.0f} of 100 commitments{known}"
-        return f"{subject} {changes} {by} once {once}, at a reliability of {setting}{at}."
-    return f"{subject} {changes} {by} once {setting_name(parameter)} is {bound} {setting}{at}."
+        has_interval = not math.isnan(kept_low + kept_high)
+        interval = f" [{kept_low:.0f}, {kept_high:.0f}]" if has_interval else ""
+        return f"partners keep {bound} {kept:.0f} of 100 commitments{interval}, at a reliability of {setting}"
+    return f"{setting_name(parameter)} is {bound} {setting}"
 
 
 def describe_target(target: float) -> str:
@@ -68,26 +81,27 @@ def describe_target(target: float) -> str:
 
 
 def reach_lines(table: pd.DataFrame, drawn: bool = False) -> list[str]:
-    """Return each row as a line, with its incentive to attack; `drawn` if the main arm's is calibrated."""
+    """Return one line per row, headed by its incentive to attack. Set `drawn` if the main incentive is calibrated."""
     rows = table.to_dict("records")
     return [f"- {describe_incentive(row['violator'], drawn)}: {reach_sentence(row)}" for row in rows]
 
 
-def _value(parameter: str, value: float) -> str:
-    return tick_words(parameter, value, 2 if is_share(parameter) else 3)
+def _format_value(parameter: str, value: float) -> str:
+    digits = 2 if is_share(parameter) else 3
+    return tick_words(parameter, value, digits)
 
 
-def _place(parameter: str, value: float) -> str:
-    return f"where {setting_name(parameter)} is {_value(parameter, value)}{_unit(parameter)}"
+def _where_clause(parameter: str, value: float) -> str:
+    return f"where {setting_name(parameter)} is {_format_value(parameter, value)}{_unit(parameter)}"
 
 
-def _end(parameter: str, value: float, row: Mapping[Any, Any]) -> str:
+def _format_limit(parameter: str, value: float, row: Mapping[Any, Any]) -> str:
     """Format a confidence limit, as "below" or "above" the tested range if it lies outside."""
     if math.isfinite(value):
-        return _value(parameter, value)
-    return (
-        f"below {_value(parameter, row['first'])}" if value < 0 else f"above {_value(parameter, row['last'])}"
-    )
+        return _format_value(parameter, value)
+    if value < 0:
+        return f"below {_format_value(parameter, row['first'])}"
+    return f"above {_format_value(parameter, row['last'])}"
 
 
 def _unit(parameter: str) -> str:
@@ -95,7 +109,7 @@ def _unit(parameter: str) -> str:
     return f" {unit}" if unit else ""
 
 
-def _best(row: Mapping[Any, Any]) -> str:
+def _best_improvement(row: Mapping[Any, Any]) -> str:
     return estimated(
         row["best"], row["best_low"], min(row["best_high"], 1.0), 0, style=format_points, unit="%"
     )

@@ -32,7 +32,9 @@ STANDS, REVERSED, OPEN, NOTHING = "stands", "reversed", "cannot be told", ""
 def named_pair(study: Study) -> tuple[str, str] | None:
     """Return the two named parameters (assumption and case) of a study of alternatives; None for other studies."""
     names = study.varied()
-    return (names[0], names[1]) if len(names) == 2 and all(name in study.named for name in names) else None
+    if len(names) == 2 and all(name in study.named for name in names):
+        return names[0], names[1]
+    return None
 
 
 def compare_alternatives(table: Panel, outcome: str) -> pd.DataFrame:
@@ -53,38 +55,53 @@ def compare_alternatives(table: Panel, outcome: str) -> pd.DataFrame:
         from that under the reference assumption, with its interval, and `p_holm` of it over all rows;
         `finding`: `STANDS`, `REVERSED`, `OPEN` or `NOTHING`.
     """
-    first, second = (str(name) for name in table.values.columns)
-    rows, columns = (list(dict.fromkeys(table.values[name].astype(str))) for name in (first, second))
-    place = {(str(a), str(b)): k for k, (a, b) in enumerate(table.values.itertuples(index=False, name=None))}
-    order = np.array([[place[row, column] for column in columns] for row in rows])
+    assumption_column, case_column = (str(name) for name in table.values.columns)
+    assumptions = list(dict.fromkeys(table.values[assumption_column].astype(str)))
+    cases = list(dict.fromkeys(table.values[case_column].astype(str)))
+    grid = _point_grid(table.values, assumptions, cases)
     effect = paired_estimates(table, outcome)
     low, high = effect.interval()
-    places = order.ravel()
-    change = effect.difference(places, np.repeat(order[:, 0], len(columns)))
-    moved = effect.difference(places, np.tile(order[0], len(rows)))
+    points = grid.ravel()
+    reference_case_points = np.repeat(grid[:, 0], len(cases))
+    reference_assumption_points = np.tile(grid[0], len(assumptions))
+    change = effect.difference(points, reference_case_points)
+    moved = effect.difference(points, reference_assumption_points)
     data = {
-        first: np.repeat(rows, len(columns)),
-        second: np.tile(columns, len(rows)),
+        assumption_column: np.repeat(assumptions, len(cases)),
+        case_column: np.tile(cases, len(assumptions)),
         "pairs": table.size,
-        "effect": effect.value[places],
-        "low": low[places],
-        "high": high[places],
+        "effect": effect.value[points],
+        "low": low[points],
+        "high": high[points],
         **change.columns("change"),
         **moved.columns("moved"),
         "p_holm": p_values(moved)["p_holm"],
     }
-    table_of = pd.DataFrame(data)
-    table_of["finding"] = _verdicts(table_of, order.shape)
-    return table_of
+    comparisons = pd.DataFrame(data)
+    comparisons["finding"] = _verdicts(comparisons, grid.shape)
+    return comparisons
+
+
+def _point_grid(values: pd.DataFrame, assumptions: list[str], cases: list[str]) -> NDArray[np.int64]:
+    """Return the indices of the design points, with one row per assumption and one column per case."""
+    points = {}
+    for index, (assumption, case) in enumerate(values.itertuples(index=False, name=None)):
+        points[str(assumption), str(case)] = index
+    grid = []
+    for assumption in assumptions:
+        grid.append([points[assumption, case] for case in cases])
+    return np.array(grid)
 
 
 def _verdicts(table: pd.DataFrame, shape: tuple[int, ...]) -> NDArray[np.str_]:
     """Return the verdict (`STANDS`, `REVERSED`, `OPEN` or `NOTHING`) for each case under each assumption."""
-    low, high = (table[name].to_numpy(float).reshape(shape) for name in ("change_low", "change_high"))
-    sign = np.where(low > 0, 1, np.where(high < 0, -1, 0))
-    here = np.broadcast_to(sign[:1], shape)
-    words = np.where(sign == 0, OPEN, np.where(sign == here, STANDS, REVERSED))
-    return np.where(here == 0, NOTHING, words).ravel()
+    low = table["change_low"].to_numpy(float).reshape(shape)
+    high = table["change_high"].to_numpy(float).reshape(shape)
+    sign = np.select([low > 0, high < 0], [1, -1], default=0)
+    reference_sign = np.broadcast_to(sign[:1], shape)
+    verdicts = np.where(sign == reference_sign, STANDS, REVERSED)
+    verdicts = np.where(sign == 0, OPEN, verdicts)
+    return np.where(reference_sign == 0, NOTHING, verdicts).ravel()
 
 
 def _change_of(row: pd.Series[Any]) -> Estimate:
@@ -93,38 +110,41 @@ def _change_of(row: pd.Series[Any]) -> Estimate:
 
 def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[str]:
     """Return one sentence per case, on the assumptions under which its finding does and does not keep its sign."""
-    first, second = (str(name) for name in table.columns[:2])
-    reference, plain = table[first].iloc[0], table[second].iloc[0]
+    assumption_column, case_column = (str(name) for name in table.columns[:2])
+    reference_assumption = table[assumption_column].iloc[0]
+    reference_case = table[case_column].iloc[0]
+
+    def describe_change(row: pd.Series[Any]) -> str:
+        return f"{row[assumption_column]} ({row['change']:+.2f})"
+
     lines = []
-    for case, rows in table[table[second] != plain].groupby(second, sort=False):
-        here, others = rows[rows[first] == reference].iloc[0], rows[rows[first] != reference]
-        if pd.isna(here["change"]):
+    for case, rows in table[table[case_column] != reference_case].groupby(case_column, sort=False):
+        reference_row = rows[rows[assumption_column] == reference_assumption].iloc[0]
+        other_rows = rows[rows[assumption_column] != reference_assumption]
+        if pd.isna(reference_row["change"]):
             lines.append(f"{case}: there is no relative effect on {outcome}, because {ZERO_BASELINE}.")
             continue
-        if pd.isna(here["change_low"]):
+        if pd.isna(reference_row["change_low"]):
             lines.append(f"{case}: too few runs for an interval of the effect on {outcome}.")
             continue
-        interval = f"[{here['change_low']:+.2f}, {here['change_high']:+.2f}]"
-        finding = f"{case}: effect on {outcome} {here['change']:+.2f} {interval}"
-        change = _change_of(here)
+        interval = f"[{reference_row['change_low']:+.2f}, {reference_row['change_high']:+.2f}]"
+        finding = f"{case}: effect on {outcome} {reference_row['change']:+.2f} {interval} against {reference_case!r}"
+        change = _change_of(reference_row)
         if not is_change(change, SMALL_RELATIVE):
             exceptions = [
-                f"{row[first]} ({row['change']:+.2f})"
-                for _, row in others.iterrows()
+                describe_change(row)
+                for _, row in other_rows.iterrows()
                 if is_change(_change_of(row), SMALL_RELATIVE)
             ]
-            more = f"; they clearly differ under {', '.join(exceptions)}" if exceptions else ""
-            lines.append(f"{finding} against {plain!r}{qualifier(change, SMALL_RELATIVE)}{more}.")
+            exception_clause = f"; they clearly differ under {', '.join(exceptions)}" if exceptions else ""
+            lines.append(f"{finding}{qualifier(change, SMALL_RELATIVE)}{exception_clause}.")
             continue
-        stands = int((others["finding"] == STANDS).sum())
-        doubt = [
-            f"{'inconclusive' if word == OPEN else word} under "
-            + ", ".join(f"{row[first]} ({row['change']:+.2f})" for _, row in part.iterrows())
-            for word in (REVERSED, OPEN)
-            if not (part := others[others["finding"] == word]).empty
-        ]
-        end = "; " + "; ".join(doubt) if doubt else ""
-        lines.append(
-            f"{finding} against {plain!r}; stands under {stands} of {len(others)} other assumptions{end}."
-        )
+        standing_count = int((other_rows["finding"] == STANDS).sum())
+        clauses = [finding, f"stands under {standing_count} of {len(other_rows)} other assumptions"]
+        for verdict, word in ((REVERSED, "reversed"), (OPEN, "inconclusive")):
+            verdict_rows = other_rows[other_rows["finding"] == verdict]
+            if not verdict_rows.empty:
+                changes = ", ".join(describe_change(row) for _, row in verdict_rows.iterrows())
+                clauses.append(f"{word} under {changes}")
+        lines.append("; ".join(clauses) + ".")
     return lines

@@ -10,7 +10,8 @@ import pandas as pd
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimation.estimates import Floats
 
-PRIMARY, DAYS = "violence", "days_survived"
+PRIMARY = "violence"
+DAYS = "days_survived"
 
 
 @dataclass(frozen=True)
@@ -43,8 +44,8 @@ class NotableRun:
 
 def empirical_distribution(values: Floats) -> tuple[Floats, Floats]:
     """Return the empirical distribution function: the sorted distinct values and their cumulative shares."""
-    at, counts = np.unique(np.asarray(values, float), return_counts=True)
-    return at, np.cumsum(counts) / max(1, len(values))
+    distinct_values, counts = np.unique(np.asarray(values, float), return_counts=True)
+    return distinct_values, np.cumsum(counts) / max(1, len(values))
 
 
 def notable_runs(treated: pd.DataFrame, control: pd.DataFrame, outcome: str = PRIMARY) -> list[NotableRun]:
@@ -64,41 +65,48 @@ def notable_runs(treated: pd.DataFrame, control: pd.DataFrame, outcome: str = PR
     """
     if not len(treated):
         return []
-    first = treated.reset_index(drop=True)
-    second = control.reset_index(drop=True)
-    values, others = first[outcome].to_numpy(float), second[outcome].to_numpy(float)
-    gap = others - values
-    largest_fall = int(np.argmax(gap)) if gap.max() > 0 else -1
-    largest_rise = int(np.argmin(gap)) if gap.min() < 0 else -1
-    picks = [
-        ("median", "median " + outcome, "treated", _middle(values)),
-        ("most", "most " + outcome, "treated", int(np.argmax(values))),
+    runs = {"treated": treated.reset_index(drop=True), "control": control.reset_index(drop=True)}
+    values = {arm: rows[outcome].to_numpy(float) for arm, rows in runs.items()}
+    falls = values["control"] - values["treated"]
+    largest_fall = int(np.argmax(falls)) if falls.max() > 0 else None
+    largest_rise = int(np.argmin(falls)) if falls.min() < 0 else None
+    picks: list[tuple[str, str, str, int | None]] = [
+        ("median", "median " + outcome, "treated", _median_index(values["treated"])),
+        ("most", "most " + outcome, "treated", int(np.argmax(values["treated"]))),
         ("spared", "largest fall against monitoring only", "treated", largest_fall),
         ("worsened", "largest rise over monitoring only", "treated", largest_rise),
-        ("collapse", "earliest collapse", "treated", _earliest(first, "collapse")),
-        ("war", "earliest direct war", "treated", _earliest(first, DIRECT_WAR)),
-        ("control", f"most {outcome} with monitoring only", "control", int(np.argmax(others))),
+        ("collapse", "earliest collapse", "treated", _earliest(runs["treated"], "collapse")),
+        ("war", "earliest direct war", "treated", _earliest(runs["treated"], DIRECT_WAR)),
+        ("control", f"most {outcome} with monitoring only", "control", int(np.argmax(values["control"]))),
     ]
     notable: list[NotableRun] = []
-    for name, words, arm, place in picks:
-        rows, amounts = (first, values) if arm == "treated" else (second, others)
-        number = int(rows["replication"].iloc[place]) if place >= 0 else -1
-        if number < 0 or any((each.replication, each.arm) == (number, arm) for each in notable):
+    for name, words, arm, index in picks:
+        if index is None:
             continue
-        value = float(amounts[place])
-        notable.append(NotableRun(name, words, number, arm, value, float(np.mean(amounts <= value))))
+        replication = int(runs[arm]["replication"].iloc[index])
+        is_listed = any(run.replication == replication and run.arm == arm for run in notable)
+        if replication < 0 or is_listed:
+            continue
+        value = float(values[arm][index])
+        share_below = float(np.mean(values[arm] <= value))
+        notable.append(
+            NotableRun(
+                name=name, words=words, replication=replication, arm=arm, value=value, below=share_below
+            )
+        )
     return notable
 
 
-def _middle(values: Floats) -> int:
+def _median_index(values: Floats) -> int:
     """Return the first index at which the lower median occurs."""
     median = np.sort(values)[(len(values) - 1) // 2]
     return int(np.flatnonzero(values == median)[0])
 
 
-def _earliest(runs: pd.DataFrame, ending: str) -> int:
-    """Return the index of the run in which an ending came earliest; -1 if no run had it."""
-    places = np.flatnonzero((runs["ending"] == ending).to_numpy(bool))
-    if not len(places):
-        return -1
-    return int(places[np.argmin(runs[DAYS].to_numpy(float)[places])])
+def _earliest(runs: pd.DataFrame, ending: str) -> int | None:
+    """Return the index of the run in which an ending came earliest; None if no run had it."""
+    indices = np.flatnonzero((runs["ending"] == ending).to_numpy(bool))
+    if not len(indices):
+        return None
+    days = runs[DAYS].to_numpy(float)[indices]
+    return int(indices[np.argmin(days)])

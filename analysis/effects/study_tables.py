@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import combinations, pairwise
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
@@ -77,42 +77,62 @@ def headline_rows(
         One row per arm: ``violator, point, baseline, days, arm, framework``, each parameter, ``runs``, and each
         quantity with ``_low`` and ``_high``. A baseline precedes the design points that are paired with it.
     """
-    own, *further = (violator for violator, *_ in typed_arms(runs, loss))
-    tables = {name: EstimateTable(runs, parameters, None, horizon, name) for name in further}
-    return headline_view({own: EstimateTable(runs, parameters, None, horizon), **tables})
+    main_violator, *other_violators = [incentive.violator for incentive in typed_arms(runs, loss)]
+    other_tables = {
+        violator: EstimateTable(runs, parameters, horizon=horizon, violator=violator)
+        for violator in other_violators
+    }
+    main_table = EstimateTable(runs, parameters, horizon=horizon)
+    return headline_view({main_violator: main_table, **other_tables})
 
 
 def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
     """Return the rows of `headline_rows`, given a table of estimates for each incentive to attack."""
     rows: list[dict[str, Any]] = []
     for violator, estimates in tables.items():
-        shown: set[int] = set()
-        nowhere = place_cells(dict.fromkeys(estimates.parameters, ""))
-        for point, at in if_long(
-            estimates.points.items(), f"estimating outcomes ({PLAIN_LEVELS[violator]} incentive)", "point"
-        ):
-            own = violator_at(float(at.values[LOSS])) if LOSS in at.values else violator
-            own = str(at.values.get("violator", own))
-            place = {"violator": own, "point": point, "baseline": at.baseline, "days": at.days}
-            if at.baseline not in shown and len(at.arms[MONITORING_ONLY]):
-                shown.add(at.baseline)
-                named = {"arm": OBSERVE_ONLY, "framework": OBSERVE_ONLY, **nowhere}
-                rows.append(place | named | _levels(estimates, point, MONITORING_ONLY))
-            named = {"arm": FULL, "framework": at.framework, **place_cells(at.values)}
-            rows.append(place | named | _levels(estimates, point, OWN))
+        listed_baselines: set[int] = set()
+        blank_settings = place_cells(dict.fromkeys(estimates.parameters, ""))
+        task = f"estimating outcomes ({PLAIN_LEVELS[violator]} incentive)"
+        for point, design_point in if_long(estimates.points.items(), task, "point"):
+            point_columns = {
+                "violator": _violator_of(design_point.values, default=violator),
+                "point": point,
+                "baseline": design_point.baseline,
+                "days": design_point.days,
+            }
+            if design_point.baseline not in listed_baselines and len(design_point.arms[MONITORING_ONLY]):
+                listed_baselines.add(design_point.baseline)
+                arm_columns = {"arm": OBSERVE_ONLY, "framework": OBSERVE_ONLY, **blank_settings}
+                rows.append(point_columns | arm_columns | _levels(estimates, point, MONITORING_ONLY))
+            arm_columns = {
+                "arm": FULL,
+                "framework": design_point.framework,
+                **place_cells(design_point.values),
+            }
+            rows.append(point_columns | arm_columns | _levels(estimates, point, OWN))
     table = pd.DataFrame(rows)
     if table.empty:
         return table
     order = {name: number for number, name in enumerate(VIOLATORS)}
-    return table.sort_values("violator", key=lambda names: names.map(order), kind="stable").reset_index(
-        drop=True
-    )
+    table = table.sort_values("violator", key=lambda names: names.map(order), kind="stable")
+    return table.reset_index(drop=True)
+
+
+def _violator_of(settings: Mapping[str, Any], default: str) -> str:
+    """Return the key of the incentive to attack that a design point's settings select, or else the default."""
+    violator = violator_at(float(settings[LOSS])) if LOSS in settings else default
+    return str(settings.get("violator", violator))
 
 
 def ceasefires_of(study: Study, first: Mapping[str, Any]) -> str:
     """Return a phrase that says whether a study's cease-fires are signed in bad faith."""
-    unmeant = {expanded(study.settings_at(row)[1]).get(UNMEANT) for row in study.rows()}
-    return describe_ceasefires(first) if len(unmeant) == 1 else "cease-fires signed in good or bad faith"
+    bad_faith_values = set()
+    for row in study.rows():
+        _, settings = study.settings_at(row)
+        bad_faith_values.add(expanded(settings).get(UNMEANT))
+    if len(bad_faith_values) == 1:
+        return describe_ceasefires(first)
+    return "cease-fires signed in good or bad faith"
 
 
 def read_headline(file: Path) -> pd.DataFrame:
@@ -134,25 +154,33 @@ def own_violator(loss: float | None) -> str:
 
 def rows_of_own_violator(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     """Select the rows for the study's main incentive to attack, or all rows if the study sweeps the incentive."""
-    if table["violator"].nunique() == 1 or {"violator", LOSS} & {*study.varied()}:
+    if table["violator"].nunique() == 1 or "violator" in study.varied() or LOSS in study.varied():
         return table
     return table[table["violator"] == own_violator(study.loss())]
 
 
-def typed_arms(runs: pd.DataFrame, loss: float | None) -> Iterator[tuple[str, str, str]]:
+class IncentiveArms(NamedTuple):
+    """The key of an incentive to attack, and the names of the two arms that were simulated with it."""
+
+    violator: str
+    baseline_arm: str
+    framework_arm: str
+
+
+def typed_arms(runs: pd.DataFrame, loss: float | None) -> Iterator[IncentiveArms]:
     """Yield each simulated incentive to attack, the main one first, with its baseline and framework arm names."""
-    own = own_violator(loss)
-    yield own, OBSERVE_ONLY, FULL
+    yield IncentiveArms(own_violator(loss), OBSERVE_ONLY, FULL)
     names = set(runs["arm"].unique())
     for name in VIOLATORS:
         if typed_arm(FULL, name) in names:
-            yield name, typed_arm(OBSERVE_ONLY, name), typed_arm(FULL, name)
+            yield IncentiveArms(name, typed_arm(OBSERVE_ONLY, name), typed_arm(FULL, name))
 
 
 def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
     runs = table.points[point].arms[arm]
     row: dict[str, float] = {"runs": len(runs)}
-    for key in (*(quantity.key for quantity in HEADLINE), COMMITMENTS_KEPT):
+    headline_keys = [quantity.key for quantity in HEADLINE]
+    for key in (*headline_keys, COMMITMENTS_KEPT):
         if has_quantity(key, runs):
             row |= table.get(key, point, arm=arm).columns(key)
     return row
@@ -180,44 +208,47 @@ def stored_without_partners(folder: Path) -> pd.DataFrame | None:
     return read_shard(file).to_pandas(use_threads=False) if file.is_file() else None
 
 
-def _paired(runs: pd.DataFrame, acts: pd.DataFrame | None) -> Iterator[tuple[int, list[Runs]]]:
+def _paired(runs: pd.DataFrame, without_partners: pd.DataFrame | None) -> Iterator[tuple[int, list[Runs]]]:
     """Yield each design point with its paired runs under the framework, with Ukraine alone and monitoring only."""
-    arms = {} if acts is None else arms_by_point(runs)
-    for point, own in ukraine_alone_by_point(acts):
+    arms = {} if without_partners is None else arms_by_point(runs)
+    for point, ukraine_alone in ukraine_alone_by_point(without_partners):
         if point in arms:
-            yield point, common_replications([arms[point][FULL], own, arms[point][OBSERVE_ONLY]])
+            yield point, common_replications([arms[point][FULL], ukraine_alone, arms[point][OBSERVE_ONLY]])
 
 
 def effect_columns(
-    effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame | None, neutral: tuple[str, ...] = ()
+    effects: pd.DataFrame,
+    runs: pd.DataFrame,
+    acts: pd.DataFrame | None,
+    neutral: tuple[str, ...] = (),
 ) -> pd.DataFrame:
     """Return columns that divide each effect between Ukraine and its partners. Positive values are improvements.
 
     ``improvement`` compares the framework with monitoring only, ``partners`` compares it with Ukraine alone, and
     ``ukraine_acts`` compares Ukraine alone with monitoring only. Each has ``_low`` and ``_high``.
     The `neutral` outcomes have no better direction: they get no ``improvement``, and the other two are reductions.
+    `acts` has the runs in which Ukraine acts alone.
     """
-    paired, rows = dict(_paired(runs, acts)), []
+    paired = dict(_paired(runs, acts))
+    rows = []
     for point, outcome in zip(effects["point"], effects["outcome"], strict=True):
-        found = dict.fromkeys(("partners", "ukraine_acts"), NOTHING)
+        estimates = dict.fromkeys(("partners", "ukraine_acts"), NOTHING)
         if point in paired and all(outcome in arm for arm in paired[point]):
             full, ukraine_alone, monitoring_only = paired[point]
-            found = {
+            estimates = {
                 "partners": effect_on(outcome, full, ukraine_alone),
                 "ukraine_acts": effect_on(outcome, ukraine_alone, monitoring_only),
             }
         sign = improvement_sign(outcome)
-        rows.append(
-            {
-                column: x
-                for name, each in found.items()
-                for column, x in each.times(sign).columns(name).items()
-            }
-        )
+        row: dict[str, float] = {}
+        for name, estimate in estimates.items():
+            row |= estimate.times(sign).columns(name)
+        rows.append(row)
     names = {"effect": "improvement", "low": "improvement_low", "high": "improvement_high"}
-    better = as_improvements(effects)[[*names]].rename(columns=names)
-    better.loc[effects["outcome"].isin(neutral)] = float("nan")
-    return better.join(pd.DataFrame(rows, index=effects.index)) + 0.0  # no negative zero
+    improvements = as_improvements(effects)[list(names)].rename(columns=names)
+    improvements.loc[effects["outcome"].isin(neutral)] = float("nan")
+    columns = improvements.join(pd.DataFrame(rows, index=effects.index))
+    return columns + 0.0  # adding zero turns -0.0 into 0.0
 
 
 def headline_columns(
@@ -229,32 +260,33 @@ def headline_columns(
 
 def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) -> pd.DataFrame:
     """Return the columns for Ukraine alone and the partners' contribution from an existing table of estimates."""
-    names = [
-        column
-        for key in COMPARED_QUANTITIES
-        for end in (UKRAINE_ALONE_COLUMN, CONTRIBUTION_COLUMN)
-        for column in NOTHING.columns(key + end)
-    ]
+    names: list[str] = []
+    for key in COMPARED_QUANTITIES:
+        for suffix in (UKRAINE_ALONE_COLUMN, CONTRIBUTION_COLUMN):
+            names.extend(NOTHING.columns(key + suffix).keys())
     names.append(PAIRS)
     rows: dict[Any, dict[str, float]] = {}
-    own = headline if headline.empty else rows_of_own_violator(headline, study)
-    for place, row in own.to_dict("index").items():
+    main_rows = headline if headline.empty else rows_of_own_violator(headline, study)
+    for index, row in main_rows.to_dict("index").items():
         point = row["point"]
         if row["arm"] == FULL and point in table.points and UKRAINE_ALONE in table.points[point].arms:
-            rows[place] = {}
+            rows[index] = {}
             for key in COMPARED_QUANTITIES:
-                rows[place] |= table.get(key, point, arm=UKRAINE_ALONE).columns(key + UKRAINE_ALONE_COLUMN)
-                rows[place] |= table.get(key, point, UKRAINE_ALONE).columns(key + CONTRIBUTION_COLUMN)
-            rows[place][PAIRS] = table.get(HOLDS, point, UKRAINE_ALONE).runs
+                level_alone = table.get(key, point, arm=UKRAINE_ALONE)
+                contribution = table.get(key, point, baseline=UKRAINE_ALONE)
+                rows[index] |= level_alone.columns(key + UKRAINE_ALONE_COLUMN)
+                rows[index] |= contribution.columns(key + CONTRIBUTION_COLUMN)
+            rows[index][PAIRS] = table.get(HOLDS, point, baseline=UKRAINE_ALONE).runs
     empty = dict.fromkeys(names, math.nan)
-    return pd.DataFrame([rows.get(place, empty) for place in headline.index], headline.index, names)
+    all_rows = [rows.get(index, empty) for index in headline.index]
+    return pd.DataFrame(all_rows, index=headline.index, columns=names)
 
 
 def append_columns(table: pd.DataFrame, more: pd.DataFrame) -> pd.DataFrame:
     """Return `table` with those columns of `more` appended whose names it does not already have."""
-    return pd.concat(
-        [table, more[more.columns.difference(table.columns, sort=False)].set_axis(table.index)], axis=1
-    )
+    new_names = more.columns.difference(table.columns, sort=False)
+    new_columns = more[new_names].set_axis(table.index)
+    return pd.concat([table, new_columns], axis=1)
 
 
 MOST_COMPARED = 12
@@ -275,26 +307,30 @@ def differences_view(
     runs at fixed parameters it comes from `stored`, given the quantity and the two points.
     """
     labels = [", ".join(map(cell, row.values())) for row in study.rows()]
-    points, rows = table.points, []
-    for point, other in pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2):
+    points = table.points
+    pairs = pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2)
+    rows = []
+    for point, other in pairs:
+        first_arm = points[point].arms[OWN]
+        second_arm = points[other].arms[OWN]
         for key in LEVELS:
-            between = difference(key, points[point].arms[OWN], points[other].arms[OWN])
-            found = between.bare
-            if between.is_known and not any(
-                QUANTITIES[key].amount(points[k].arms[OWN]).any() for k in (point, other)
-            ):
-                found = replace(
-                    NOTHING, value=found.value
-                )  # runs without any event cannot tell how rare it is
+            full_estimate = difference(key, first_arm, second_arm)
+            estimate = full_estimate.bare
+            if full_estimate.is_known:
+                has_events = any(QUANTITIES[key].amount(arm).any() for arm in (first_arm, second_arm))
+                if not has_events:  # the runs cannot tell how rare the event is, so there is no interval
+                    estimate = replace(NOTHING, value=estimate.value)
             row: dict[str, Any] = {
                 "first": labels[point],
                 "second": labels[other],
                 "point": point,
                 "other": other,
             }
-            row |= {"quantity": key, **found.columns("difference")}
-            best = replace(found, p05=between.p05, p95=between.p95)
-            best = best if table.basis == CALIBRATED else stored(key, point, other)
+            row |= {"quantity": key, **estimate.columns("difference")}
+            if table.basis == CALIBRATED:
+                best = replace(estimate, p05=full_estimate.p05, p95=full_estimate.p95)
+            else:
+                best = stored(key, point, other)
             row |= best.columns("best") | {"likely_low": best.p05, "likely_high": best.p95}
             rows.append(row)
     return pd.DataFrame(rows, columns=COLUMNS)
@@ -302,14 +338,16 @@ def differences_view(
 
 def likely_view(table: EstimateTable) -> pd.DataFrame:
     """Return `likely_table` for a table of estimates over the calibrated parameter sets."""
-    return likely_table(
-        (point, name, table.get(key, point, baseline, arm), len({*at.arms[OWN].runs[PARAMETER_SET]}))
-        for point, at in table.points.items()
-        for name, (key, baseline, arm) in LIKELY_ROWS.items()
-    )
+    means = []
+    for point, design_point in table.points.items():
+        for name, (key, baseline, arm) in LIKELY_ROWS.items():
+            estimate = table.get(key, point, baseline, arm)
+            parameter_sets = set(design_point.arms[OWN].runs[PARAMETER_SET])
+            means.append((point, name, estimate, len(parameter_sets)))
+    return likely_table(means)
 
 
 def likely_table(means: Iterable[tuple[int, str, Estimate, int]]) -> pd.DataFrame:
     """Return a table of posterior means, given each one's design point, key, estimate and number of parameter sets."""
-    rows = [(point, key, each.value, each.p05, each.p95, sets) for point, key, each, sets in means]
+    rows = [(point, key, mean.value, mean.p05, mean.p95, sets) for point, key, mean, sets in means]
     return pd.DataFrame(rows, columns=["point", "quantity", "best", "likely_low", "likely_high", "draws"])
