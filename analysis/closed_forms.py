@@ -33,7 +33,7 @@ from analysis.wording.labels import RELIABILITY, varies_reliability
 from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.mesa_support.assignments import Assignments
 from environment.parameters import patched
-from environment.parties import Situation
+from environment.parties import CAME, COMING, WILL_NOT, Situation
 from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import delivery_probabilities, live_run
@@ -47,6 +47,7 @@ if TYPE_CHECKING:
 
 
 EXPANDED = 5
+"""The level of violation of a major attack."""
 HALF = 0.5
 LOWEST, HIGHEST = math.exp(-6.0), math.exp(6.0)
 """Bounds of the root search for the critical opportunity value."""
@@ -57,18 +58,21 @@ NEAR = 0.01
 class StandaloneRussia:
     """Russia's decision rules with its initial beliefs, usable without building a Mesa model."""
 
-    table, place = Leadership.table, RUSSIA
-    record, shown, _promptness = Leadership.record, Leadership.shown, Leadership._promptness
-    cost, expects, expected_delay, review_values, weighs_review = (
-        Leadership.cost,
-        Leadership.expects,
-        Leadership.expected_delay,
-        Leadership.review_values,
-        Leadership.weighs_review,
-    )
+    # The rules are borrowed from `Leadership`, whose constructor needs a model.
+    place = RUSSIA
+    table = Leadership.table
+    record = Leadership.record
+    shown = Leadership.shown
+    _promptness = Leadership._promptness
+    cost = Leadership.cost
+    expects = Leadership.expects
+    expected_delay = Leadership.expected_delay
+    review_values = Leadership.review_values
+    weighs_review = Leadership.weighs_review
 
     def __init__(self, scenario: Scenario) -> None:
-        self.world, self.model = scenario.world, self
+        self.world = scenario.world
+        self.model = self  # this object also stands in for the model that the rules read
         self.live = live_run(scenario, seed=1, replication=0, keep_log=False)
         self.assignments = Assignments(self.world, self.live)
         self.beliefs = Beliefs(cast("Leadership", self), OWN, delivery_probabilities(scenario)[RUSSIA])
@@ -94,7 +98,7 @@ def advantage_of_persisting(russia: Any, sector: int, value: float) -> float:
     sector
         Index of the sector.
     value
-        m, the value of the opportunity.
+        The value of the opportunity.
 
     Returns
     -------
@@ -102,29 +106,57 @@ def advantage_of_persisting(russia: Any, sector: int, value: float) -> float:
         The difference when the force is fully deployed. Russia continues if it is positive.
     """
     tiers = russia.world.tiers
-    last = tiers.size - 1
-    _, hours = due_on_clock(False, tiers.trigger[last], tiers.opens[last] / HOUR, float(tiers.expected[last]))
+    last_tier = tiers.size - 1
+    opening_hour = tiers.opens[last_tier] / HOUR
+    _, hours = due_on_clock(False, tiers.trigger[last_tier], opening_hour, float(tiers.expected[last_tier]))
 
-    def rest(came: int) -> float:
-        """Return the advantage of continuing once the last tier has responded (1) or has failed to (2)."""
-        seen = tuple(1 if k < last else came if k == last else 0 for k in range(MAX_TIERS))
-        situation = Situation(
-            *(hours, sector, EXPANDED, value, hours, hours, True, seen, 1.0, True, 1.0, 1.0, 0.0),
-            attack=hours,
-        )
+    def advantage_after(last_tier_status: int) -> float:
+        """Return the advantage of continuing once the last tier has responded or has failed to."""
+        situation = _ongoing_attack(sector, value, hours, _tier_statuses(last_tier, last_tier_status))
         stop, persist, _ = russia.review_values(situation)
         return float(persist - stop)
 
-    believed = russia.beliefs.expected(last, 0.0, 1.0, True)
-    late = tiers.opens[last] / HOUR + russia.expected_delay(last, 0.0) - hours
-    p = by_gravity(believed, float(russia.record["graver"][last, EXPANDED]))
-    p *= promptness(late, russia.world.p.beliefs_delay_discount)
-    cost = russia.cost(last)
+    belief = russia.beliefs.expected(last_tier, 0.0, 1.0, True)  # at hour 0, fully deployed and in force
+    hours_late = opening_hour + russia.expected_delay(last_tier, 0.0) - hours
+    response_chance = by_gravity(belief, float(russia.record["graver"][last_tier, EXPANDED]))
+    response_chance *= promptness(hours_late, russia.world.p.beliefs_delay_discount)
+    cost = russia.cost(last_tier)
     kind = russia.record["kinds"][0]
-    risk, war = float(kind["plan"]["risk"][last, EXPANDED]), float(kind["war"])
-    # Not max(0, V) in the second branch: the sign is the same, and at p = 0 it still says where V turns positive.
-    came = (1.0 - risk) * max(0.0, rest(1)) + risk * war - cost
-    return float(p * came + (1.0 - p) * rest(2))
+    war_risk = float(kind["plan"]["risk"][last_tier, EXPANDED])
+    war_value = float(kind["war"])
+    with_response = (1.0 - war_risk) * max(0.0, advantage_after(CAME)) + war_risk * war_value - cost
+    # This term is not floored at 0. The result has the same sign either way, and the root search can still find where
+    # the advantage turns positive if no response is expected.
+    without_response = advantage_after(WILL_NOT)
+    return float(response_chance * with_response + (1.0 - response_chance) * without_response)
+
+
+def _tier_statuses(last_tier: int, last_tier_status: int) -> tuple[int, ...]:
+    """Return the status of every tier, given that all tiers before the last have responded."""
+    statuses = [COMING] * MAX_TIERS
+    for tier in range(last_tier + 1):
+        statuses[tier] = last_tier_status if tier == last_tier else CAME
+    return tuple(statuses)
+
+
+def _ongoing_attack(sector: int, value: float, hours: float, tier_statuses: tuple[int, ...]) -> Situation:
+    """Return Russia's situation some hours into a confirmed major attack, with the force fully deployed."""
+    return Situation(
+        hours=hours,
+        sector=sector,
+        level=EXPANDED,
+        value=value,
+        clock=hours,
+        age=hours,
+        confirmed=True,
+        tiers=tier_statuses,
+        ramp=1.0,
+        in_force=True,
+        attention=1.0,
+        readiness=1.0,
+        u=0.0,
+        attack=hours,
+    )
 
 
 def critical_values(scenario: Scenario, reliability: float | None = None) -> list[float]:
@@ -138,9 +170,12 @@ def critical_values(scenario: Scenario, reliability: float | None = None) -> lis
         The partners' reliability; None keeps the scenario's own.
     """
     russia: Any = _rational_russia(scenario, reliability)
-    halting = russia.record["halting"].tolist()  # after confirmation, sectors differ only in this
-    known = {rate: _critical_value(russia, halting.index(rate)) for rate in set(halting)}
-    return [known[rate] for rate in halting]
+    # After confirmation, sectors differ only in their halting rate, so one sector is solved for each rate.
+    halting_rates = russia.record["halting"].tolist()
+    value_by_rate = {
+        rate: _critical_value(russia, sector=halting_rates.index(rate)) for rate in set(halting_rates)
+    }
+    return [value_by_rate[rate] for rate in halting_rates]
 
 
 def _critical_value(russia: Any, sector: int) -> float:
@@ -154,23 +189,25 @@ def _critical_value(russia: Any, sector: int) -> float:
 
 def tempting_rate(world: World, critical: list[float]) -> float:
     """Return the daily rate of opportunities above their sector's critical value, at full readiness."""
-    p = world.p
+    parameters = world.p
+    full_readiness = 1.0
     total = 0.0
-    for sector, least in enumerate(critical):
+    for sector, critical_value in enumerate(critical):
         force = world.force[RUSSIA][sector]
         rate = opportunity_rate(
-            p.opportunities_russia_per_day,
+            parameters.opportunities_russia_per_day,
             world.salience[sector],
             force,
-            1.0,
-            p.opportunities_floor,
+            full_readiness,
+            parameters.opportunities_floor,
             RUSSIA_MAJORANT,
         )
-        scale, sigma = world.salience[sector] * force, p.opportunities_value_sigma
-        if least <= 0.0:
+        mean_value = world.salience[sector] * force
+        sigma = parameters.opportunities_value_sigma
+        if critical_value <= 0.0:
             total += rate
-        elif least < math.inf:
-            total += rate * _tail(math.log(least / scale), sigma)
+        elif critical_value < math.inf:
+            total += rate * _tail(math.log(critical_value / mean_value), sigma)
     return total
 
 
@@ -194,16 +231,18 @@ def share_deterred(scenario: Scenario, reliability: float | None = None) -> floa
     float
         The share among the attacks that would continue at zero reliability; NaN if there are none.
     """
-    alone = _carried_through(scenario, 0.0)
-    return 1.0 - _carried_through(scenario, reliability) / alone if alone > 0.0 else math.nan
+    undeterred_rate = _carried_through(scenario, reliability=0.0)
+    if undeterred_rate > 0.0:
+        return 1.0 - _carried_through(scenario, reliability) / undeterred_rate
+    return math.nan
 
 
 def _carried_through(scenario: Scenario, reliability: float | None) -> float:
     """Return the daily rate of attacks that continue into the last tier, cached by reliability."""
-    known: dict[float | None, float] = scenario.cached_results.setdefault("carried through", {})
-    if reliability not in known:
-        known[reliability] = tempting_rate(scenario.world, critical_values(scenario, reliability))
-    return known[reliability]
+    rates: dict[float | None, float] = scenario.cached_results.setdefault("carried through", {})
+    if reliability not in rates:
+        rates[reliability] = tempting_rate(scenario.world, critical_values(scenario, reliability))
+    return rates[reliability]
 
 
 def reliability_threshold(scenario: Scenario, guess: float | None = None) -> float | None:
@@ -219,33 +258,38 @@ def reliability_threshold(scenario: Scenario, guess: float | None = None) -> flo
     if not scenario.framework.tiers:
         return None
 
-    def beyond_half(r: float) -> float:
-        return share_deterred(scenario, r) - HALF
+    def beyond_half(reliability: float) -> float:
+        return share_deterred(scenario, reliability) - HALF
 
-    low, high = (0.0, 1.0) if guess is None else (max(0.0, guess - NEAR), min(1.0, guess + NEAR))
+    low, high = 0.0, 1.0
+    if guess is not None:
+        low, high = max(0.0, guess - NEAR), min(1.0, guess + NEAR)
+    # If the threshold is outside this bracket, search above or below it instead. The share may be NaN.
     if not beyond_half(high) > 0.0:
         low, high = high, 1.0
     elif beyond_half(low) > 0.0:
         low, high = 0.0, low
-    return float(brentq(beyond_half, low, high, xtol=1e-7)) if beyond_half(high) > 0.0 else None
+    if beyond_half(high) > 0.0:
+        return float(brentq(beyond_half, low, high, xtol=1e-7))
+    return None
 
 
 def threshold_sentence(scenario: Scenario, threshold: float | None) -> str:
     """Return a sentence that reports the reliability threshold, or explains why there is none."""
     if not scenario.framework.tiers:
         return "Closed form: the framework has no tiers, so there is no reliability threshold."
-    top = share_deterred(scenario, 1.0)
-    if math.isnan(top):
+    largest_share = share_deterred(scenario, 1.0)
+    if math.isnan(largest_share):
         return "Closed form: no major attack would continue even without a response."
-    who = "rational violator, breach confirmed, earlier tiers delivered, force deployed"
+    assumptions = "rational violator, breach confirmed, earlier tiers delivered, force deployed"
     if threshold is None:
         return (
-            f"Closed form: even at full reliability, only {top:.0%} of major attacks are abandoned before the last "
-            f"tier ({who})."
+            f"Closed form: even at full reliability, only {largest_share:.0%} of major attacks are abandoned "
+            f"before the last tier ({assumptions})."
         )
     return (
         f"Closed form: at reliability r* = {threshold:.3f}, half of the major attacks that would otherwise continue "
-        f"are abandoned before the last tier; at full reliability, {top:.0%} are ({who})."
+        f"are abandoned before the last tier; at full reliability, {largest_share:.0%} are ({assumptions})."
     )
 
 
@@ -264,6 +308,10 @@ class ClosedForms:
 
     Parameters
     ----------
+    threshold, sentence
+        The reliability threshold, if the study varies only reliability, and a sentence that reports it.
+    strengths
+        Each tier's response probability, by design point.
     thresholds
         The threshold at each design point, if the study varies reliability and one other parameter.
     """
@@ -275,36 +323,55 @@ class ClosedForms:
 
     def files(self) -> dict[str, bytes]:
         """Return the CSV file of thresholds by design point, which is saved because it is slow to compute."""
-        rows = "".join(f"{point},{'' if r is None else repr(r)}\n" for point, r in self.thresholds.items())
-        return {THRESHOLDS: f"point,threshold\n{rows}".encode()} if rows else {}
+        if not self.thresholds:
+            return {}
+        lines = ["point,threshold\n"]
+        for point, threshold in self.thresholds.items():
+            cell = "" if threshold is None else repr(threshold)
+            lines.append(f"{point},{cell}\n")
+        return {THRESHOLDS: "".join(lines).encode()}
 
     def second_tier(self, study: Study) -> list[tuple[float, float]]:
         """Return pairs of reliability and the second tier's response probability, for a sweep over reliability."""
         if not varies_reliability(study):
             return []
-        rows = [(row[RELIABILITY], self.strengths.get(index, ())) for index, row in enumerate(study.rows())]
-        return [(float(value), ranks[1]) for value, ranks in rows if len(ranks) > 1]
+        pairs = []
+        for point, row in enumerate(study.rows()):
+            reliability = row[RELIABILITY]
+            probabilities = self.strengths.get(point, ())
+            if len(probabilities) > 1:
+                pairs.append((float(reliability), probabilities[1]))
+        return pairs
 
 
 def _stored_thresholds(folder: Path) -> dict[int, float | None]:
     entry = scan_ledger(folder).entries.get(THRESHOLDS)
     if entry is None or describe_damage(folder, entry):
         return {}
-    rows = (line.split(",") for line in (folder / THRESHOLDS).read_text("utf-8").splitlines()[1:])
-    return {int(point): float(r) if r else None for point, r in rows}
+    lines = (folder / THRESHOLDS).read_text("utf-8").splitlines()
+    thresholds: dict[int, float | None] = {}
+    for line in lines[1:]:
+        point, threshold = line.split(",")
+        thresholds[int(point)] = float(threshold) if threshold else None
+    return thresholds
 
 
 class _Strengths(Mapping[int, tuple[float, ...]]):
     """A lazy mapping from each design point to the response probabilities of its tiers."""
 
     def __init__(self, scenarios: Sequence[Scenario]) -> None:
+        def probabilities(index: int) -> tuple[float, ...]:
+            # Use a copy, so that the original scenario does not keep its world in memory.
+            scenario_copy = dataclasses.replace(scenarios[index])
+            return full_probabilities(scenario_copy.world)
+
         self._points = range(len(scenarios))
-        self._at = cache(lambda index: full_probabilities(dataclasses.replace(scenarios[index]).world))
+        self._probabilities = cache(probabilities)
 
     def __getitem__(self, index: int) -> tuple[float, ...]:
         if index not in self._points:
             raise KeyError(index)
-        return self._at(index)
+        return self._probabilities(index)
 
     def __iter__(self) -> Iterator[int]:
         return iter(self._points)
@@ -328,8 +395,8 @@ def closed_forms(study: Study, scenarios: Sequence[Scenario], folder: Path | Non
 
 
 def _has_what_ifs(scenarios: Sequence[Scenario]) -> bool:
-    first = itertools.islice(scenarios, MOST_MAPPED)
-    return any(is_what_if(key) for scenario in first for key in scenario.values)
+    settings = (scenario.values for scenario in itertools.islice(scenarios, MOST_MAPPED))
+    return any(is_what_if(key) for key in itertools.chain.from_iterable(settings))
 
 
 def map_thresholds(study: Study, scenarios: Sequence[Scenario]) -> dict[int, float | None]:
@@ -340,10 +407,12 @@ def map_thresholds(study: Study, scenarios: Sequence[Scenario]) -> dict[int, flo
     varied = study.varied()
     if RELIABILITY not in varied or len(varied) != 2 or study.size() > MOST_MAPPED:
         return {}
-    other = varied[1 - varied.index(RELIABILITY)]
-    points = {repr(row[other]): index for index, row in enumerate(study.rows())}
-    todo = if_long(points.items(), "solving thresholds", "threshold", many=4)
-    known, last = {}, None
-    for value, index in todo:
-        last = known[value] = reliability_threshold(scenarios[index], last)
-    return {index: known[repr(row[other])] for index, row in enumerate(study.rows())}
+    other_parameter = varied[1] if varied[0] == RELIABILITY else varied[0]
+    other_values = [repr(row[other_parameter]) for row in study.rows()]
+    point_by_value = {value: point for point, value in enumerate(other_values)}
+    thresholds: dict[str, float | None] = {}
+    previous_threshold: float | None = None
+    for value, point in if_long(point_by_value.items(), "solving thresholds", "threshold", many=4):
+        thresholds[value] = reliability_threshold(scenarios[point], guess=previous_threshold)
+        previous_threshold = thresholds[value]
+    return {point: thresholds[value] for point, value in enumerate(other_values)}
