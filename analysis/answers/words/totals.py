@@ -20,9 +20,9 @@ def yearly_rate(outcome: str) -> Measure | None:
     return Measure.named(quantity.name) if quantity and quantity.yearly else None
 
 
-def format_rate(rate: Measure, found: Estimate) -> str:
+def format_rate(rate: Measure, estimate: Estimate) -> str:
     """Format a yearly rate with its 95% Monte Carlo interval."""
-    return estimated(found.value, found.low, found.high, rate.quantity.digits)
+    return estimated(estimate.value, estimate.low, estimate.high, rate.quantity.digits)
 
 
 def explain_total(facts: StudyFacts, outcome: str, point: int | None = None) -> str:
@@ -30,15 +30,17 @@ def explain_total(facts: StudyFacts, outcome: str, point: int | None = None) -> 
 
     The rate is given at a design point or, by default, at those where it is lowest and highest.
     """
-    rate, table = yearly_rate(outcome), facts.table
+    rate = yearly_rate(outcome)
+    table = facts.table
     if rate is None:
         return total_warning(outcome)
     candidates = table.points if point is None else [point]
-    known = [each for each in candidates if rate.estimate(table, each).is_known]
-    if not known:
+    points = [candidate for candidate in candidates if rate.estimate(table, candidate).is_known]
+    if not points:
         return total_warning(outcome)
-    known.sort(key=lambda each: rate.estimate(table, each).value)
-    return f"{total_warning(outcome)} {_rate_sentence(facts, rate, sorted({known[0], known[-1]}))}"
+    points.sort(key=lambda candidate: rate.estimate(table, candidate).value)
+    extreme_points = sorted({points[0], points[-1]})
+    return f"{total_warning(outcome)} {_rate_sentence(facts, rate, extreme_points)}"
 
 
 def outcome_note(facts: StudyFacts, effects: pd.DataFrame) -> str:
@@ -52,14 +54,15 @@ def outcome_note(facts: StudyFacts, effects: pd.DataFrame) -> str:
 
 
 def _rate_sentence(facts: StudyFacts, rate: Measure, points: Iterable[int]) -> str:
-    table, unit = facts.table, f" {rate.quantity.unit}".rstrip()
-    levels, baselines = [], []
+    table = facts.table
+    unit = f" {rate.quantity.unit}".rstrip()
+    levels = []
+    baselines = []
     for point in points:
         place = facts.at(point) if len(table.points) > 1 else f"under {facts.subject(point)}"
-        levels.append(f"{format_rate(rate, rate.estimate(table, point))}{unit} {place}")
+        level = format_rate(rate, rate.estimate(table, point))
+        levels.append(f"{level}{unit} {place}")
         baseline = table.get(rate.selection.key, point, arm=MONITORING_ONLY)
         baselines.append(format_rate(rate, baseline) if baseline.value else "none")
-    against = " and ".join(dict.fromkeys(baselines))
-    return (
-        f"Per year in force, {rate.noun} is {' and '.join(levels)}, against {against} with {MONITORING_ONLY}."
-    )
+    baseline_text = " and ".join(dict.fromkeys(baselines))
+    return f"Per year in force, {rate.noun} is {' and '.join(levels)}, against {baseline_text} with {MONITORING_ONLY}."
