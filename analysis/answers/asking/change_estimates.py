@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.answers.exports.number_rows import POINTS, NumberRow
 from analysis.answers.exports.tidy import Selection
@@ -21,12 +21,12 @@ from analysis.estimation.estimates import NOTHING, Estimate
 from analysis.estimation.estimators import linear_combination
 from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, Arm
 
-if TYPE_CHECKING:
-    pass
-
 CHANGE = "change"
 """Name of the chart, and of the swept parameter that numbers several changes. It varies fastest."""
-BEFORE, AFTER, DIFFERENCE = CASES = ("before", "after", "difference")
+BEFORE = "before"
+AFTER = "after"
+DIFFERENCE = "difference"
+CASES = (BEFORE, AFTER, DIFFERENCE)
 
 
 @dataclass(frozen=True)
@@ -60,32 +60,33 @@ class ChangeEstimates:
 
     def move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
         """Estimate how a change moves the level of one arm, or the difference between two."""
-        return linear_combination(key, *self.terms(change, arms))
+        added, subtracted = self.terms(change, arms)
+        return linear_combination(key, added, subtracted)
 
     def terms(self, change: int, arms: Sequence[tuple[int, str]]) -> tuple[list[Arm], list[Arm]]:
         """Return the runs that `move` adds, and those that it subtracts."""
         before = [self.facts.table.points[point].arms[arm] for point, arm in arms]
         after = [self.after.points[self.changed(point, change)].arms[arm] for point, arm in arms]
-        return [after[0], *before[1:]], [before[0], *after[1:]]
+        return _terms_of_change(before, after)
 
     @cached_property
     def answer_arms(self) -> list[tuple[int, str]]:
         """The (design point, arm) pairs whose difference in survival is the main result."""
-        points, named = [*self.facts.table.points], self.facts.named
-        return (
-            [(points[1], OWN), (points[0], OWN)]
-            if len(points) == 2
-            else [(named, OWN), (named, UKRAINE_ALONE)]
-        )
+        points = list(self.facts.table.points)
+        main_point = self.facts.named
+        if len(points) == 2:
+            first, second = points
+            return [(second, OWN), (first, OWN)]
+        return [(main_point, OWN), (main_point, UKRAINE_ALONE)]
 
     @property
     def name(self) -> str:
         """The main result in words."""
-        (first, _), (second, baseline) = self.answer_arms
-        subject = self.facts.subject
-        return (
-            f"the {CONTRIBUTION}" if baseline else f"survival under {subject(first)} minus {subject(second)}"
-        )
+        first_point, _ = self.answer_arms[0]
+        second_point, baseline = self.answer_arms[1]
+        if baseline:
+            return f"the {CONTRIBUTION}"
+        return f"survival under {self.facts.subject(first_point)} minus {self.facts.subject(second_point)}"
 
     @cached_property
     def before(self) -> Estimate:
@@ -96,7 +97,7 @@ class ChangeEstimates:
     @cached_property
     def moves(self) -> list[Estimate]:
         """How far each change moves the main result."""
-        return [self.move(self.survival, k, self.answer_arms) for k in range(len(self.changes))]
+        return [self.move(self.survival, change, self.answer_arms) for change in range(len(self.changes))]
 
     @cached_property
     def ranked(self) -> list[int]:
@@ -107,24 +108,45 @@ class ChangeEstimates:
         self, selection: Selection, point: int, change: int = 0
     ) -> tuple[Estimate, Estimate, Estimate]:
         """Return a quantity before and after a change, and the paired difference."""
-        tables = (self.facts.table, point), (self.after, self.changed(point, change))
-        is_own = selection.key in self.own_outcomes
-        before, after = (
-            NOTHING if is_own and selection.key not in table.own_outcomes else selection.estimate(table, at)
-            for table, at in tables
-        )
-        if not (before.is_known and after.is_known and (is_own or selection.key in QUANTITIES)):
+        key = selection.key
+        changed_point = self.changed(point, change)
+        is_user_outcome = key in self.own_outcomes
+
+        def estimate(table: EstimateTable, design_point: int) -> Estimate:
+            if is_user_outcome and key not in table.own_outcomes:
+                return NOTHING
+            return selection.estimate(table, design_point)
+
+        before = estimate(self.facts.table, point)
+        after = estimate(self.after, changed_point)
+        can_be_paired = is_user_outcome or key in QUANTITIES
+        if not (before.is_known and after.is_known and can_be_paired):
             return before, after, NOTHING
-        old, new = (
-            [*table.recorded(selection.key, at, selection.baseline, selection.arm).values()]
-            for table, at in tables
-        )
-        quantity = measured_quantity(selection.key, self.own_outcomes)
-        return before, after, linear_combination(quantity, [new[0], *old[1:]], [old[0], *new[1:]])
+        old_arms = self.facts.table.recorded(key, point, selection.baseline, selection.arm)
+        new_arms = self.after.recorded(key, changed_point, selection.baseline, selection.arm)
+        quantity = measured_quantity(key, self.own_outcomes)
+        added, subtracted = _terms_of_change(list(old_arms.values()), list(new_arms.values()))
+        return before, after, linear_combination(quantity, added, subtracted)
 
     def numbers(self, conditions: Sequence[str]) -> Iterator[NumberRow]:
         """Yield the main result, and how far each change moves it. `conditions` are the changes in words."""
         yield NumberRow({"case": BEFORE}, self.name.removeprefix("the "), POINTS, self.before)
-        for number in self.ranked:
-            move = self.moves[number].corrected(len(conditions)).monte_carlo
-            yield NumberRow({"case": conditions[number]}, f"change in {self.name}", POINTS, move, BEFORE)
+        for change in self.ranked:
+            move = self.moves[change].corrected(len(conditions)).monte_carlo
+            yield NumberRow(
+                case={"case": conditions[change]},
+                quantity=f"change in {self.name}",
+                unit=POINTS,
+                estimate=move,
+                compared_with=BEFORE,
+            )
+
+
+def _terms_of_change(before: Sequence[Arm], after: Sequence[Arm]) -> tuple[list[Arm], list[Arm]]:
+    """Return the arms to add and those to subtract in (new arm - new baseline) - (old arm - old baseline).
+
+    `before` and `after` each list an arm, and then its baseline if it has one.
+    """
+    added = [after[0], *before[1:]]
+    subtracted = [before[0], *after[1:]]
+    return added, subtracted

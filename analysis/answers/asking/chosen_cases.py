@@ -18,52 +18,75 @@ from experiments.settings.plain_names import stored_key, stored_value
 def with_cases(experiment: Experiment, where: Mapping[str, Any] | None) -> Experiment:
     """Return an experiment with only some design points.
 
-    A factor that is left with one level becomes its scope or, if it takes a whole clause to state, one of its settings.
+    A factor that is left with one level is removed. That level joins the experiment's scope ("at 50% reliability") or,
+    if it takes a whole clause to state, the experiment's settings.
     """
     if where is None:
         return experiment
-    factors, heads = experiment.layout.factors, experiment.layout.heads
+    factors = experiment.layout.factors
     cells = _matching(experiment.layout.cells, where)
-    levels = [sorted({place[number] for place in cells}) for number in range(len(factors))]
-    varied = [number for number, own in enumerate(levels) if len(own) > 1]
-    fixed = [factor.condition(own[0]) for factor, own in zip(factors, levels, strict=True) if len(own) == 1]
-    scope = [phrase for phrase in fixed if not phrase.startswith("if ")]
-    clauses = [phrase.removeprefix("if ") for phrase in fixed if phrase not in scope]
-    columns = [k for k in range(len(heads)) if len({cell.labels[k] for cell in cells.values()}) > 1]
+    varied_levels: dict[int, list[int]] = {}
+    scope_phrases = []
+    clauses = []
+    for index, factor in enumerate(factors):
+        levels = sorted({place[index] for place in cells})
+        if len(levels) > 1:
+            varied_levels[index] = levels
+        elif levels:
+            phrase = factor.condition(levels[0])
+            if phrase.startswith("if "):
+                clauses.append(phrase.removeprefix("if "))
+            else:
+                scope_phrases.append(phrase)
+    last_factor = len(factors) - 1  # in a what-if, this is the change
+    return experiment._replace(
+        layout=_restricted_layout(experiment.layout, cells, varied_levels),
+        scope=" ".join(scope_phrases),
+        settings=with_clauses(experiment.settings, clauses),
+        condition=experiment.condition if last_factor in varied_levels else "",
+    )
+
+
+def _restricted_layout(
+    layout: Layout, cells: Mapping[Place, DesignCell], varied_levels: Mapping[int, list[int]]
+) -> Layout:
+    """Return the layout of some cells. `varied_levels` has the remaining levels of each factor that still varies."""
+    varied_columns = []
+    for column in range(len(layout.heads)):
+        labels = {cell.labels[column] for cell in cells.values()}
+        if len(labels) > 1:
+            varied_columns.append(column)
     renumbered = {}
     for place, cell in cells.items():
-        new_place = tuple(levels[number].index(place[number]) for number in varied)
-        renumbered[new_place] = cell._replace(labels=[cell.labels[k] for k in columns])
-    kept = [factors[number].with_levels(levels[number]) for number in varied]
-    return experiment._replace(
-        layout=Layout(kept, renumbered, [heads[k] for k in columns]),
-        scope=" ".join(scope),
-        settings=with_clauses(experiment.settings, clauses),
-        condition=experiment.condition if len(factors) - 1 in varied else "",
-    )
+        new_place = tuple(levels.index(place[factor]) for factor, levels in varied_levels.items())
+        renumbered[new_place] = cell._replace(labels=[cell.labels[column] for column in varied_columns])
+    factors = [layout.factors[factor].with_levels(levels) for factor, levels in varied_levels.items()]
+    heads = [layout.heads[column] for column in varied_columns]
+    return Layout(factors, renumbered, heads)
 
 
 def _matching(cells: Mapping[Place, DesignCell], where: Mapping[str, Any]) -> Mapping[Place, DesignCell]:
     if not isinstance(where, Mapping):
         raise BadInput("where", where, 'a dictionary such as {"reliability": 0.5}')
     columns = dict.fromkeys(name for cell in cells.values() for name in cell.columns)
-    for name, given in where.items():
+    for name, request in where.items():
         key = name if name in columns else stored_key(name)
         check_choice("where", key, columns)
         allowed = list(dict.fromkeys(cell.columns.get(key) for cell in cells.values()))
-        chosen = [_swept_value(key, value, allowed) for value in as_list(given) or [[]]]
+        requested_values = as_list(request) or [[]]  # an empty list is refused like any other unknown value
+        chosen = [_swept_value(key, value, allowed) for value in requested_values]
         cells = {place: cell for place, cell in cells.items() if cell.columns.get(key) in chosen}
     return cells
 
 
-def _swept_value(key: str, given: Any, allowed: Sequence[Any]) -> Any:
+def _swept_value(key: str, request: Any, allowed: Sequence[Any]) -> Any:
     """Return the swept value that a user means, who may have typed it as text or calculated it."""
-    text = stored_value(key, str(given))
+    text = stored_value(key, str(request))
     for value in allowed:
-        if str(value) in (text, str(given)):
+        if str(value) in (text, str(request)):
             return value
         with suppress(TypeError, ValueError):
-            if math.isclose(float(given), value):
+            if math.isclose(float(request), value):
                 return value
-    check_choice(f"where: {key}", given, allowed)
-    return given
+    check_choice(f"where: {key}", request, allowed)
+    return request

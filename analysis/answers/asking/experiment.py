@@ -25,7 +25,7 @@ class Experiment(NamedTuple):
     settings, notes
         The user's settings in words, and any notes besides those of the study.
     reproduction
-        Returns how to repeat the runs, given the quantity that they are to be about.
+        A function that takes the name of a quantity, and returns how to repeat the runs for it.
     origin
         A note on an earlier model version.
     condition
@@ -61,10 +61,13 @@ class Experiment(NamedTuple):
         """Return a quantity over the design; raise `BadInput` if its name or its baseline is unknown."""
         cells = self.layout.cells.values()
         horizons = frozenset(cell.table.points[cell.point].days for cell in cells)
-        own_outcomes = [*{name: None for cell in cells for name in cell.table.own_outcomes}]
-        measure = Measure.named(quantity, baseline, max(horizons, default=0), own_outcomes)
-        declared = next(
-            (x.table.defined[quantity] for x in cells if quantity in x.table.defined), measure.quantity
-        )
-        measure = replace(measure, quantity=declared, horizons=horizons, same_days=self.same_days)
+        outcome_names = (name for cell in cells for name in cell.table.own_outcomes)
+        own_outcomes = list(dict.fromkeys(outcome_names))
+        measure = Measure.named(quantity, baseline, days=max(horizons, default=0), own_outcomes=own_outcomes)
+        definition = measure.quantity
+        for cell in cells:
+            if quantity in cell.table.defined:  # a user's definition takes precedence
+                definition = cell.table.defined[quantity]
+                break
+        measure = replace(measure, quantity=definition, horizons=horizons, same_days=self.same_days)
         return Factorial(self.layout, measure)

@@ -18,40 +18,60 @@ from analysis.wording.setting_words import axis_label, describe_settings, is_sha
 
 def study_layout(facts: StudyFacts) -> Layout:
     """Lay out a study. The points of a ranking, and points that form no grid, become the levels of a single factor."""
-    study, table, grid = facts.study, facts.table, facts.study.grid()
-    counts = {key: len({row[key] for row in grid}) for key in study.varied()}
-    unused = unused_factors(study)
-    factors = [
-        replace(_factor(facts, key), why_unused=unused.get(key, "")) for key in counts if counts[key] > 1
-    ]
-    for number, factor in enumerate(factors):
-        if factor.axis:  # a study's options for its figure concern its first scale
-            marks = {mark.value: mark.label for mark in study.figure.marks}
-            factors[number] = replace(factor, axis=study.figure.x_label or factor.axis, marks=marks)
-            break
+    study = facts.study
+    grid = study.grid()
+    level_counts = {key: len({row[key] for row in grid}) for key in study.varied()}
+    factors = _swept_factors(facts, [key for key, count in level_counts.items() if count > 1])
     cells = {}
-    for point, columns in tidy_columns(study, table).items():
+    for point, columns in tidy_columns(study, facts.table).items():
         place = tuple(factor.values.index(grid[point][factor.key]) for factor in factors)
         labels = [factor.labels[level] for factor, level in zip(factors, place, strict=True)]
-        cells[place] = DesignCell(table, point, columns, labels)
+        cells[place] = DesignCell(facts.table, point, columns, labels)
+    is_ranking = bool(study.figure.ranking and factors) and 0 in facts.table.points
+    is_full_grid = len(grid) == math.prod(level_counts.values())
+    if is_ranking or not is_full_grid:
+        return _single_factor_layout(facts, factors, list(cells.values()), is_ranking)
     heads = [factor.head for factor in factors]
-    is_ranking = bool(study.figure.ranking and factors) and 0 in table.points
-    if len(grid) == math.prod(counts.values()) and not is_ranking:
-        layout = Layout(factors, dict(sorted(cells.items())), heads)
-        if study.answer and study.answer.reference:
-            return layout
-        return layout.with_factors([_in_words(facts, each, is_alone=len(factors) == 1) for each in factors])
-    lines = [TableLine("", point) for point in table.points]
-    case = Factor.of_cases(
-        "case", [facts.title(x, as_stored=True) for x in lines], [*map(facts.at, table.points)]
-    )
+    layout = Layout(factors, dict(sorted(cells.items())), heads)
+    if study.answer and study.answer.reference:
+        return layout
+    is_only_factor = len(factors) == 1
+    return layout.with_factors([_worded_factor(facts, factor, is_only_factor) for factor in factors])
+
+
+def _swept_factors(facts: StudyFacts, keys: Sequence[str]) -> list[Factor]:
+    """Return a factor for each key. The first numeric one gets the axis label and the marks of the study's figure."""
+    figure = facts.study.figure
+    reasons_unused = unused_factors(facts.study)
+    factors = [replace(_factor(facts, key), why_unused=reasons_unused.get(key, "")) for key in keys]
+    for index, factor in enumerate(factors):
+        if factor.axis:
+            marks = {mark.value: mark.label for mark in figure.marks}
+            factors[index] = replace(factor, axis=figure.x_label or factor.axis, marks=marks)
+            break
+    return factors
+
+
+def _single_factor_layout(
+    facts: StudyFacts, factors: Sequence[Factor], cells: Sequence[DesignCell], is_ranking: bool
+) -> Layout:
+    """Return a layout whose only factor, "case", has a level for each design point."""
+    points = list(facts.table.points)
+    lines = [TableLine(label="", point=point) for point in points]
+    stored_labels = [facts.title(line, as_stored=True) for line in lines]
+    phrases = [facts.at(point) for point in points]
+    heads = [factor.head for factor in factors]
     reasons = [factor.why_unused for factor in factors]
-    why_unused = " ".join(reasons) if all(reasons) else ""
-    case = replace(
-        case, head=", ".join(heads), has_reference=is_ranking, why_unused=why_unused, points=[*table.points]
+    stored_factor = replace(
+        Factor.of_cases("case", stored_labels, phrases),
+        head=", ".join(heads),
+        has_reference=is_ranking,
+        why_unused=" ".join(reasons) if all(reasons) else "",
+        points=points,
     )
-    layout = Layout([case], {(level,): cell for level, cell in enumerate(cells.values())}, heads)
-    return layout.with_factors([replace(case, labels=[*map(facts.title, lines)], stored=case)])
+    layout = Layout([stored_factor], {(level,): cell for level, cell in enumerate(cells)}, heads)
+    labels = [facts.title(line) for line in lines]
+    return layout.with_factors([replace(stored_factor, labels=labels, stored=stored_factor)])
 
 
 def what_if_layout(
@@ -60,77 +80,120 @@ def what_if_layout(
     changes: Mapping[str, Mapping[str, Any]],
     reworded: Mapping[str, str] | None = None,
 ) -> Layout:
-    """Lay out a comparison with one more factor: the unchanged case, and then some `changes` by their names in data.
+    """Lay out a comparison with one more factor, whose levels are the unchanged case and each of the `changes`.
 
-    `reworded` is passed to `describe_settings`.
+    The keys of `changes` are their names in exported data. `reworded` is passed to `describe_settings`.
     """
-    factors, before, heads, _ = study_layout(facts)
+    before = study_layout(facts)
+    factors = before.factors
     if facts.study.answer:  # the unchanged case replaces the study's own reference
         factors = [replace(factor, has_reference=False, keeps_order=False) for factor in factors]
-    clauses, is_single = [describe_settings(each, reworded) for each in changes.values()], len(changes) == 1
-    labels = ["before", "after"] if is_single else ["unchanged", *clauses]
-    phrases = [
-        f"if {facts.with_actors(each)}" if each and not long_list(each) else "after the change"
-        for each in clauses
-    ]
-    values = labels if is_single else ["before", *changes]
-    change = Factor(
-        "case", values, "the change", ["before the change", *phrases], "case", labels, has_reference=True
-    )
-    if is_single and (reason := unused_change(facts.study, *changes.values())):
-        change = replace(change, why_unused=f"These runs do not test the change, because {reason}.")
+    change = _change_factor(facts, changes, reworded)
     cells = {}
-    for place, cell in before.items():
-        changed = [(after, cell.point * len(changes) + number) for number in range(len(changes))]
-        for level, (table, point) in enumerate([cell[:2], *changed]):
-            columns = {**cell.columns, change.key: values[level]}
-            cells[*place, level] = DesignCell(table, point, columns, [*cell.labels, labels[level]])
-    return Layout([*factors, change], cells, [*heads, change.head])
+    for place, cell in before.cells.items():
+        sources = [(cell.table, cell.point)]
+        sources += [(after, cell.point * len(changes) + index) for index in range(len(changes))]
+        for level, (table, point) in enumerate(sources):
+            columns = {**cell.columns, change.key: change.values[level]}
+            labels = [*cell.labels, change.labels[level]]
+            cells[*place, level] = DesignCell(table, point, columns, labels)
+    return Layout([*factors, change], cells, [*before.heads, change.head])
+
+
+def _change_factor(
+    facts: StudyFacts, changes: Mapping[str, Mapping[str, Any]], reworded: Mapping[str, str] | None
+) -> Factor:
+    """Return the factor that a what-if adds. Its first level, the unchanged case, is the reference."""
+    clauses = [describe_settings(settings, reworded) for settings in changes.values()]
+    phrases = ["before the change"]
+    for clause in clauses:
+        if clause and not long_list(clause):
+            phrases.append(f"if {facts.with_actors(clause)}")
+        else:
+            phrases.append("after the change")
+    why_unused = ""
+    if len(changes) == 1:
+        labels = ["before", "after"]
+        values = labels
+        (settings,) = changes.values()
+        if reason := unused_change(facts.study, settings):
+            why_unused = f"These runs do not test the change, because {reason}."
+    else:
+        labels = ["unchanged", *clauses]
+        values = ["before", *changes]
+    return Factor(
+        key="case",
+        values=values,
+        noun="the change",
+        phrases=phrases,
+        head="case",
+        labels=labels,
+        has_reference=True,
+        why_unused=why_unused,
+    )
 
 
 def _factor(facts: StudyFacts, key: str) -> Factor:
-    """Return a swept key with the values at which runs were completed."""
-    study, grid = facts.study, facts.study.grid()
+    """Return the factor of a swept key, with a level for each value at which runs were completed."""
+    study = facts.study
+    grid = study.grid()
     points: dict[Any, int] = {grid[point][key]: point for point in facts.table.points}
     setting = next(iter(study.together.get(key, [key])))  # a group takes the values of its first setting
     reference = study.answer.reference if study.answer else None
     has_reference = key == reference
-    is_scale = _is_scale(setting, [*points])
-    values = sorted(points) if is_scale and not has_reference else [*points]
+    values = list(points)
+    is_scale = _is_scale(setting, values)
+    if is_scale and not has_reference:
+        values.sort()
     if key == "framework":
         labels = [facts.framework_title(points[value]) for value in values]
+    elif key in study.named:
+        labels = list(values)
     else:
-        labels = [value if key in study.named else value_words(setting, value) for value in values]
+        labels = [value_words(setting, value) for value in values]
     if is_scale or key == "framework":
         phrases = [facts.at(points[value], key) for value in values]
     elif reference and len(study.varied()) > 1:  # a sentence then has levels of several factors
         name = facts.parameter_name(key)
-        phrases = [f"if “{name}” is “{x}”" if has_reference else f"with {name} “{x}”" for x in labels]
+        if has_reference:
+            phrases = [f"if “{name}” is “{label}”" for label in labels]
+        else:
+            phrases = [f"with {name} “{label}”" for label in labels]
     else:
         phrases = [f"for “{label}”" for label in labels]
     noun = facts.factor_noun(key)
     if key in study.named or key in study.together:  # a user's own name may be a plural, or need an article
         noun = f"“{noun}”"
-    factor = Factor(key, values, noun, phrases, facts.parameter_name(key), labels)
+    factor = Factor(
+        key=key, values=values, noun=noun, phrases=phrases, head=facts.parameter_name(key), labels=labels
+    )
     if has_reference:
         return replace(factor, has_reference=True, keeps_order=True)
     if not is_scale:
         return factor
-    axis = facts.with_actors(axis_label(key)) if key == setting else f"{factor.head} ({axis_label(setting)})"
+    if key == setting:
+        return replace(factor, axis=facts.with_actors(axis_label(key)), is_share=is_share(setting))
+    axis = f"{factor.head} ({axis_label(setting)})"
     return replace(factor, axis=axis, is_share=is_share(setting))
 
 
-def _in_words(facts: StudyFacts, stored: Factor, is_alone: bool) -> Factor:
-    """Return a factor as answers have it. The plan as reported comes first, unless the factor is a scale."""
-    key, values, grid = stored.key, stored.values, facts.study.grid()
+def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> Factor:
+    """Return a factor with the labels that answers use. The plan as reported comes first, except on a scale."""
+    key = stored.key
+    values = stored.values
+    grid = facts.study.grid()
     if facts.is_label(key):
         return stored
     points = {grid[point][key]: point for point in facts.table.points}
-    reported = next((k for k, value in enumerate(values) if facts.is_as_reported(key, value)), None)
+    reported_levels = (level for level, value in enumerate(values) if facts.is_as_reported(key, value))
+    reported = next(reported_levels, None)
     has_clauses = any(facts.meaning(key, value) for value in values)
+    labels = stored.labels
+    if key != "framework":
+        labels = [facts.name_of_value(key, value) for value in values]
     factor = replace(
         stored,
-        labels=stored.labels if key == "framework" else [facts.name_of_value(key, value) for value in values],
+        labels=labels,
         phrases=[facts.at(points[value], key) for value in values],
         axis="" if has_clauses else stored.axis,
         reported=reported,
@@ -139,10 +202,15 @@ def _in_words(facts: StudyFacts, stored: Factor, is_alone: bool) -> Factor:
     )
     if factor.axis or reported is None:
         return factor
-    factor = factor.with_levels([reported, *(level for level in factor.levels if level != reported)])
-    return replace(factor, has_reference=has_clauses and is_alone)
+    other_levels = [level for level in factor.levels if level != reported]
+    factor = factor.with_levels([reported, *other_levels])
+    return replace(factor, has_reference=has_clauses and is_only_factor)
 
 
 def _is_scale(setting: str, values: Sequence[Any]) -> bool:
     """Return whether values are amounts. A number that stands for a word, such as "never", is not."""
-    return all(type(x) in (int, float) and any(map(str.isdigit, value_words(setting, x))) for x in values)
+    return all(type(value) in (int, float) and _has_digit(value_words(setting, value)) for value in values)
+
+
+def _has_digit(text: str) -> bool:
+    return any(character.isdigit() for character in text)
