@@ -20,7 +20,9 @@ from experiments.running.pool import Workers
 
 MOST_EVENTS = 5_000_000
 PILOT_RUNS = 100
-"""The number of runs from which the size of the frame is estimated, if there are at least ten times as many."""
+"""The number of runs from which the size of the frame is estimated before all runs are replayed."""
+LEAST_PILOT_STEP = 10
+"""The size is estimated only if the pilot needs at most one run in this many."""
 
 
 def event_frame(
@@ -28,30 +30,40 @@ def event_frame(
 ) -> pd.DataFrame:
     """Return the rows of `ExperimentResults.events`."""
     arms = arms_of(experiment, [OWN, *BASELINES] if baselines else [OWN])
-    step = sum(len(arm) for cases in arms.values() for arm in cases.values()) // PILOT_RUNS
-    if step >= 10:
-        expected = 0.0
-        for table, case, rows in _replayed(sources, arms, events, step, workers=1):
-            runs = len(arms[table][case])
-            expected += len(rows) * runs / len(range(0, runs, step))
-        _check_size(expected, events)
-    parts, size = [], 0
-    for table, case, rows in _replayed(sources, arms, events, 1, workers):
+    _check_expected_size(sources, arms, events)
+    parts = []
+    size = 0
+    for table, case, rows in _replayed(sources, arms, events, step=1, workers=workers):
         size += len(rows)
         _check_size(size, events)
         runs_of_case = arms[table][case].runs
-        days = pd.Series(runs_of_case["days_survived"], runs_of_case["replication"], name="days_survived")
-        factors = pd.DataFrame(_factors(experiment, table, case), rows.index)
-        fields = rows.join(days, on="replication").rename(
-            columns={name: f"{name}_of_event" for name in factors}
+        days = pd.Series(
+            runs_of_case["days_survived"], index=runs_of_case["replication"], name="days_survived"
         )
+        factors = pd.DataFrame(_factors(experiment, table, case), index=rows.index)
+        distinct_names = {name: f"{name}_of_event" for name in factors}  # a field may be named like a factor
+        fields = rows.join(days, on="replication").rename(columns=distinct_names)
         parts.append(factors.join(fields))
     frame = pd.concat(parts, ignore_index=True)
     for name in frame.select_dtypes("category"):
         field = str(name).removesuffix("_of_event")
-        listed = dict(events.conditions).get(field) or events.kind.values(field)
-        frame[name] = frame[name].cat.set_categories(listed)
+        categories = dict(events.conditions).get(field) or events.kind.values(field)
+        frame[name] = frame[name].cat.set_categories(categories)
     return frame
+
+
+def _check_expected_size(sources: Sources, arms: Arms, events: Count) -> None:
+    """Replay a sample of a large experiment, and raise `CeasefireError` if all runs would have too many events."""
+    total_runs = sum(len(arm) for cases in arms.values() for arm in cases.values())
+    step = total_runs // PILOT_RUNS
+    if step < LEAST_PILOT_STEP:
+        return
+    expected_size = 0.0
+    for table, case, rows in _replayed(sources, arms, events, step=step, workers=1):
+        runs = len(arms[table][case])
+        sampled_runs = len(range(0, runs, step))
+        expected_size += len(rows) * runs / sampled_runs
+    _check_size(expected_size, events)
 
 
 def _replayed(
@@ -76,8 +88,8 @@ def _factors(experiment: Experiment, table: EstimateTable, case: Case) -> dict[A
     """Return the values that identify a case, with NaN where design points share a baseline."""
     _, arm = case
     cells = (cell for cell in experiment.layout.cells.values() if cell.table is table)
-    sharing = pd.DataFrame(
-        [cell.columns for cell in cells if table.first_cases.get((cell.point, arm)) == case], dtype=object
-    )
-    factors = sharing.iloc[0].where(sharing.nunique() == 1).to_dict()
+    sharing_cells = [cell for cell in cells if table.first_cases.get((cell.point, arm)) == case]
+    values = pd.DataFrame([cell.columns for cell in sharing_cells], dtype=object)
+    is_constant = values.nunique() == 1
+    factors = values.iloc[0].where(is_constant).to_dict()
     return factors | {"framework": arm or factors["framework"]}

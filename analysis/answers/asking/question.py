@@ -1,7 +1,7 @@
 """Check the arguments of ``about``, and take the shortest way from the runs to its answer.
 
-Stored counts declare their events (`COUNTED_COLUMNS`), so a run is replayed only if they do not suffice. A breakdown or
-the same days copy the table of estimates with other counts and days, so the estimators know nothing of events.
+A run is replayed only if its stored counts (`COUNTED_COLUMNS`) do not suffice. For ``by`` or ``same_days``, the table
+of estimates is copied with other counts and days, so the estimators need to know nothing of events.
 """
 
 from __future__ import annotations
@@ -52,14 +52,15 @@ class QuantityQuestion:
         self, experiment: Experiment, read: Callable[[], Sources], workers: Workers
     ) -> QuantityResults:
         """Return the answer. Further columns are `read`, and runs replayed, only if it needs them."""
-        asked = self._quantities(experiment)
-        names = [str(each) for each in asked]
-        experiment = offering_same_days(with_cases(experiment, self.where), asked)
-        is_own = any(isinstance(each, OwnQuantity) for each in asked)
-        needs_runs = is_own or self.by or self.same_days or self.runs is not None
+        quantities = self._quantities(experiment)
+        names = [str(request) for request in quantities]
+        experiment = with_cases(experiment, self.where)
+        experiment = offering_same_days(experiment, quantities)
+        has_user_quantity = any(isinstance(request, OwnQuantity) for request in quantities)
+        needs_runs = has_user_quantity or self.by or self.same_days or self.runs is not None
         if needs_runs or self.where:
             experiment = experiment._replace(asked=self._arguments())
-        if not (needs_runs and asked):
+        if not (needs_runs and quantities):
             return answer_about(experiment, names, self.baseline)
         pair = self._pair(names)
         experiment, sources = with_all_columns(experiment, read(), self.runs)
@@ -67,34 +68,50 @@ class QuantityQuestion:
         if self.same_days:
             experiment, arms = on_same_days(experiment, arms, pair)
         if self.by:
-            divided = with_parts(experiment, sources, arms, asked[0], self.by, workers)
+            divided = with_parts(
+                experiment, sources, arms, quantity=quantities[0], by=self.by, workers=workers
+            )
             return Breakdown(divided, names[0], self.baseline)
-        return answer_about(with_quantities(experiment, sources, arms, asked, workers), names, self.baseline)
+        experiment = with_quantities(experiment, sources, arms, asked=quantities, workers=workers)
+        return answer_about(experiment, names, self.baseline)
 
     def _quantities(self, experiment: Experiment) -> list[str | OwnQuantity]:
-        given: Sequence[Any] = self.quantity if isinstance(self.quantity, list | tuple) else [self.quantity]
-        own_outcomes = {name for cell in experiment.layout.cells.values() for name in cell.table.own_outcomes}
-        asked = list(dict.fromkeys(_as_quantity(each, sorted(own_outcomes)) for each in given))
-        if len({str(each) for each in asked}) < len(asked):
-            raise BadInput("quantity", [str(each) for each in asked], "quantities with different labels")
+        """Return the distinct quantities that are asked for; raise `BadInput` if they cannot share an answer."""
+        requests: Sequence[Any] = (
+            self.quantity if isinstance(self.quantity, list | tuple) else [self.quantity]
+        )
+        own_outcomes: set[str] = set()
+        for cell in experiment.layout.cells.values():
+            own_outcomes.update(cell.table.own_outcomes)
+        quantities = (_as_quantity(request, sorted(own_outcomes)) for request in requests)
+        asked = list(dict.fromkeys(quantities))
+        labels = list(map(str, asked))
+        if len(set(labels)) < len(labels):
+            raise BadInput("quantity", labels, "quantities with different labels")
         if self.by and len(asked) > 1:
             raise BadInput("quantity", self.quantity, "a single quantity for a breakdown")
         return asked
 
     def _pair(self, names: Sequence[str]) -> tuple[str, ...]:
         """Return the arm and the baseline that all quantities compare; empty if there is no such pair."""
-        own = [name for name in names if name not in vocabulary()]
-        selections = (Measure.named(name, self.baseline, own_outcomes=own).selection for name in names)
-        pair, *others = {(each.arm, each.baseline) if each.baseline else () for each in selections}
-        if others and self.same_days:
+        own_outcomes = [name for name in names if name not in vocabulary()]
+        pairs: set[tuple[str, ...]] = set()
+        for name in names:
+            selection = Measure.named(name, self.baseline, own_outcomes=own_outcomes).selection
+            if selection.baseline:
+                pairs.add((selection.arm, selection.baseline))
+            else:
+                pairs.add(())
+        pair, *other_pairs = pairs
+        if other_pairs and self.same_days:
             raise BadInput("quantity", names, "for the same days, quantities with the same baseline")
-        return () if others else pair
+        return () if other_pairs else pair
 
     def _arguments(self) -> str:
         """Return the arguments, apart from the baseline, as Python code."""
         options = {"by": self.by, "same_days": self.same_days, "where": self.where, "runs": self.runs}
-        given = (f"{name}={plain(value)!r}" for name, value in options.items() if value)
-        return ", ".join([repr(self.quantity), *given])
+        keywords = (f"{name}={plain(value)!r}" for name, value in options.items() if value)
+        return ", ".join([repr(self.quantity), *keywords])
 
 
 def _as_quantity(asked: Asked, own_outcomes: Sequence[str]) -> str | OwnQuantity:
@@ -112,8 +129,8 @@ def _as_quantity(asked: Asked, own_outcomes: Sequence[str]) -> str | OwnQuantity
 
 def _named(name: str, own_outcomes: Sequence[str]) -> str | OwnQuantity:
     """Look a name up among the quantities, the events and the stored columns."""
-    known = vocabulary(own_outcomes=own_outcomes)
-    if name in known:
+    quantities = vocabulary(own_outcomes=own_outcomes)
+    if name in quantities:
         return name
     if name in EVENTS and name not in COUNTED_COLUMNS:
         return OwnQuantity(f"the number of {Count(name)}", Count(name), name=name)
@@ -126,9 +143,12 @@ def _named(name: str, own_outcomes: Sequence[str]) -> str | OwnQuantity:
         per = "year" if TOTALS.fullmatch(name) else "run"
         return OwnQuantity(f"the outcome “{outcome_words(name)}”", name, per, name=name)
     counts = [
-        each for each in (*COUNTED_COLUMNS, *EVENTS) if each not in known and not quantity_of_column(each)
+        count
+        for count in (*COUNTED_COLUMNS, *EVENTS)
+        if count not in quantities and not quantity_of_column(count)
     ]
-    if (guess := nearest(name, [*known, *counts])) in counts:
+    guess = nearest(name, [*quantities, *counts])
+    if guess in counts:
         allowed = "a quantity that `ceasefire list` shows, an event or a stored count"
         raise BadInput("quantity", name, allowed, nearest=guess)
-    return look_up(name, known).key
+    return look_up(name, quantities).key

@@ -28,17 +28,21 @@ def with_all_columns(
     experiment: Experiment, sources: Sources, runs: int | None
 ) -> tuple[Experiment, Sources]:
     """Return an experiment whose tables have every stored outcome of the first `runs`, and their sources."""
-    first = slice(None if runs is None else whole_number("runs", runs, least=1))
+    run_count = None if runs is None else whole_number("runs", runs, least=1)
+    first_runs = slice(run_count)
     tables = {}
     for table, source in sources.items():
         arms = source.table.distinct_arms()
-        shortened = {case: replace(arm, runs=select_runs(arm.runs, first)) for case, arm in arms.items()}
-        tables[table] = source.table.with_arms(shortened, [])
-    return _with_tables(experiment, tables), {tables[table]: source for table, source in sources.items()}
+        shortened = {case: replace(arm, runs=select_runs(arm.runs, first_runs)) for case, arm in arms.items()}
+        tables[table] = source.table.with_arms(shortened, defined=[])
+    new_sources = {tables[table]: source for table, source in sources.items()}
+    return _with_tables(experiment, tables), new_sources
 
 
 def _with_tables(experiment: Experiment, tables: Mapping[EstimateTable, EstimateTable]) -> Experiment:
-    layout, facts = experiment.layout, experiment.facts
+    """Return an experiment in which each table is replaced by the one that `tables` maps it to."""
+    layout = experiment.layout
+    facts = experiment.facts
     cells = {place: cell._replace(table=tables[cell.table]) for place, cell in layout.cells.items()}
     if facts.table in tables and not experiment.same_days:  # the wording needs whole runs
         facts = replace(facts, table=tables[facts.table])
@@ -48,23 +52,30 @@ def _with_tables(experiment: Experiment, tables: Mapping[EstimateTable, Estimate
 def arms_of(experiment: Experiment, names: Collection[str]) -> Arms:
     """Return some arms of an experiment's design points. A baseline that they share is listed once."""
     arms: Arms = {cell.table: {} for cell in experiment.layout.cells.values()}
-    for table, point, *_ in experiment.layout.cells.values():
+    for cell in experiment.layout.cells.values():
+        table = cell.table
         for name in names:
-            if first := table.first_cases.get((point, name)):
-                arms[table][first] = table.points[point].arms[name]
+            if first_case := table.first_cases.get((cell.point, name)):
+                arms[table][first_case] = table.points[cell.point].arms[name]
     return arms
 
 
 def with_quantities(
     experiment: Experiment, sources: Sources, arms: Arms, asked: Sequence[str | OwnQuantity], workers: Workers
 ) -> Experiment:
-    """Return an experiment whose tables have the given arms, and all that some quantities need to know of them."""
-    own = [each for each in asked if isinstance(each, OwnQuantity)]
-    counts = events_behind(experiment, asked) if experiment.same_days else _own_counts(own, arms)
+    """Return an experiment whose tables have these arms, with the counts and definitions of the `asked` quantities."""
+    user_quantities = [quantity for quantity in asked if isinstance(quantity, OwnQuantity)]
+    # Stored counts cover whole runs, so on the same days they must be counted again too.
+    counts = events_behind(experiment, asked) if experiment.same_days else _user_counts(user_quantities, arms)
     arms = with_totals(sources, arms, counts, workers)
-    every = [arm for cases in arms.values() for arm in cases.values()]
-    defined = [each.declared(every) for each in own]
-    return _with_tables(experiment, {table: table.with_arms(cases, defined) for table, cases in arms.items()})
+    all_arms = _all_arms(arms)
+    definitions = [quantity.declared(all_arms) for quantity in user_quantities]
+    tables = {table: table.with_arms(cases, definitions) for table, cases in arms.items()}
+    return _with_tables(experiment, tables)
+
+
+def _all_arms(arms: Arms) -> list[Arm]:
+    return [arm for cases in arms.values() for arm in cases.values()]
 
 
 def with_totals(sources: Sources, arms: Arms, counts: Mapping[str, Count], workers: Workers) -> Arms:
@@ -78,14 +89,14 @@ def with_totals(sources: Sources, arms: Arms, counts: Mapping[str, Count], worke
     return counted
 
 
-def _own_counts(own: Sequence[OwnQuantity], arms: Arms) -> dict[str, Count]:
+def _user_counts(quantities: Sequence[OwnQuantity], arms: Arms) -> dict[str, Count]:
     """Return the events that some quantities count; raise `BadInput` if they name an unknown column."""
-    terms = [term for each in own for term in each.terms]
-    frames = (arm.frame for cases in arms.values() for arm in cases.values())
-    numeric = dict.fromkeys(name for frame in frames for name in frame.select_dtypes("number"))
+    terms = [term for quantity in quantities for term in quantity.terms]
+    frames = (arm.frame for arm in _all_arms(arms))
+    numeric_columns = dict.fromkeys(name for frame in frames for name in frame.select_dtypes("number"))
     for term in terms:
         if isinstance(term, str):
-            check_choice("column of the runs", term, numeric)
+            check_choice("column of the runs", term, numeric_columns)
     return {repr(term): term for term in terms if isinstance(term, Count)}
 
 
@@ -93,7 +104,8 @@ def events_behind(experiment: Experiment, asked: Sequence[str | OwnQuantity]) ->
     """Return the events behind each column that some quantities need; raise `BadInput` if one needs anything else."""
     counts: dict[str, Count] = {}
     for quantity in asked:
-        if not (terms := _counted_terms(experiment, quantity)):
+        terms = _counted_terms(experiment, quantity)
+        if not terms:
             allowed = (
                 "for a breakdown or the same days, one that counts events, such as violations, tiers_on_time_share "
                 "or any that `ceasefire list events` shows; plot_survival() shows survival over time"
@@ -109,27 +121,30 @@ def _counted_terms(experiment: Experiment, quantity: str | OwnQuantity) -> list[
     terms: list[Term] = []
     if isinstance(quantity, OwnQuantity):
         terms = quantity.terms
-    elif (measure := experiment.factorial(quantity).measure).selection.key not in SPLIT:
-        terms = [name for name in measure.quantity.columns if name != "days_survived"]
-    return terms if all(isinstance(term, Count) or term in COUNTED_COLUMNS for term in terms) else []
+    else:
+        measure = experiment.factorial(quantity).measure
+        if measure.selection.key not in SPLIT:
+            terms = [name for name in measure.quantity.columns if name != "days_survived"]
+    are_all_counts = all(isinstance(term, Count) or term in COUNTED_COLUMNS for term in terms)
+    return terms if are_all_counts else []
 
 
 def offering_same_days(experiment: Experiment, asked: Sequence[str | OwnQuantity]) -> Experiment:
-    """Return an experiment that knows for which quantities its warning about rates should name the same days."""
+    """Return an experiment that lists the quantities for which a warning about rates may suggest ``same_days``."""
     if experiment.origin:  # an earlier model version may not replay
         return experiment
-    return experiment._replace(
-        same_days_for=[str(each) for each in asked if _counted_terms(experiment, each)]
-    )
+    names = [str(quantity) for quantity in asked if _counted_terms(experiment, quantity)]
+    return experiment._replace(same_days_for=names)
 
 
 def without_outcomes(arm: Arm) -> Arm:
-    """Return an arm with only its runs' design and duration. Outcomes and residuals are those of whole runs."""
-    kept = "replication", COLUMN, BLOCK_COLUMN, "days_survived"
-    return replace(arm, runs={name: arm.runs[name] for name in kept if name in arm.runs})
+    """Return an arm with only its runs' design and duration, since its other columns describe whole runs."""
+    columns = "replication", COLUMN, BLOCK_COLUMN, "days_survived"
+    return replace(arm, runs={name: arm.runs[name] for name in columns if name in arm.runs})
 
 
 def with_counts(arm: Arm, tally: pd.DataFrame) -> Arm:
     """Return an arm with each run's total of each column of a tally."""
     totals = tally.groupby("replication").sum().reindex(arm.runs["replication"], fill_value=0)
-    return replace(arm, runs={**arm.runs, **select_runs(totals, slice(None))})
+    count_columns = select_runs(totals, slice(None))
+    return replace(arm, runs={**arm.runs, **count_columns})
