@@ -57,6 +57,9 @@ COLUMNS = (
     "mc_error",
     "clear",
 )
+MOST_DESCRIBED = 2
+"""The largest number of ranges whose change gets a sentence of its own."""
+MOST_SENTENCES = 3
 
 
 class RangeResults(Result):
@@ -93,22 +96,26 @@ class RangeResults(Result):
         baseline: str = "",
     ) -> None:
         facts = wording  # the keyword has its released name
-        ranged, study = ranged_points(facts), facts.study
-        if not ranged:
+        ranges_by_point = ranged_points(facts)
+        if not ranges_by_point:
             raise BadInput(
-                "settings", study.settings, "at least one range, such as reliability=between(0.15, 0.6)"
+                "settings", facts.study.settings, "at least one range, such as reliability=between(0.15, 0.6)"
             )
         if point is None:
-            point = facts.named if facts.axis and facts.named in ranged else min(ranged)
+            point = facts.named if facts.axis and facts.named in ranges_by_point else min(ranges_by_point)
         self.point = whole_number("point", point)
-        if self.point not in ranged:
+        if self.point not in ranges_by_point:
             raise BadInput(
-                "point", point, f"a design point with a range, from {min(ranged)} to {max(ranged)}"
+                "point",
+                point,
+                f"a design point with a range, from {min(ranges_by_point)} to {max(ranges_by_point)}",
             )
         self.measure = Measure.of(facts.table, quantity, baseline)
         if reason := self.measure.why_unknown(facts.table, self.point):
             raise BadInput("quantity", quantity, f"a quantity that these runs allow; {reason}")
-        self.facts, self.quantity, self.ranges = facts, quantity, ranged[self.point]
+        self.facts = facts
+        self.quantity = quantity
+        self.ranges = ranges_by_point[self.point]
         self._source = source
 
     @cached_property
@@ -116,20 +123,21 @@ class RangeResults(Result):
         """The effect of each range, the largest first; empty if the ranges cannot be ranked."""
         from experiments.settings.scenario import may_affect_ukraine_alone
 
-        table, study = self.facts.table, self.facts.study
+        table = self.facts.table
+        study = self.facts.study
         key, baseline, arm = self.measure.selection
         arms = table.recorded(key, self.point, baseline, arm)
         with suppress(NotRecorded):  # Ukraine alone only reduces the noise
             arms |= table.recorded(key, self.point, UKRAINE_ALONE, arm)
         return range_effects(
             arms,
-            self.measure.estimand,
-            [*self.ranges],
-            [*filter(may_affect_ukraine_alone, self.ranges)],
-            study.seed or 0,
-            study.model_version(),
-            baseline,
-            arm,
+            quantity=self.measure.estimand,
+            keys=list(self.ranges),
+            shared=[setting for setting in self.ranges if may_affect_ukraine_alone(setting)],
+            seed=study.seed or 0,
+            model_version=study.model_version(),
+            baseline=baseline,
+            arm=arm,
         )
 
     def answer(self) -> Answer:
@@ -143,15 +151,32 @@ class RangeResults(Result):
             "at its\nhigh end",
             self._change_head,
         ]
-        rows = [
-            [f"{self.label(each)} ({' to '.join(self.ends(each))})", *self.levels(each), self.change(each)]
-            for each in self.effects
-        ]
-        settings = self.facts.study.settings_at(self.facts.study.grid()[self.point])[1]
-        has_good_faith = not expanded(settings).get(UNMEANT, (self.facts.defaults or {}).get(UNMEANT))
-        notes = [*self.notes(), *self.facts.limit_notes, GOOD_FAITH if has_good_faith else "", NO_FORECAST]
+        rows = [self._table_row(effect) for effect in self.effects]
+        good_faith_note = GOOD_FAITH if self._assumes_good_faith else ""
+        notes = [*self.notes(), *self.facts.limit_notes, good_faith_note, NO_FORECAST]
         notes += self._advice()
-        return Answer(question, self.sentences(), heads, rows, notes, self.settings, numbers=self.numbers)
+        return Answer(
+            question,
+            sentences=self.sentences(),
+            heads=heads,
+            rows=rows,
+            notes=notes,
+            settings=self.settings,
+            numbers=self.numbers,
+        )
+
+    def _table_row(self, effect: RangeEffect) -> list[str]:
+        span = " to ".join(self.ends(effect))
+        at_low, at_high = self.levels(effect)
+        return [f"{self.label(effect)} ({span})", at_low, at_high, self.change(effect)]
+
+    @property
+    def _assumes_good_faith(self) -> bool:
+        study = self.facts.study
+        _, settings = study.settings_at(study.grid()[self.point])
+        defaults = self.facts.defaults or {}
+        chance_of_bad_faith = expanded(settings).get(UNMEANT, defaults.get(UNMEANT))
+        return not chance_of_bad_faith
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the quantity at both ends of each range, and the change between them."""
@@ -176,18 +201,22 @@ class RangeResults(Result):
         >>> ranking.summary().columns[:5].tolist()
         ['low_end', 'high_end', 'at_low', 'at_high', 'change']
         """
-        rows = [
-            (
-                *(ends_of(self.ranges[each.key]) or ()),
-                each.at_low,
-                each.at_high,
-                *each.change.columns("change").values(),
-                each.change.error,
-                each.is_clear,
+        rows = []
+        for effect in self.effects:
+            ends = ends_of(self.ranges[effect.key]) or ()
+            change_with_interval = effect.change.columns("change").values()
+            rows.append(
+                (
+                    *ends,
+                    effect.at_low,
+                    effect.at_high,
+                    *change_with_interval,
+                    effect.change.error,
+                    effect.is_clear,
+                )
             )
-            for each in self.effects
-        ]
-        return pd.DataFrame(rows, pd.Index([each.key for each in self.effects], name="setting"), [*COLUMNS])
+        index = pd.Index([effect.key for effect in self.effects], name="setting")
+        return pd.DataFrame(rows, index=index, columns=list(COLUMNS))
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the quantity at both ends of each range, as a tornado chart.
@@ -209,11 +238,20 @@ class RangeResults(Result):
         """
         from analysis.figures.case_chart import plot_cases
 
-        cases, notes = [*self.cases.cases.values()], [*self.notes(), *assuming_briefly(self._fixed_settings)]
-        name, kind = self._noun.removeprefix("the "), self.measure.kind
-        label = {"share": name, "change": f"{name}, percentage points", "amount": self.measure.axis}[kind]
-        heads = [capital(self._change_head)]
-        return plot_cases(ax, cases, self.finding(), label, notes, heads, kind, bounds=self.measure.bounds)
+        cases = list(self.cases.cases.values())
+        notes = [*self.notes(), *assuming_briefly(self._fixed_settings)]
+        name = self._noun.removeprefix("the ")
+        axis_labels = {"share": name, "change": f"{name}, percentage points", "amount": self.measure.axis}
+        return plot_cases(
+            ax,
+            cases,
+            finding=self.finding(),
+            axis_label=axis_labels[self.measure.kind],
+            notes=notes,
+            heads=[capital(self._change_head)],
+            scale=self.measure.kind,
+            bounds=self.measure.bounds,
+        )
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield the quantity at both ends of each range, and its change. Only the change has an error."""
@@ -221,14 +259,14 @@ class RangeResults(Result):
             ends = ends_of(self.ranges[effect.key])
             assert ends is not None
             low_end, high_end = ends
-            place = {"setting": effect.key, "low_end": low_end, "high_end": high_end}
-            stages = {
+            range_columns = {"setting": effect.key, "low_end": low_end, "high_end": high_end}
+            estimates = {
                 "at_low": Estimate(effect.at_low),
                 "at_high": Estimate(effect.at_high),
                 "change": effect.change,
             }
-            for case, estimate in stages.items():
-                yield EstimateRow({**place, "case": case}, self.quantity, estimate)
+            for case, estimate in estimates.items():
+                yield EstimateRow({**range_columns, "case": case}, self.quantity, estimate)
 
     def _reproduction(self) -> Reproduction:
         assert self._source is not None
@@ -250,15 +288,15 @@ class RangeResults(Result):
     def cases(self) -> Cases[int]:
         """The ranges by their place in `effects`, compared by the size of their change."""
         return Cases(
-            dict(enumerate(map(self._case, self.effects))),
-            self._between_effects,
+            cases={rank: self._case(effect) for rank, effect in enumerate(self.effects)},
+            difference=self._between_effects,
             order="largest",
             small=self._small,
         )
 
     @cached_property
     def _small(self) -> SmallAmount:
-        """What is small for a change over any of the ranges."""
+        """The size below which a change over a range counts as small."""
         _, baseline, arm = self.measure.selection
         level = self.facts.table.get(self.measure.quantity.key, self.point, arm=baseline or arm)
         return self.measure.small_amount(level.value)
@@ -267,7 +305,7 @@ class RangeResults(Result):
         return is_change(effect.change, self._small)
 
     def _advice(self) -> list[Note]:
-        """Return a note on how to decide the largest change or else its lead, in a list that may be empty."""
+        """Return any advice on the runs needed to decide the largest change or, if it is clear, whether it leads."""
         difference = self.effects[0].change
         if self._is_change(self.effects[0]) and self.cases.rivals:
             difference = self.cases.lead(0, self.cases.rivals[0])
@@ -277,7 +315,8 @@ class RangeResults(Result):
         return self.effects[first].minus(self.effects[second])
 
     def _case(self, effect: RangeEffect) -> Case:
-        (at_low, at_high), (low_end, high_end) = self.levels(effect), self.ends(effect)
+        at_low, at_high = self.levels(effect)
+        low_end, high_end = self.ends(effect)
         colour = Colour.HARM if self.measure.selection.key == WAR else Colour.PLAN
         return Case(
             self.label(effect),
@@ -294,16 +333,16 @@ class RangeResults(Result):
     @property
     def settings(self) -> str:
         """The study's settings and the ranges, in words."""
-        return describe_setup(
-            {**as_simulated(self.facts.study).settings, **self.ranges}, self.facts.study.scenario
-        )
+        study = self.facts.study
+        settings = {**as_simulated(study).settings, **self.ranges}
+        return describe_setup(settings, study.scenario)
 
     @property
     def _fixed_settings(self) -> str:
         study = self.facts.study
         fixed = {
-            key: x
-            for key, x in as_simulated(study).settings.items()
+            key: value
+            for key, value in as_simulated(study).settings.items()
             if key not in self.ranges or key.startswith("schedule.")
         }
         return describe_setup(fixed, study.scenario)
@@ -330,8 +369,19 @@ class RangeResults(Result):
         """The decimals of the quantity at the ends of the ranges. A change has one more."""
         if self.measure.kind != "amount":
             return min(self.measure.quantity.digits, 1) if self.measure.quantity.percent else 0
-        levels = [level for each in self.effects for level in (each.at_low, each.at_high)]
+        levels: list[float] = []
+        for effect in self.effects:
+            levels += [effect.at_low, effect.at_high]
         return max(self.measure.digits(levels) - 1, 0)
+
+    def _subject(self) -> str:
+        """Return the quantity in words, followed by the design point unless the quantity is a baseline's."""
+        point_phrase = self.facts.at(self.point)
+        if "framework" not in self.facts.table.parameters:
+            point_phrase = f"under {self.facts.subject(self.point)} ({point_phrase})"
+        if self.measure.selection.arm:
+            return self._noun
+        return f"{self._noun} {point_phrase}"
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
@@ -339,10 +389,7 @@ class RangeResults(Result):
             return f"at most {MOST_RANGES} ranges can be ranked"
         if not self.effects:
             return f"at least {FEWEST_RUNS} runs are needed to tell which range matters"
-        place = self.facts.at(self.point)
-        if "framework" not in self.facts.table.parameters:
-            place = f"under {self.facts.subject(self.point)} ({place})"
-        subject = self._noun if self.measure.selection.arm else f"{self._noun} {place}"
+        subject = self._subject()
         first, *others = self.effects
         if not others and self._is_change(first):
             return f"{subject} depends on {setting_name(first.key)}"
@@ -357,7 +404,9 @@ class RangeResults(Result):
             return f"{subject} depends most on {setting_name(first.key)}"
         both = f"{setting_name(first.key)} and {setting_name(others[0].key)}"
         tie = self.cases.tie(0, 1, "the two effects")
-        return f"{subject} depends {'most on' if others[1:] else 'on both'} {both}; {tie}"
+        if len(others) > 1:
+            return f"{subject} depends most on {both}; {tie}"
+        return f"{subject} depends on both {both}; {tie}"
 
     @property
     def _is_decided(self) -> bool:
@@ -365,51 +414,61 @@ class RangeResults(Result):
         if len(self.effects) < 2:
             return True
         first, second, *_ = self.effects
-        return self._is_change(first) and (
-            not self.cases.rivals or (self._is_change(second) and self.cases.rivals == [1])
-        )
+        if not self._is_change(first):
+            return False
+        if not self.cases.rivals:
+            return True
+        only_second_is_tied = self.cases.rivals == [1]
+        return self._is_change(second) and only_second_is_tied
 
     def sentences(self) -> list[str]:
         """Return the finding, and the two largest changes that are clear."""
-        finding = self.finding()
-        opening = "In the model and over the given ranges" if len(self.effects) > 1 else "In the model"
-        sentences = [f"{opening}, {finding}." if self._is_decided else f"{capital(finding)}."]
+        sentences = [self._finding_sentence()]
+        clear_effects = [effect for effect in self.effects if self._is_change(effect)]
+        other_effects = [effect for effect in self.effects if not self._is_change(effect)]
         subject = "Survival" if self._is_survival else capital(self._noun)
-        for each in [each for each in self.effects if self._is_change(each)][:2]:
-            low, high = self.ends(each)
-            sentences.append(
-                f"{self._course(subject, each)} as {setting_name(each.key)} goes from {low} to {high}."
-            )
+        for effect in clear_effects[:MOST_DESCRIBED]:
+            low, high = self.ends(effect)
+            clause = self._change_clause(subject, effect)
+            sentences.append(f"{clause} as {setting_name(effect.key)} goes from {low} to {high}.")
             subject = "It"
-        rest = [effect for effect in self.effects if not self._is_change(effect)]
-        if len(rest) == len(self.effects):  # the finding has the verdict
-            return [*sentences, *map(self._levels_sentence, rest[:1])]
-        if len(rest) == 1:
-            trend = phrases.trend("it", rest[0].change, self._small)
-            sentences.append(f"{capital(trend)} over the range of {setting_name(rest[0].key)}.")
-        elif rest:
-            clause = phrases.none_of(
-                [effect.change for effect in rest], "other range", "changes it", self._small
-            )
-            sentences.append(f"{capital(clause)}.")
-        return sentences[:3]
+        if other_effects and clear_effects:
+            sentences.append(self._other_ranges_sentence(other_effects))
+        elif other_effects:  # the finding already says that no change is clear
+            sentences.append(self._levels_sentence(other_effects[0]))
+        return sentences[:MOST_SENTENCES]
+
+    def _finding_sentence(self) -> str:
+        finding = self.finding()
+        if not self._is_decided:
+            return f"{capital(finding)}."
+        if len(self.effects) > 1:
+            return f"In the model and over the given ranges, {finding}."
+        return f"In the model, {finding}."
+
+    def _other_ranges_sentence(self, effects: list[RangeEffect]) -> str:
+        """Return a sentence on the ranges whose effects are small or undecided."""
+        if len(effects) == 1:
+            trend = phrases.trend("it", effects[0].change, self._small)
+            return f"{capital(trend)} over the range of {setting_name(effects[0].key)}."
+        changes = [effect.change for effect in effects]
+        clause = phrases.none_of(changes, "other range", "changes it", self._small)
+        return f"{capital(clause)}."
 
     def _levels_sentence(self, effect: RangeEffect) -> str:
         at_low, at_high = self.levels(effect)
         levels = phrases.both_levels(at_low, at_high, self.measure.unit.removesuffix("%"))
         return f"At the two ends of the range of {setting_name(effect.key)}, the estimates are {levels}."
 
-    def _course(self, subject: str, effect: RangeEffect) -> str:
+    def _change_clause(self, subject: str, effect: RangeEffect) -> str:
         """Return a clause on a clear change between the ends of a range."""
         if self._is_survival:
             return phrases.change(subject, effect.at_low, effect.at_high, effect.change)
         start, end = self.levels(effect)
-        course = (
-            f"stays near {start}"
-            if start == end
-            else f"{phrases.direction(effect.change)} from {start} to {end}"
-        )
-        return f"{subject} {course}{self.measure.unit.removesuffix('%')}"
+        unit = self.measure.unit.removesuffix("%")  # the levels already have any per cent sign
+        if start == end:
+            return f"{subject} stays near {start}{unit}"
+        return f"{subject} {phrases.direction(effect.change)} from {start} to {end}{unit}"
 
     def notes(self) -> list[str]:
         """Return the notes on the method, and the caveats of the frameworks."""
@@ -432,7 +491,8 @@ class RangeResults(Result):
 
     def ends(self, effect: RangeEffect) -> list[str]:
         """Return both ends of a range with their unit."""
-        return [value_words(effect.key, end) for end in ends_of(self.ranges[effect.key]) or ()]
+        ends = ends_of(self.ranges[effect.key]) or ()
+        return [value_words(effect.key, end) for end in ends]
 
     def levels(self, effect: RangeEffect) -> tuple[str, str]:
         """Return the quantity at both ends of a range as text."""
@@ -441,9 +501,12 @@ class RangeResults(Result):
 
     def change(self, effect: RangeEffect) -> str:
         """Return the change over a range with its interval; for a share, in percentage points."""
-        change, digits = effect.change, self._digits + 1
+        change = effect.change
+        digits = self._digits + 1
         size = self.measure.number(change.value, digits, signed=True)
-        interval = between(change.low, change.high, digits, BARE, self.measure.number) if change.error else ""
+        if not change.error:
+            return size
+        interval = between(change.low, change.high, digits, BARE, self.measure.number)
         return f"{size} ({interval})" if interval else size
 
 
@@ -452,26 +515,34 @@ def ranged_points(facts: StudyNotes) -> Mapping[int, dict[str, str]]:
     return {point: ranges for point, ranges in facts.ranges.items() if point in facts.table.points}
 
 
-def _quantities(facts: StudyNotes, point: int) -> list[str]:
-    chosen = selections(MAIN, facts.table.survival)
-    return [name for name, selection in chosen.items() if selection.estimate(facts.table, point).is_known]
+def _estimated_quantities(facts: StudyNotes, point: int) -> list[str]:
+    """Return the names of the main quantities that have an estimate at a design point."""
+    by_name = selections(MAIN, facts.table.survival)
+    return [name for name, selection in by_name.items() if selection.estimate(facts.table, point).is_known]
 
 
 def main_ranking(facts: StudyNotes) -> RangeResults | None:
     """Return the ranking for survival that a study shows, or None if it has no ranges or they cannot be ranked."""
-    ranking = RangeResults(facts) if ranged_points(facts) else None
-    return ranking if ranking and ranking.effects else None
+    if not ranged_points(facts):
+        return None
+    ranking = RangeResults(facts)
+    return ranking if ranking.effects else None
+
+
+def _factor_column(key: str) -> str:
+    """Return the name of a factor's column, with a suffix if the summary has a column of that name."""
+    return f"{key}_value" if key in ("setting", *COLUMNS) else key
 
 
 def ranges_table(facts: StudyNotes) -> pd.DataFrame:
     """Return `RangeResults.summary` for every design point and quantity, for ``ranges.csv`` and JSON."""
-    places = factors(facts.study, facts.table) if facts.ranges else {}
+    factors_by_point = factors(facts.study, facts.table) if facts.ranges else {}
     rows = []
     for point in ranged_points(facts):
-        place = {
-            f"{key}_value" if key in ("setting", *COLUMNS) else key: x for key, x in places[point].items()
-        }
-        for quantity in _quantities(facts, point):
-            records = RangeResults(facts, quantity, point).summary().reset_index().to_dict("records")
-            rows += [{"point": point, **place, "quantity": quantity} | record for record in records]
+        factor_columns = {_factor_column(key): value for key, value in factors_by_point[point].items()}
+        for quantity in _estimated_quantities(facts, point):
+            summary = RangeResults(facts, quantity, point).summary()
+            case_columns = {"point": point, **factor_columns, "quantity": quantity}
+            records = summary.reset_index().to_dict("records")
+            rows += [case_columns | record for record in records]
     return pd.DataFrame(rows)

@@ -44,6 +44,8 @@ from experiments.settings.table import spec_of
 from experiments.settings.what_ifs import is_what_if
 
 HEAD_LETTERS = 24
+EXACT_DIGITS = 6
+"""The digits of a number that has no Monte Carlo error."""
 INTERPOLATED = Note("Values between those tested are interpolated.", Rank.DEFINITION)
 ARRIVAL_NOTE = Note("Arrival time counts from the decision to respond.", Rank.DEFINITION)
 SHORT_NOUNS = {"survival": "Survival", "contribution": "The contribution", "war_risk": "The risk"}
@@ -70,21 +72,30 @@ class ThresholdAnswer(MainTable):
 
     def answer(self) -> Answer:
         """Return the answer. Its table gains a column for a quantity that it does not usually show."""
-        columns, is_usual = self.printed_columns, self.quantity in MAIN and not self.study.baseline
+        columns = self.printed_columns
+        is_usual = self.quantity in MAIN and not self.study.baseline
         if not is_usual:
-            subtracted = self._baseline_columns(*filter(None, [self.measure.selection.baseline]))
-            columns = [self._survival_column, *(subtracted if self.measure.is_survival else []), columns[-1]]
+            risk_column = columns[-1]
+            columns = [self._survival_column]
+            baseline = self.measure.selection.baseline
+            if baseline and self.measure.is_survival:
+                columns += self._baseline_columns(baseline)
+            columns.append(risk_column)
         heads, rows = self.tabulated(columns)
         notes = [*self._advice(), *self.table_notes(columns), *self.method_notes, *self.shared_notes]
         if not is_usual:
             heads.insert(1, textwrap.fill(self.measure.axis, HEAD_LETTERS))
-            rows = [
-                [label, self._entry(line), *cells]
-                for line, (label, *cells) in zip(self.lines, rows, strict=True)
-            ]
+            for line, row in zip(self.lines, rows, strict=True):
+                row.insert(1, self._quantity_cell(line))
             notes += quantity_notes(self.measure)
         return Answer(
-            self.question, self.sentences(), heads, rows, notes, self.settings, numbers=self._numbers
+            self.question,
+            sentences=self.sentences(),
+            heads=heads,
+            rows=rows,
+            notes=notes,
+            settings=self.settings,
+            numbers=self._numbers,
         )
 
     @property
@@ -94,20 +105,22 @@ class ThresholdAnswer(MainTable):
 
     def _numbers(self) -> Iterator[NumberRow]:
         experiment = Experiment.of(self)
-        unit = PERCENT if is_share(self.setting) else label_of(self.setting).unit or "number"
-        yield NumberRow({}, f"threshold of {setting_label(self.setting)}", unit, self.threshold.estimate)
+        unit = PERCENT if is_share(self.setting) else label_of(self.setting).unit
+        yield NumberRow(
+            {}, f"threshold of {setting_label(self.setting)}", unit or "number", self.threshold.estimate
+        )
         yield from compared_rows(experiment.factorial(self.quantity, self.study.baseline))
         yield from level_rows(experiment.factorial("survival"))
         yield from table_numbers(self, experiment)
 
-    def _entry(self, line: TableLine) -> str:
+    def _quantity_cell(self, line: TableLine) -> str:
         """Return the quantity in a line of the table, with its interval."""
         key, baseline, arm = self.measure.selection
         if line.arm and (baseline or arm):
             return "-"
-        found = self.table.get(key, line.point, arm=line.arm) if line.arm else self._level(line.point)
-        interval = between(found.low, found.high, self._decimals, PARENTHESES, self.measure.number)
-        return f"{self.measure.number(found.value, self._decimals)} {interval}".rstrip()
+        level = self.table.get(key, line.point, arm=line.arm) if line.arm else self._level(line.point)
+        interval = between(level.low, level.high, self._decimals, PARENTHESES, self.measure.number)
+        return f"{self.measure.number(level.value, self._decimals)} {interval}".rstrip()
 
     @cached_property
     def _decimals(self) -> int:
@@ -126,14 +139,16 @@ class ThresholdAnswer(MainTable):
     @cached_property
     def tested(self) -> dict[int, float]:
         """The value of the setting at each design point other than `rival`, in ascending order."""
-        values = {point: float(row[self.setting]) for point, row in enumerate(self._grid[: self.rival])}
-        return dict(sorted(values.items(), key=lambda item: item[1]))
+        rows = self._grid if self.rival is None else self._grid[: self.rival]
+        values = {point: float(row[self.setting]) for point, row in enumerate(rows)}
+        ascending_points = sorted(values, key=lambda point: values[point])
+        return {point: values[point] for point in ascending_points}
 
     @property
     def goal(self) -> float:
         """The level of the quantity that is the target."""
-        [given] = self._target.goals.values()
-        return float(given) if self.rival is None else self.survival_at(self.rival)
+        [level] = self._target.goals.values()
+        return float(level) if self.rival is None else self.survival_at(self.rival)
 
     def _level(self, point: int) -> Estimate:
         return self.measure.estimate(self.table, point)
@@ -141,17 +156,19 @@ class ThresholdAnswer(MainTable):
     @cached_property
     def gaps(self) -> list[Estimate]:
         """The quantity minus the `goal` at each tested value."""
-        return [*map(self._gap, self.tested)]
+        return [self._gap(point) for point in self.tested]
 
     def _gap(self, point: int) -> Estimate:
-        if self.rival is None:
-            found, goal = self._level(point), self.goal
-        else:
-            found, goal = self.table.between(self.table.survival, point, self.rival), 0.0
-        return Estimate(found.value - goal, found.low - goal, found.high - goal)
+        if self.rival is not None:
+            difference = self.table.between(self.table.survival, point, self.rival)
+            return Estimate(difference.value, difference.low, difference.high)
+        level = self._level(point)
+        goal = self.goal
+        return Estimate(level.value - goal, level.low - goal, level.high - goal)
 
     @cached_property
     def _surpluses(self) -> list[Estimate]:
+        """The `gaps`, with signs such that the target is met where they are not negative."""
         return [gap.times(-1) for gap in self.gaps] if self._target.is_ceiling else self.gaps
 
     @cached_property
@@ -161,29 +178,39 @@ class ThresholdAnswer(MainTable):
 
     def summary(self) -> pd.DataFrame:
         """Return one row with the threshold, its interval and its status."""
-        status, found, rising = self.threshold
-        row = {"estimate": found.value, "low": found.low, "high": found.high, "status": status}
-        side = "above" if rising else "below"
-        return pd.DataFrame(
-            [row | {"met": side if status == REACHED else ""}], pd.Index([self.setting], name="setting")
-        )
+        status, estimate, rising = self.threshold
+        side = ""
+        if status == REACHED:
+            side = "above" if rising else "below"
+        row = {
+            "estimate": estimate.value,
+            "low": estimate.low,
+            "high": estimate.high,
+            "status": status,
+            "met": side,
+        }
+        return pd.DataFrame([row], index=pd.Index([self.setting], name="setting"))
 
     @property
     def shows_sets(self) -> bool:
-        """False, because the table has the intervals from which the threshold's is read."""
+        """False: the table shows Monte Carlo intervals, from which the interval of the threshold is derived."""
         return False
 
     def _value(self, key: str, value: object) -> str:
-        return (self._default or DEFAULT) if value == DEFAULT else super()._value(key, value)
+        if value == DEFAULT:
+            return self._default or DEFAULT
+        return super()._value(key, value)
 
     @property
     def _default(self) -> str:
         """The default of the setting in words; empty if it is calibrated or may depend on other choices."""
-        spec, study = spec_of(self.setting), self.study
-        is_usual = study.scenario == "baseline" and not study.model_version() and not is_what_if(self.setting)
-        if spec is None or not is_usual or spec.status == "fitted" or spec.value == spec.unset:
+        spec = spec_of(self.setting)
+        if self.study.scenario != "baseline" or self.study.model_version() or is_what_if(self.setting):
             return ""
-        return value_words(self.setting, expanded(study.settings).get(self.setting, spec.value))
+        if spec is None or spec.status == "fitted" or spec.value == spec.unset:
+            return ""
+        value = expanded(self.study.settings).get(self.setting, spec.value)
+        return value_words(self.setting, value)
 
     @property
     def first_heading(self) -> str:
@@ -199,7 +226,7 @@ class ThresholdAnswer(MainTable):
         """Return the label of a line, or else a name that tells its design point from all others."""
         if line.label:
             return line.label
-        if self.rival in (None, line.point):
+        if self.rival is None or line.point == self.rival:
             return self.label(line.point)
         return f"{self.label(line.point)} under {self.subject(line.point)}"
 
@@ -212,27 +239,28 @@ class ThresholdAnswer(MainTable):
         """The `goal` with its unit."""
         if self.rival is not None:
             return format_percent(self.goal)
-        number = significant(self.measure.scale * self.goal, 6)
-        return (
-            "1 percentage point"
-            if (number, self.measure.kind) == ("1", "change")
-            else number + self.measure.unit
-        )
+        number = significant(self.measure.scale * self.goal, EXACT_DIGITS)
+        if number == "1" and self.measure.kind == "change":
+            return "1 percentage point"
+        return number + self.measure.unit
 
     @property
     def _topic(self) -> str:
-        return (
-            self.measure.noun
-            if self.measure.selection.arm
-            else f"{self.measure.noun} under {self.subject(0)}"
-        )
+        """The quantity in words, followed by the framework unless the quantity is a baseline's."""
+        if self.measure.selection.arm:
+            return self.measure.noun
+        return f"{self.measure.noun} under {self.subject(0)}"
 
     def _condition(self, is_met: bool = True) -> str:
         """Return what the quantity is if the target is met, or if it is missed."""
         if self.rival is not None:
-            return f"{'at least as high as' if is_met else 'lower than'} {self.at(self.rival)}"
-        met, missed = ("at most", "above") if self._target.is_ceiling else ("at least", "below")
-        return f"{met if is_met else missed} {self.goal_words}"
+            comparison = "at least as high as" if is_met else "lower than"
+            return f"{comparison} {self.at(self.rival)}"
+        if self._target.is_ceiling:
+            comparison = "at most" if is_met else "above"
+        else:
+            comparison = "at least" if is_met else "below"
+        return f"{comparison} {self.goal_words}"
 
     @property
     def question(self) -> str:
@@ -243,27 +271,40 @@ class ThresholdAnswer(MainTable):
 
     def rounded(self, value: float) -> str:
         """Return a value near the threshold with its unit, and with the digits that the interval supports."""
-        values, found = [*self.tested.values()], self.threshold.estimate
-        width = min(found.high - found.low, values[-1] - values[0])
-        digits = -math.floor(math.log10(width / 2)) if width > 0 else 6
-        return value_words(self.setting, round(value, max(digits, 2 if is_share(self.setting) else 0)))
+        values = list(self.tested.values())
+        estimate = self.threshold.estimate
+        width = min(estimate.high - estimate.low, values[-1] - values[0])
+        digits = EXACT_DIGITS
+        if width > 0:
+            digits = -math.floor(math.log10(width / 2))  # up to the first digit of the margin of error
+        fewest_digits = 2 if is_share(self.setting) else 0
+        return value_words(self.setting, round(value, max(digits, fewest_digits)))
 
-    def _tested_words(self, *places: int) -> list[str]:
-        return [value_words(self.setting, [*self.tested.values()][place]) for place in places]
+    def _tested_words(self, positions: list[int]) -> list[str]:
+        """Return the values at some positions in `tested`, with their unit."""
+        values = list(self.tested.values())
+        return [value_words(self.setting, values[position]) for position in positions]
+
+    @property
+    def _tested_ends(self) -> list[str]:
+        """The lowest and the highest tested value, with their unit."""
+        return self._tested_words([0, -1])
 
     @property
     def threshold_interval(self) -> str:
         """The interval of the threshold in words. It may reach an end of the tested range."""
-        found = self.threshold.estimate
-        if math.isinf(found.low) and math.isinf(found.high):
+        estimate = self.threshold.estimate
+        if math.isinf(estimate.low) and math.isinf(estimate.high):
             return "wider than the tested range"
-        if math.isinf(found.low):
-            return f"from below the tested range to {self.rounded(found.high)}"
-        if math.isinf(found.high):
-            return f"from {self.rounded(found.low)} to beyond the tested range"
-        low, high = self.rounded(found.low), self.rounded(found.high)
-        number, _, unit = low.partition(" ")
-        return f"{number if unit and high.endswith(unit) else low} to {high}"
+        if math.isinf(estimate.low):
+            return f"from below the tested range to {self.rounded(estimate.high)}"
+        if math.isinf(estimate.high):
+            return f"from {self.rounded(estimate.low)} to beyond the tested range"
+        low, high = self.rounded(estimate.low), self.rounded(estimate.high)
+        low_number, _, unit = low.partition(" ")
+        if unit and high.endswith(unit):
+            return f"{low_number} to {high}"
+        return f"{low} to {high}"
 
     def finding(self) -> str:
         """Return the main finding as a clause; it is also the title of the chart."""
@@ -271,62 +312,72 @@ class ThresholdAnswer(MainTable):
             return (
                 f"no threshold can be found for {self.factor_noun(self.setting)}, because {self._why_unused}"
             )
-        return self._finding("")
+        return self._finding(interval="")
 
     @cached_property
     def _why_unused(self) -> str | None:
         return why_unused(self.study).get(self.setting)
 
     def _finding(self, interval: str) -> str:
-        (status, found, rising), name = self.threshold, self.factor_noun(self.setting)
-        span = " to ".join(self._tested_words(0, -1))
-        held = ""
+        """Return the finding for a setting that the runs use. The text `interval` follows any threshold."""
+        status, estimate, rising = self.threshold
+        name = self.factor_noun(self.setting)
+        span = " to ".join(self._tested_ends)
+        rival_value = ""
         if self.rival is not None:
-            held = f", against {self._default or 'the default'} {self.at(self.rival)}"
+            rival_value = f", against {self._default or 'the default'} {self.at(self.rival)}"
         if status == REACHED:
-            limit = f"{self.rounded(found.value)} or {'more' if rising else 'less'}"
+            side = "more" if rising else "less"
+            limit = f"{self.rounded(estimate.value)} or {side}"
             if self.rival is None:
                 return f"{self._topic} is {self._condition()} if {name} is {limit}{interval}"
             match = f"{self.subject(0)} can match {self.subject(self.rival)} on {self.survival_name}"
-            return f"{match} if {name} is {limit}{interval}{held}"
+            return f"{match} if {name} is {limit}{interval}{rival_value}"
         if status in (ALWAYS, NEVER):
-            state = self._condition(status == ALWAYS)
+            state = self._condition(is_met=status == ALWAYS)
             verdict = f"the target is {status}"
             if not all(self._sides_are_known):
                 verdict += " in these runs, though not clearly"
-            return f"{verdict}: {self._topic} is {state} as {name} goes from {span}{held}"
+            return f"{verdict}: {self._topic} is {state} as {name} goes from {span}{rival_value}"
         if status == TWICE:
             return f"{self._topic} crosses the target of {self.goal_words} more than once as {name} goes from {span}"
         for point, value in self.tested.items():
             if reason := self.measure.why_unknown(self.table, point):
                 return f"no threshold can be found, because if {name} is {value_words(self.setting, value)}, {reason}"
-        runs = "there are too few runs to" if status == TOO_FEW else "these runs cannot"
-        return f"{runs} tell where {self._topic} is {self._condition()}, as {name} goes from {span}"
+        open_question = f"where {self._topic} is {self._condition()}, as {name} goes from {span}"
+        if status == TOO_FEW:
+            return f"there are too few runs to tell {open_question}"
+        return f"these runs cannot tell {open_question}"
 
     def sentences(self) -> list[str]:
         """Return the finding, the levels around it, and either the risk at the threshold or a qualification."""
-        status, finding = self.threshold.status, self.finding()
+        status = self.threshold.status
+        finding = self.finding()
         if status == TOO_FEW or self._why_unused:
             return [f"{capital(finding)}."]
         if status == REACHED:
             finding = self._finding(f" ({self.interval_name} {self.threshold_interval})")
-        first = capital(finding) if status == UNCLEAR else f"{self.opening}, {finding}"
-        last = self._at_threshold() if status == REACHED else self._qualification()
-        return [f"{first}.", self._levels(), *filter(None, [last])]
+        first_sentence = f"{capital(finding)}." if status == UNCLEAR else f"{self.opening}, {finding}."
+        last_sentence = self._at_threshold() if status == REACHED else self._qualification()
+        sentences = [first_sentence, self._levels_sentence()]
+        if last_sentence:
+            sentences.append(last_sentence)
+        return sentences
 
-    def _levels(self) -> str:
+    def _levels_sentence(self) -> str:
         """Return a sentence on the quantity at both ends of the tested range, and under any rival."""
-        (first, *_, last), (low, high) = self.tested, self._tested_words(0, -1)
+        lowest_point, *_, highest_point = self.tested
+        low, high = self._tested_ends
         if self.setting == RELIABILITY:
             low, high = f"{low} reliability", f"{high} reliability"
         noun = "It" if self.study.baseline else SHORT_NOUNS.get(self.quantity, "It")
-        ends = f"{self._amount(first)} at {low} and {self._amount(last)} at {high}"
+        ends = f"{self._level_words(lowest_point)} at {low} and {self._level_words(highest_point)} at {high}"
         if self.rival is None:
             return f"{noun} is {ends}."
-        rival = f"{self._amount(self.rival)} {self.at(self.rival)}"
+        rival = f"{self._level_words(self.rival)} {self.at(self.rival)}"
         return f"{noun} under {self.subject(0)} is {ends}, compared with {rival}."
 
-    def _amount(self, point: int) -> str:
+    def _level_words(self, point: int) -> str:
         level = self._level(point).value
         if self.measure.kind == "amount":
             return self.measure.number(level, self._decimals) + self.measure.unit
@@ -338,9 +389,17 @@ class ThresholdAnswer(MainTable):
     def interpolated(self, quantity: str) -> Estimate:
         """Estimate a quantity with the setting fixed at the threshold's estimate."""
         rows = [self.table.get(quantity, point) for point in self.tested]
-        parts = np.array([(row.value, row.low, row.high) for row in rows]).T
-        value, values = self.threshold.estimate.value, [*self.tested.values()]
-        return Estimate(*(float(np.interp(value, values, part)) for part in parts))
+        threshold = self.threshold.estimate.value
+        tested_values = list(self.tested.values())
+
+        def at_threshold(levels: list[float]) -> float:
+            return float(np.interp(threshold, tested_values, levels))
+
+        return Estimate(
+            value=at_threshold([row.value for row in rows]),
+            low=at_threshold([row.low for row in rows]),
+            high=at_threshold([row.high for row in rows]),
+        )
 
     def _at_threshold(self) -> str:
         """Return a sentence on the other side of the trade-off between survival and the risk of direct war."""
@@ -348,22 +407,28 @@ class ThresholdAnswer(MainTable):
             survival = self.interpolated(self.table.survival)
             share = format_percent(survival.value) + self.brackets(survival)
             return f"At the threshold, {self.survival_name} is {share}."
-        risk = f"At the threshold, {self.risk_name} is {self.yearly_risk(self.interpolated(WAR), 0)}"
+        risk = self.yearly_risk(self.interpolated(WAR), point=0)
+        clause = f"At the threshold, {self.risk_name} is {risk}"
         if self.rival is None:
-            return f"{risk}."
+            return f"{clause}."
         rival_risk = self.yearly_risk(self.table.get(WAR, self.rival), self.rival)
-        return f"{risk}, compared with {rival_risk} {self.at(self.rival)}."
+        return f"{clause}, compared with {rival_risk} {self.at(self.rival)}."
 
     def _qualification(self) -> str:
         """Return a sentence on the values at which the target is met, or at which that is not clear."""
         if self.threshold.status == TWICE:
-            met = self._tested_words(*(k for k, each in enumerate(self._surpluses) if each.value >= 0))
-            return f"There is no single threshold: of the values tested, the target is met only at {listed(met)}."
-        doubtful = [place for place, is_known in enumerate(self._sides_are_known) if not is_known]
-        if not doubtful:
+            positions = [position for position, surplus in enumerate(self._surpluses) if surplus.value >= 0]
+            values = listed(self._tested_words(positions))
+            return f"There is no single threshold: of the values tested, the target is met only at {values}."
+        unclear_positions = [
+            position for position, is_known in enumerate(self._sides_are_known) if not is_known
+        ]
+        if not unclear_positions:
             return ""
-        values = listed(self._tested_words(*doubtful))
-        if all(verdict_of(self.gaps[place], self._small) is Verdict.SMALL for place in doubtful):
+        values = listed(self._tested_words(unclear_positions))
+        if all(
+            verdict_of(self.gaps[position], self._small) is Verdict.SMALL for position in unclear_positions
+        ):
             return f"At {values}, it differs from the target by less than {self._small.words}."
         return f"At {values}, these runs cannot tell whether the target is met."
 
@@ -373,7 +438,7 @@ class ThresholdAnswer(MainTable):
 
     @property
     def _sides_are_known(self) -> list[bool]:
-        """Whether the quantity is above or below the target at each tested value. A small gap still has a side."""
+        """For each tested value, whether the quantity is clearly above or below the target, even if only slightly."""
         return [gap.is_clear for gap in self.gaps]
 
     def _advice(self) -> list[Note]:
