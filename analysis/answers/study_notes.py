@@ -91,24 +91,29 @@ class StudyNotes(StudyFacts):
         """Return a risk of direct war at a design point with its unit or, if it is zero, with the reason."""
         if row.value == 0:
             return "zero by assumption" if self.excludes_combat(point) else "zero in these runs"
-        return f"{format_percent(row.value, 1)} a year{self.brackets(row, 1, named=True) if with_interval else ''}"
+        interval = self.brackets(row, digits=1, named=True) if with_interval else ""
+        return f"{format_percent(row.value, 1)} a year{interval}"
 
     def basis_note(self, marks: str = "Brackets") -> Note:
         """Return a note on the kind and the number of runs, and on what the `marks` of the intervals mean."""
-        arms, size = [point.arms[OWN] for point in self.table.points.values()], self.size
+        arms = [point.arms[OWN] for point in self.table.points.values()]
+        size = self.size
         if not self.calibrated:
             return Note(f"{marks}: {MONTE_CARLO}s {self.basis_words} ({size}).", Rank.STANDING)
         if reason := self.table.why_withheld:
             return Note(f"{marks}: {MONTE_CARLO}s, which cover only simulation error ({size}). {reason}")
-        sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
-        if sets < FEWEST_SETS:
-            needed = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
+        set_count = min(len(set(arm.runs[COLUMN])) for arm in arms)
+        if set_count < FEWEST_SETS:
+            minimum = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
             return Note(
-                f"Too few runs for an interval over {self.sets} ({size}); it takes {needed}.", Rank.STANDING
+                f"Too few runs for an interval over {self.sets} ({size}); it takes {minimum}.", Rank.STANDING
             )
-        has_ranges = self.ranges or any(map(ends_of, self._change.values()))
-        intervals = f"{OVER_SETS}s over {sets} {self.sets}{' and the given 90% ranges' if has_ranges else ''} ({size})."
-        if min(map(len, arms)) >= HEADLINE_RUNS:
+        sources = f"{set_count} {self.sets}"
+        if self.ranges or any(ends_of(value) for value in self._change.values()):
+            sources += " and the given 90% ranges"
+        intervals = f"{OVER_SETS}s over {sources} ({size})."
+        fewest_runs = min(len(arm) for arm in arms)
+        if fewest_runs >= HEADLINE_RUNS:
             return Note(f"{marks}: {intervals}", Rank.STANDING)
         return Note(
             f"{marks}: {intervals} Their ends are rough below {HEADLINE_RUNS:,} runs.",
@@ -120,6 +125,10 @@ class StudyNotes(StudyFacts):
     def _change(self) -> Mapping[str, Any]:
         """The settings of a what-if with a single change; otherwise none."""
         return self.changes[0] if len(self.changes) == 1 else {}
+
+    def _settings_of_row(self, row: Mapping[str, Any]) -> dict[str, Any]:
+        _, settings = self.study.settings_at(row)
+        return settings
 
     @cached_property
     def caveats(self) -> list[str]:
@@ -140,8 +149,10 @@ class StudyNotes(StudyFacts):
 
     def _early_period_notes(self) -> list[str]:
         """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
+        defaults = self.defaults or {}
         for number, point in self.table.points.items():
-            values = {**(self.defaults or {}), **expanded(self.study.settings_at(self._grid[number])[1])}
+            settings = self._settings_of_row(self._grid[number])
+            values = {**defaults, **expanded(settings)}
             if notes := early_period_notes(point.days, values):
                 return notes
         return []
@@ -149,10 +160,9 @@ class StudyNotes(StudyFacts):
     @property
     def framework_definitions(self) -> list[Note]:
         """The notes that explain the names of the study's frameworks."""
-        shown = {*map(self.subject, self.table.points)}
-        return definitions(
-            define_framework(name, self.study) for name, own in sorted(self._subjects.items()) if own in shown
-        )
+        shown_subjects = {self.subject(point) for point in self.table.points}
+        names = sorted(name for name, subject in self._subjects.items() if subject in shown_subjects)
+        return definitions(define_framework(name, self.study) for name in names)
 
     @property
     def factor_definitions(self) -> list[Note]:
@@ -162,7 +172,9 @@ class StudyNotes(StudyFacts):
     @property
     def unit_definitions(self) -> list[Note]:
         """The notes that explain the units of the varied and the given settings."""
-        keys = {key for row in self._grid for key in self.study.settings_at(row)[1]}
+        keys: set[str] = set()
+        for row in self._grid:
+            keys.update(self._settings_of_row(row).keys())
         return unit_notes(label_of(key).unit for key in keys)
 
     @property
@@ -196,26 +208,39 @@ class StudyNotes(StudyFacts):
 
     @property
     def _incentive_moves_renunciations(self) -> bool:
-        """Whether a given incentive shifts the other parameters and so can have a reversed effect, as in version 10."""
-        values = self.defaults or {}
-        is_set = any("violator" in without_calibrated(self.study.settings_at(row)[1]) for row in self._grid)
-        return (
-            is_set
-            and self.calibrated
-            and values.get("abrogation.war_value") == -1
-            and not values.get(KEEP_OTHERS)
+        """Whether setting Russia's incentive also shifts other calibrated parameters, as in model version 10.
+
+        The incentive can then have a reversed effect on renunciations.
+        """
+        defaults = self.defaults or {}
+        sets_incentive = any(
+            "violator" in without_calibrated(self._settings_of_row(row)) for row in self._grid
         )
+        is_war_value_unset = defaults.get("abrogation.war_value") == -1
+        return sets_incentive and self.calibrated and is_war_value_unset and not defaults.get(KEEP_OTHERS)
 
     @property
     def _given_bad_faith(self) -> list[Any]:
         """The chance of bad faith, or its range, at each design point and after a change."""
-        usual = (self.defaults or {}).get(UNMEANT, 0)
-        given = [expanded(self.study.settings_at(row)[1]).get(UNMEANT, usual) for row in self._grid]
-        return [*given, expanded(self._change).get(UNMEANT, given[0])]
+        defaults = self.defaults or {}
+        default_chance = defaults.get(UNMEANT, 0)
+        chances = []
+        for row in self._grid:
+            settings = expanded(self._settings_of_row(row))
+            chances.append(settings.get(UNMEANT, default_chance))
+        chance_after_change = expanded(self._change).get(UNMEANT, chances[0])
+        return [*chances, chance_after_change]
 
     @property
     def _chances_of_bad_faith(self) -> set[float]:
-        return {float(end) for chance in self._given_bad_faith for end in ends_of(chance) or [chance]}
+        """The distinct chances of bad faith in the study. A range contributes both of its ends."""
+        chances: set[float] = set()
+        for chance in self._given_bad_faith:
+            if ends := ends_of(chance):
+                chances.update(ends)
+            else:
+                chances.add(float(chance))
+        return chances
 
 
 def early_period_notes(last_day: float, values: Mapping[str, Any]) -> list[str]:
@@ -223,7 +248,9 @@ def early_period_notes(last_day: float, values: Mapping[str, Any]) -> list[str]:
 
     `values` are the parameters of the runs, which last until `last_day`.
     """
-    first_review, bad_faith = values.get("endings.review_days"), values.get(UNMEANT)
-    if not isinstance(first_review, int | float) or last_day > first_review or bad_faith not in (None, 0):
+    first_review = values.get("endings.review_days")
+    if not isinstance(first_review, int | float) or last_day > first_review:
+        return []
+    if values.get(UNMEANT) not in (None, 0):  # a Russia that signed in bad faith may renounce earlier
         return []
     return [f"The model rules out a renunciation until day {first_review:g}, so later periods look riskier."]
