@@ -95,16 +95,20 @@ class Reproduction:
         change: Mapping[str, Any] | None = None,
         options: Sequence[str] = (),
     ) -> Reproduction:
-        """Return the reproduction of a study that some versions ran; see `of_folder`."""
-        if not is_reproducible(provenance) and (earlier := as_run(study, provenance)):
-            study, provenance = earlier, {**provenance, **version_provenance(earlier.model_version())}
-        again = cls(provenance, assumed=_main_assumptions(study, provenance, change or {}))
-        study = again._shared_study(study)
-        more = [*as_options("--change", again.settings(change or {})), *options]
-        again.command = compare_again(study, *more)
-        if again.command == FROM_FILE:
-            again.files = {STUDY_FILE: study_toml(study), **again.files}
-        return again
+        """Return the reproduction of a study that was run by the versions in `provenance`; see `of_folder`."""
+        if not is_reproducible(provenance):
+            earlier_study = as_run(study, provenance)
+            if earlier_study:
+                study = earlier_study
+                provenance = {**provenance, **version_provenance(study.model_version())}
+        change = change or {}
+        reproduction = cls(provenance, assumed=_main_assumptions(study, provenance, change))
+        study = reproduction._shared_study(study)
+        change_options = as_options("--change", reproduction.settings(change))
+        reproduction.command = compare_again(study, *change_options, *options)
+        if reproduction.command == FROM_FILE:
+            reproduction.files = {STUDY_FILE: study_toml(study), **reproduction.files}
+        return reproduction
 
     def set_command(self, name: str, options: Mapping[str, Any], settings: Mapping[str, Any]) -> None:
         """Set the command from its name, its options (None leaves one out) and the settings for ``--set``."""
@@ -119,13 +123,7 @@ class Reproduction:
         framework = source if isinstance(source, Framework) else frameworks.load(source)
         if framework.name in frameworks.shipped():
             return framework.name
-        usual = Framework("usual", tiers=frameworks.load(PLAN).tiers).to_dict()
-        values = framework.to_dict()
-        lines = toml_lines({key: value for key, value in values.items() if not isinstance(value, Mapping)})
-        for key, table in values.items():
-            if isinstance(table, Mapping) and (key in TIER_KEYS or table != usual[key]):
-                lines += [f"[{key}]", *toml_lines(table)]
-        file = self.add_file(framework.name, lines)
+        file = self.add_file(framework.name, _framework_lines(framework))
         sentence = _differences_from_plan(framework, file)
         if sentence not in self.frameworks:
             self.frameworks.append(sentence)
@@ -157,8 +155,10 @@ class Reproduction:
             steps.append(f"ask the author for {listed(self.agents)}")
         if self.files:
             steps.append(f"save the text of the annex as {listed([*self.files])}")
-        if steps or self.is_python:
-            steps.append("run in Python" if self.is_python else "run")
+        if self.is_python:
+            steps.append("run in Python")
+        elif steps:
+            steps.append("run")
         if steps and self.remark:
             steps[0] = capital(steps[0])
         instructions = f"{listed(steps)}: {self.command}" if steps else self.command
@@ -172,12 +172,12 @@ class Reproduction:
             for name in dict.fromkeys(self.classes)
         ]
         if len(names) == 1:
-            needed = f"These results need the author's Python class {names[0]}, which is uncalibrated."
+            sentence = f"These results need the author's Python class {names[0]}, which is uncalibrated."
         else:
-            needed = (
+            sentence = (
                 f"These results need the author's Python classes {listed(names)}, which are uncalibrated."
             )
-        return f"{needed} The model was fitted to evidence with its built-in agents only."
+        return f"{sentence} The model was fitted to evidence with its built-in agents only."
 
     def _shared_study(self, study: Study) -> Study:
         """Return a study that refers to the files of this reproduction, instead of those of its author."""
@@ -189,15 +189,20 @@ class Reproduction:
         if study.scenario.lower().endswith(".toml"):
             names[study.scenario] = self.scenario(study.scenario, study.files.get(study.scenario))
         fields = study.model_dump(exclude={"files"}, exclude_none=True, mode="json")
-        shared = self._shared_value(fields, names)
-        return study if shared == fields and not study.files else parse_study(shared, STUDY_FILE)
+        shared_fields = self._shared_value(fields, names)
+        if shared_fields == fields and not study.files:
+            return study
+        return parse_study(shared_fields, STUDY_FILE)
 
     def _shared_value(self, value: Any, names: Mapping[str, str]) -> Any:
-        """Return nested values in which the author's paths are replaced by the names that the reader uses."""
+        """Return nested values in which the author's paths are replaced by the names that the reader uses.
+
+        Any agent classes and agent files among the values are added to `classes` and `agents`.
+        """
         if isinstance(value, Mapping):
-            return {key: self._shared_value(each, names) for key, each in value.items()}
+            return {key: self._shared_value(item, names) for key, item in value.items()}
         if isinstance(value, list | tuple):
-            return [self._shared_value(each, names) for each in value]
+            return [self._shared_value(item, names) for item in value]
         if name := class_name(value):
             self.classes.append(name)
             if CLASS_REFERENCE.fullmatch(value):  # the reader gets the class as a file
@@ -211,47 +216,87 @@ class Reproduction:
     def add_file(self, stem: str, lines: Sequence[str]) -> str:
         """Add a file under a name that no other file has, and return that name."""
         text = "\n".join(lines) + "\n"
-        names = (path.name for path in numbered(stem, ".toml"))
-        name = next(each for each in names if each != STUDY_FILE and self.files.get(each, text) == text)
+        taken_names = {name for name, content in self.files.items() if content != text}
+        taken_names.add(STUDY_FILE)
+        name = next(path.name for path in numbered(stem, ".toml") if path.name not in taken_names)
         self.files[name] = text
         return name
+
+
+def _framework_lines(framework: Framework) -> list[str]:
+    """Return a framework as lines of TOML. Apart from the tiers, tables that have only defaults are left out."""
+    defaults = Framework("usual", tiers=frameworks.load(PLAN).tiers).to_dict()
+    values = framework.to_dict()
+    tables = {key: value for key, value in values.items() if isinstance(value, Mapping)}
+    lines = toml_lines({key: value for key, value in values.items() if key not in tables})
+    for key, table in tables.items():
+        if key in TIER_KEYS or table != defaults[key]:
+            lines += [f"[{key}]", *toml_lines(table)]
+    return lines
+
+
+def _untouched_parameters(
+    study: Study, provenance: Mapping[str, Any], change: Mapping[str, Any]
+) -> dict[str, Any]:
+    """Return the recorded values of the parameters that neither a study nor a change to it sets or scales."""
+    setting_names = set(change)
+    for row in study.grid():
+        _, settings = study.settings_at(row)
+        setting_names.update(settings)
+    set_keys: set[str] = set()
+    for name in setting_names:
+        set_keys.update(parameters_of(name))
+    scaled_prefixes = tuple(
+        name.removeprefix("scale.") for name in setting_names if name.startswith("scale.")
+    )
+    first_scenario = provenance.get("first_scenario") or {}
+    parameters = first_scenario.get("parameters") or {}
+    return {
+        key: value
+        for key, value in parameters.items()
+        if key not in set_keys and not key.startswith(scaled_prefixes)
+    }
 
 
 def _main_assumptions(study: Study, provenance: Mapping[str, Any], change: Mapping[str, Any]) -> str:
     """Return a sentence on the recorded reliability and arrival time, leaving out what a study sets or varies."""
     if study.sample or study.kind == "talks" or study.scenario != "baseline":
         return ""
-    names = {*change, *(name for row in study.grid() for name in study.settings_at(row)[1])}
-    given = {key for name in names for key in parameters_of(name)}
-    recorded = (provenance.get("first_scenario") or {}).get("parameters") or {}
-    scaled = tuple(name.removeprefix("scale.") for name in names if name.startswith("scale."))
-    kept = {key: x for key, x in recorded.items() if key not in given and not key.startswith(scaled)}
-    clauses = []
-    if kept.keys() >= {*PARTNERS} and len({kept[key] for key in PARTNERS}) == 1:
-        clauses.append(f"the partners' reliability is {format_percent(kept[PARTNERS[0]])}")
-    if kept.keys() >= {*UNDERLYING[ARRIVAL]}:
-        hours = sum(kept[key] for key in UNDERLYING[ARRIVAL])
-        clauses.append(f"a pre-agreed response arrives on average {hours:g} hours after the decision")
-    return f"Unless stated otherwise, {', and '.join(clauses)}." if clauses else ""
+    parameters = _untouched_parameters(study, provenance, change)
+    assumptions = []
+    if all(key in parameters for key in PARTNERS):
+        reliabilities = [parameters[key] for key in PARTNERS]
+        if len(set(reliabilities)) == 1:
+            assumptions.append(f"the partners' reliability is {format_percent(reliabilities[0])}")
+    delay_keys = UNDERLYING[ARRIVAL]
+    if all(key in parameters for key in delay_keys):
+        hours = sum(parameters[key] for key in delay_keys)
+        assumptions.append(f"a pre-agreed response arrives on average {hours:g} hours after the decision")
+    if not assumptions:
+        return ""
+    return f"Unless stated otherwise, {', and '.join(assumptions)}."
 
 
 def _differences_from_plan(framework: Framework, file: str) -> str:
     """Return sentences that state the clauses in which the framework in a file of the annex differs from the plan."""
-    plan, subject = frameworks.load(PLAN), f"“{framework.title}” ({file})"
-    usual = {key: leaf.value for key, leaf in frameworks.leaves(plan).items()}
-    added = TIER_KEYS[len(plan.tiers) : len(framework.tiers)]
-    removed = [key.replace("_", " ") for key in TIER_KEYS[len(framework.tiers) : len(plan.tiers)]]
-    changed = {
+    plan = frameworks.load(PLAN)
+    subject = f"“{framework.title}” ({file})"
+    plan_values = {key: leaf.value for key, leaf in frameworks.leaves(plan).items()}
+    added_tiers = TIER_KEYS[len(plan.tiers) : len(framework.tiers)]
+    removed_tiers = [key.replace("_", " ") for key in TIER_KEYS[len(framework.tiers) : len(plan.tiers)]]
+    changed_clauses = {
         f"framework.{key}": leaf.value
         for key, leaf in frameworks.leaves(framework).items()
-        if leaf.value != usual.get(key) and not key.startswith(added)
+        if leaf.value != plan_values.get(key) and not key.startswith(added_tiers)
     }
     sentences = []
-    if changed:
-        sentences.append(f"{subject} differs from the plan in that {describe_settings(changed)}.")
-    if removed:
-        sentences.append(f"{'It' if sentences else subject} lacks the plan's {listed(removed)}.")
-    if added:
-        sentences.append(f"{'It' if sentences else subject} adds a tier to the plan.")
-        sentences += [clause.sentence for clause in clauses(framework) if clause.id in added]
+    if changed_clauses:
+        sentences.append(f"{subject} differs from the plan in that {describe_settings(changed_clauses)}.")
+        subject = "It"
+    if removed_tiers:
+        sentences.append(f"{subject} lacks the plan's {listed(removed_tiers)}.")
+        subject = "It"
+    if added_tiers:
+        sentences.append(f"{subject} adds a tier to the plan.")
+        sentences += [clause.sentence for clause in clauses(framework) if clause.id in added_tiers]
     return " ".join(sentences) or f"{subject} has the clauses of the plan."

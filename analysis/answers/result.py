@@ -131,8 +131,11 @@ class Result(ABC):
         from analysis.answers.exports.tidy import chosen_quantities
 
         rows = [*self.estimate_rows()]
-        chosen = chosen_quantities(quantities, dict.fromkeys(row.quantity for row in rows))
-        return [row for row in rows if not chosen or row.quantity in chosen]
+        available_names = dict.fromkeys(row.quantity for row in rows)
+        chosen_names = chosen_quantities(quantities, available_names)
+        if not chosen_names:
+            return rows
+        return [row for row in rows if row.quantity in chosen_names]
 
     def memo(self, path: str | Path | None = None) -> Path:
         """Write a Word memo: the answer, your settings, the table, the chart, the limits and how to reproduce it.
@@ -216,11 +219,11 @@ class Result(ABC):
 
         answer = self._memo_answer()
         if not answer.rows:
-            tidy = self.tidy().map(
-                lambda x: f"{x:.3g}" if isinstance(x, float) else str(x), na_action="ignore"
-            )
-            return text_table([*tidy.columns], "l", tidy.to_numpy(object, na_value="-").tolist())
-        return text_table(answer.heads, "lr"[: len(answer.heads)], answer.rows)
+            tidy = self.tidy().map(_cell_text, na_action="ignore")
+            rows = tidy.to_numpy(object, na_value="-").tolist()
+            return text_table(list(tidy.columns), "l", rows)
+        alignment = "lr"[: len(answer.heads)]  # labels to the left, and any numbers to the right
+        return text_table(answer.heads, alignment, answer.rows)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the answer and its estimates as plain values for JSON.
@@ -237,10 +240,10 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).to_dict()["tidy"][0]["quantity"]
         'survival'
         """
-        own = self.as_json()
-        values: dict[str, Any] = _json_values(
-            {**self._shared_keys(), **(own if isinstance(own, Mapping) else {"results": own})}
-        )
+        command_output = self.as_json()
+        if not isinstance(command_output, Mapping):
+            command_output = {"results": command_output}
+        values: dict[str, Any] = _json_values({**self._shared_keys(), **command_output})
         return values
 
     def as_json(self) -> Any:
@@ -292,7 +295,10 @@ class Result(ABC):
     def displayed(self) -> Answer:
         """Return the `answer` with any note on the model version of its runs."""
         answer = self.answer()
-        return replace(answer, notes=[*answer.notes, *filter(None, [self._origin_note])])
+        notes = list(answer.notes)
+        if origin_note := self._origin_note:
+            notes.append(origin_note)
+        return replace(answer, notes=notes)
 
     def __repr__(self) -> str:
         return self.displayed().text()
@@ -301,12 +307,16 @@ class Result(ABC):
         return self.displayed().html()
 
 
+def _cell_text(value: object) -> str:
+    return f"{value:.3g}" if isinstance(value, float) else str(value)
+
+
 def _json_values(value: Any) -> Any:
     """Return nested values as dicts, lists and built-in scalars, with None for NaN and infinity."""
     from analysis.formats.named_numbers import finite
 
     if isinstance(value, Mapping):
-        return {key: _json_values(each) for key, each in value.items()}
+        return {key: _json_values(item) for key, item in value.items()}
     if isinstance(value, list | tuple):
-        return [_json_values(each) for each in value]
+        return [_json_values(item) for item in value]
     return finite(plain(value))
