@@ -35,7 +35,8 @@ def draw_estimates(table: MainTable, description: str = "") -> dict[str, bytes]:
     with house_style():
         figure = Figure(layout="constrained")
         figure.set_label(RESIZABLE)
-        title = title_of(plot_estimates(table, figure.subplots()))
+        axes = plot_estimates(table, figure.subplots())
+        title = title_of(axes)
         return rendered(figure, NAME, title, description or f"{title}.")
 
 
@@ -49,6 +50,12 @@ def plot_estimates(table: MainTable, ax: Axes | None) -> Axes:
         notes += [*table.limit_notes, *table.caveats, *table.assumptions]
         notes += assuming_briefly(table.settings)
         return plot_cases(
-            ax, [*map(table.case, table.lines)], table.finding(), label, notes, RANKING_HEADS, "change"
+            ax,
+            [table.case(line) for line in table.lines],
+            finding=table.finding(),
+            axis_label=label,
+            notes=notes,
+            heads=RANKING_HEADS,
+            scale="change",
         )
     return UsualAnswer(Experiment.of(table), table).plot(ax)

@@ -26,10 +26,15 @@ from environment.support.formatting import format_percent
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-STEPS, LABEL_LETTERS = 120, 36
+STEPS = 120
+LABEL_LETTERS = 36
 MEAN_RISK = "Risks are means per year in force."
 LINE_HEIGHT = 0.16
 """The height of a line of a label, in inches."""
+LEAST_HEIGHT = 3.2
+"""The least height of the axes, in inches."""
+X_AXIS_HEIGHT = 0.55
+"""The room for the ticks and the label below the axes, in inches."""
 
 
 class LabelledCurve(NamedTuple):
@@ -45,15 +50,14 @@ def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
     """Plot the share of cease-fires that are still in force, with a labelled curve for each case; return the axes."""
     points = answer.table.points
     lines = sorted(answer.lines, key=lambda line: points[line.point].framework != PLAN)  # the plan is blue
-    has_values = any(key != "framework" and key not in answer.study.named for key in answer.table.parameters)
+    varies_settings = any(
+        key != "framework" and key not in answer.study.named for key in answer.table.parameters
+    )
     curves = []
     for line in lines:
         title = answer.title(line)
-        curves.append(
-            LabelledCurve(
-                answer, line, title, answer.at(line.point) if has_values and not line.arm else title
-            )
-        )
+        words = answer.at(line.point) if varies_settings and not line.arm else title
+        curves.append(LabelledCurve(answer, line, name=title, words=words))
     notes = [
         *assuming_briefly(answer.settings),
         *answer.framework_definitions,
@@ -69,39 +73,57 @@ def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
 
 def plot_curves(ax: Axes | None, curves: Sequence[LabelledCurve], finding: str, notes: Sequence[str]) -> Axes:
     """Plot survival curves, which may belong to different studies, and return the axes."""
-    labels = [*map(_label, curves)]
+    labels = [_label(curve) for curve in curves]
     label_height = LINE_HEIGHT * max(label.count("\n") + 1 for label in labels)
-    height = max(3.2, label_height * len(curves))
-    axes = axes_or_new(ax, (WIDTH, height + 0.55 + heading_height(finding, notes)))
-    horizon = max(point.days for each in curves for point in each.answer.table.points.values())
-    unit, days_per_unit = ("Years", YEAR) if horizon >= 2 * YEAR else ("Days", 1.0)
-    styles, ends = cycle(FRAMEWORK_LINES), []
-    for (answer, line, name, _), label in zip(curves, labels, strict=True):
-        arm = answer.table.points[line.point].arms[line.arm]
-        days = np.union1d(np.linspace(0, arm.days, STEPS + 1), [min(YEAR, arm.days)])
+    height = max(LEAST_HEIGHT, label_height * len(curves))
+    axes = axes_or_new(ax, (WIDTH, height + X_AXIS_HEIGHT + heading_height(finding, notes)))
+    horizon = max(_last_day(curve.answer) for curve in curves)
+    in_years = horizon >= 2 * YEAR
+    unit = "Years" if in_years else "Days"
+    days_per_unit = YEAR if in_years else 1.0
+    styles = cycle(FRAMEWORK_LINES)
+    ends = []
+    for curve, label in zip(curves, labels, strict=True):
+        line = curve.line
+        arm = curve.answer.table.points[line.point].arms[line.arm]
+        regular_days = np.linspace(0, arm.days, STEPS + 1)
+        end_of_first_year = min(YEAR, arm.days)
+        days = np.union1d(regular_days, [end_of_first_year])
         share, _, _ = adjusted_curves(arm, days)[ALIVE]
         colour, dashes = BASELINE_LINES[line.arm.lower()] if line.arm else next(styles)
-        axes.plot(days / days_per_unit, share, color=colour, linestyle=dashes, label=plain(name))
+        axes.plot(days / days_per_unit, share, color=colour, linestyle=dashes, label=plain(curve.name))
         ends.append((horizon / days_per_unit, share[-1], label, colour))
     axes.set(xlim=(0, horizon / days_per_unit), xlabel=f"{unit} since the cease-fire took effect")
     axes.xaxis.set_major_locator(MaxNLocator(6, integer=True))
     gap = label_height / height
-    top = 1 - gap / 2  # of the highest label's centre, so that it stays below the title
-    axes.set_ylim(0, top)
-    label_ends(axes, ends, gap / top, leaders=True)
+    # Place the labels on a shortened axis, so that the highest one stays below the title.
+    highest_centre = 1 - gap / 2
+    axes.set_ylim(0, highest_centre)
+    label_ends(axes, ends, gap / highest_centre, leaders=True)
     axes.set_ylim(0, 1)
     label_axis(axes, axes.yaxis, "cease-fires still in force")
     return add_heading(axes, finding, notes)
 
 
+def _last_day(answer: MainTable) -> float:
+    return max(point.days for point in answer.table.points.values())
+
+
 def _label(curve: LabelledCurve) -> str:
-    answer, line, _, words = curve
-    survival, war = answer.row(line, answer.table.survival), answer.row(line, WAR)
-    *lines, last = textwrap.wrap(f"{capital(words)}:", LABEL_LETTERS)
+    """Return the text at the end of a curve: its case, its survival and any risk of direct war."""
+    answer = curve.answer
+    line = curve.line
+    survival = answer.row(line, answer.table.survival)
+    war = answer.row(line, WAR)
+    text_lines = textwrap.wrap(f"{capital(curve.words)}:", LABEL_LETTERS)
     level = f"{format_percent(survival.value)} last{answer.brackets(survival)}"
-    fits = len(last + level) < LABEL_LETTERS and not any(map(str.isdigit, last))  # numbers stay apart
-    lines += [f"{last} {level}"] if fits else [last, level]
-    label = "\n".join(lines)
+    has_room = len(text_lines[-1] + level) < LABEL_LETTERS
+    has_number = any(character.isdigit() for character in text_lines[-1])
+    if has_room and not has_number:  # two numbers on one line would be confused
+        text_lines[-1] += f" {level}"
+    else:
+        text_lines.append(level)
+    label = "\n".join(text_lines)
     if not line.arm and war.is_known:
         label += f"\nDirect war: {format_percent(war.value, 1)} per year{answer.brackets(war, 1)}"
     return label

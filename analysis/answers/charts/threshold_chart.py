@@ -21,7 +21,15 @@ from analysis.wording.setting_words import axis_label, is_share
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-LABEL_LETTERS, AXIS_LETTERS = 22, 36
+LABEL_LETTERS = 22
+X_AXIS_LETTERS = 70
+Y_AXIS_LETTERS = 36
+PLOT_HEIGHT = 3.6
+"""The height of the chart without its heading, in inches."""
+LINE_HEIGHT = 0.06
+"""The height of a line of a label, as a share of the height of the axes."""
+BAR_POSITION = 0.02
+"""Where the threshold's interval is drawn, as a share of the height of the axes."""
 
 
 def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
@@ -35,49 +43,72 @@ def plot_threshold(answer: ThresholdAnswer, ax: Axes | None) -> Axes:
         *answer.caveats,
         *answer.assumptions,
     ]
-    axes = axes_or_new(ax, (WIDTH, 3.6 + heading_height(answer.finding(), notes)))
+    axes = axes_or_new(ax, (WIDTH, PLOT_HEIGHT + heading_height(answer.finding(), notes)))
     colour = Colour.HARM if answer.quantity == "war_risk" else Colour.PLAN
-    values, goal, found = [*answer.tested.values()], answer.goal, answer.threshold.estimate
-    levels, lows, highs = goal + np.array([(gap.value, gap.low, gap.high) for gap in answer.gaps]).T
+    values = list(answer.tested.values())
+    goal = answer.goal
+    gaps = np.array([(gap.value, gap.low, gap.high) for gap in answer.gaps])
+    levels, lows, highs = goal + gaps.T
     axes.plot(values, levels, "-o", color=colour, lw=2, markersize=4.5, clip_on=False)
     axes.fill_between(values, lows, highs, color=colour, alpha=0.15, lw=0)
     axes.plot([values[0], values[-1]], [goal, goal], "--", color=BLACK, lw=1)
     axes.set_xlim(values[0], values[-1])
-    if found.is_known:
-        ends = np.clip([found.low, found.high], values[0], values[-1])
-        label = plain(f"Threshold: {answer.rounded(found.value)}")
-        axes.plot(found.value, goal, "D", color=BLACK, mfc="white", markersize=7, label=label, zorder=3)
-        axes.axvline(found.value, color=BLACK, lw=0.8, ls=":")
-        label = plain(f"Its 95% interval: {answer.threshold_interval}")
-        axes.plot(
-            ends,
-            [0.02, 0.02],
-            color=GREY,
-            lw=4,
-            solid_capstyle="butt",
-            label=label,
-            transform=axes.get_xaxis_transform(),
-        )
-        low, high = axes.get_ylim()
-        axes.set_yticks([y for y in axes.get_yticks() if low <= y <= high])
-        axes.set_ylim(low - 0.03 * (high - low), high + 0.2 * (high - low))  # room for the bar and the key
-        axes.legend(loc="upper left", edgecolor="none", framealpha=1, fontsize=8, borderaxespad=0)
+    if answer.threshold.estimate.is_known:
+        _mark_threshold(axes, answer)
+    _label_lines(axes, answer, last_value=values[-1], last_level=levels[-1], colour=colour)
+    _label_axes(axes, answer)
+    return add_heading(axes, answer.finding(), notes)
 
-    rival = "target" if answer.rival is None else answer.subject(answer.rival).strip("“”")
-    own, target = (
-        textwrap.fill(capital(text), LABEL_LETTERS, max_lines=4)
-        for text in (answer.subject(0).strip("“”"), f"{rival}: {answer.goal_words}")
+
+def _mark_threshold(axes: Axes, answer: ThresholdAnswer) -> None:
+    """Draw the threshold as a diamond and its interval as a bar, and add their legend."""
+    threshold = answer.threshold.estimate
+    values = list(answer.tested.values())
+    label = plain(f"Threshold: {answer.rounded(threshold.value)}")
+    axes.plot(
+        threshold.value, answer.goal, "D", color=BLACK, mfc="white", markersize=7, label=label, zorder=3
     )
-    tallest = 1 + max(own.count("\n"), target.count("\n"))
-    label_ends(
-        axes, [(values[-1], levels[-1], own, colour), (values[-1], goal, target, BLACK)], 0.06 * tallest
+    axes.axvline(threshold.value, color=BLACK, lw=0.8, ls=":")
+    bar_ends = np.clip([threshold.low, threshold.high], values[0], values[-1])
+    axes.plot(
+        bar_ends,
+        [BAR_POSITION, BAR_POSITION],
+        color=GREY,
+        lw=4,
+        solid_capstyle="butt",
+        label=plain(f"Its 95% interval: {answer.threshold_interval}"),
+        transform=axes.get_xaxis_transform(),
     )
-    axes.set_xlabel(
-        textwrap.fill(plain(capital(answer.study.figure.x_label or axis_label(answer.setting))), 70)
-    )
+    low, high = axes.get_ylim()
+    axes.set_yticks([tick for tick in axes.get_yticks() if low <= tick <= high])
+    room_for_bar = 0.03 * (high - low)
+    room_for_legend = 0.2 * (high - low)
+    axes.set_ylim(low - room_for_bar, high + room_for_legend)
+    axes.legend(loc="upper left", edgecolor="none", framealpha=1, fontsize=8, borderaxespad=0)
+
+
+def _label_lines(
+    axes: Axes, answer: ThresholdAnswer, last_value: float, last_level: float, colour: str
+) -> None:
+    """Label the curve and the line of the target at their right ends."""
+    target_name = "target" if answer.rival is None else answer.subject(answer.rival).strip("“”")
+    curve_label = _wrapped_label(answer.subject(0).strip("“”"))
+    target_label = _wrapped_label(f"{target_name}: {answer.goal_words}")
+    most_lines = 1 + max(curve_label.count("\n"), target_label.count("\n"))
+    curve_end = (last_value, last_level, curve_label, colour)
+    target_end = (last_value, answer.goal, target_label, BLACK)
+    label_ends(axes, [curve_end, target_end], gap=LINE_HEIGHT * most_lines)
+
+
+def _wrapped_label(text: str) -> str:
+    return textwrap.fill(capital(text), LABEL_LETTERS, max_lines=4)
+
+
+def _label_axes(axes: Axes, answer: ThresholdAnswer) -> None:
+    x_label = answer.study.figure.x_label or axis_label(answer.setting)
+    axes.set_xlabel(textwrap.fill(plain(capital(x_label)), X_AXIS_LETTERS))
     if is_share(answer.setting):
         in_percent(axes.xaxis)
     measure = answer.measure
-    label = measure.noun.removeprefix("the ") if measure.kind == "share" else measure.axis
-    label_axis(axes, axes.yaxis, textwrap.fill(label, AXIS_LETTERS), measure.kind)
-    return add_heading(axes, answer.finding(), notes)
+    y_label = measure.noun.removeprefix("the ") if measure.kind == "share" else measure.axis
+    label_axis(axes, axes.yaxis, textwrap.fill(y_label, Y_AXIS_LETTERS), measure.kind)
