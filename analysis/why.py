@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from analysis.answers.advice import advice_notes
 from analysis.answers.asking.chosen_cases import with_cases
@@ -45,7 +45,16 @@ from experiments.storage.folder import RESULTS
 from experiments.sweep import design_of, run_sweep
 
 STANDARD_ERRORS = 8
-"""The size of the effect, in standard errors, at which the default number of runs aims."""
+"""The default number of runs is chosen so that the effect is about this many standard errors."""
+
+
+class _WhyArguments(NamedTuple):
+    """The arguments of ``why`` that are needed to repeat it."""
+
+    quantity: str
+    baseline: str
+    where: Mapping[str, Any] | None
+    runs: int | None
 
 
 def explain(
@@ -58,160 +67,236 @@ def explain(
     progress: bool,
 ) -> WhyResults:
     """Return the answer of `analysis.results.Results.why`, which has the same arguments."""
-    runs = None if runs is None else whole_number("runs", runs, least=1)
-    workers = None if workers is None else whole_number("workers", workers, least=1)
-    study, experiment = results.study, with_cases(results._experiment(), where)
+    if runs is not None:
+        runs = whole_number("runs", runs, least=1)
+    if workers is not None:
+        workers = whole_number("workers", workers, least=1)
+    study = results.study
+    experiment = with_cases(results._experiment(), where)
     if experiment.origin or study.model_version():
         raise CeasefireError(
             "why explains only runs of the current model version; run the study again with it"
         )
     if quantity is None:
         quantity = chosen_quantity(study) or results._default_quantity
-        baseline = study.baseline if baseline is None else baseline
+        if baseline is None:
+            baseline = study.baseline
     baseline = baseline_named(baseline or "")
+
+    # Find the effect to explain. Only a clear change needs further runs.
     warnings = QuantityResults(experiment, quantity, baseline).warnings()
     effect = LeadingEffect.of(experiment, quantity, baseline)
     groups = _groups(results, effect)
-    arguments = {"quantity": quantity, "baseline": baseline, "where": where, "runs": runs}
+    arguments = _WhyArguments(quantity=quantity, baseline=baseline, where=where, runs=runs)
     unexplained = WhyResults(
-        effect.measure,
-        effect.is_relative,
-        effect.change,
-        effect.question,
-        effect.sentence(experiment.facts.opening),
-        effect.other_changes(experiment),
-        warnings,
-        experiment.settings,
-        _reproduction(results, arguments),
+        measure=effect.measure,
+        is_relative=effect.is_relative,
+        original=effect.change,
+        question=effect.question,
+        effect_sentence=effect.sentence(experiment.facts.opening),
+        other_changes=effect.other_changes(experiment),
+        notes=warnings,
+        settings=experiment.settings,
+        reproduction=_reproduction(results, arguments),
     )
     if effect.verdict is not Verdict.CHANGE:
         advice = advice_notes(experiment, effect.judged, effect.small, effect.measure)
         return replace(unexplained, verdict_clause=effect.finding, notes=[*advice, *warnings])
 
-    values = [_values(group) for group in groups.values()]
-    obstacles = {
-        key: each.obstacle(effect.measure.quantity.key, values) for key, each in mechanisms().items()
-    }
-    tested = [key for key, obstacle in obstacles.items() if key == DETERRENCE or not obstacle]
-    notes = [
-        f"The assumption that {mechanisms()[key].phrase} is not tested, because {obstacle}."
-        for key, obstacle in obstacles.items()
-        if key not in tested
+    # Choose the mechanisms that can be switched off, and run the effect's cases without each.
+    group_settings = [_settings_of(group) for group in groups.values()]
+    tested_keys: list[str] = []
+    notes: list[str] = []
+    for key, mechanism in mechanisms().items():
+        obstacle = mechanism.obstacle(effect.measure.quantity.key, group_settings)
+        if key == DETERRENCE or not obstacle:
+            tested_keys.append(key)
+        else:
+            notes.append(f"The assumption that {mechanism.phrase} is not tested, because {obstacle}.")
+    untestable = [
+        mechanism.phrase for mechanism in mechanisms().values() if mechanism.defeated_by(group_settings)
     ]
-    untestable = [each.phrase for each in mechanisms().values() if each.defeated_by(values)]
     unexplained = replace(unexplained, untestable=untestable)
-    further = _study(
+    switch_study = _switch_study(
         results,
         effect,
         groups,
-        tested,
+        tested_keys,
         runs=runs or _enough_runs(effect),
         command=_command(results, arguments),
     )
-    distinct = [*dict.fromkeys(group.recipe.digest for group in groups.values())]
 
     def answer(table: EstimateTable, folder: Path) -> WhyResults:
-        def arm(switch: int, side: CaseArm) -> Any:
-            point = switch * len(distinct) + distinct.index(groups[side].recipe.digest)
-            return CaseArm(table, point, OWN).runs(effect.measure)
-
-        switched = {
-            key: [[arm(number, side) for side in case] for case in effect.cases]
-            for number, key in enumerate([NONE, *tested])
-        }
-        found = attribute(effect.measure, switched, effect.is_relative)
+        runs_by_switch = _runs_by_switch(table, effect, groups, tested_keys)
+        attribution = attribute(effect.measure, runs_by_switch, effect.is_relative)
         return replace(
-            unexplained, attribution=found, runs=further.runs, folder=folder, notes=notes + warnings
+            unexplained,
+            attribution=attribution,
+            runs=switch_study.runs,
+            folder=folder,
+            notes=notes + warnings,
         )
 
-    if RESULTS.resolve().is_relative_to(_parts(results)[0].source.folder.resolve()):
+    explained_folder = _original(results).source.folder
+    if RESULTS.resolve().is_relative_to(explained_folder.resolve()):
         raise CeasefireError(
             "why would store its runs inside the folder that it explains; call it from another one"
         )
     if progress:
-        say(f"why: switching off {len(tested)} mechanisms in turn, with {further.runs:,} runs of each case")
-    return _run(further, answer, workers, progress)
+        say(
+            f"why: switching off {len(tested_keys)} mechanisms in turn, with {switch_study.runs:,} runs of each case"
+        )
+    return _run(switch_study, answer, workers, progress)
+
+
+def _runs_by_switch(
+    table: EstimateTable, effect: LeadingEffect, groups: Mapping[CaseArm, Group], tested_keys: Sequence[str]
+) -> dict[str, list[list[Any]]]:
+    """Return the runs with all mechanisms and without each tested one, arranged like ``effect.cases``.
+
+    `table` has the runs of `_switch_study`, whose points are ordered by switch and then by distinct scenario.
+    """
+    digests = list(dict.fromkeys(group.recipe.digest for group in groups.values()))
+
+    def runs_of(case_arm: CaseArm, switch_number: int) -> Any:
+        scenario_number = digests.index(groups[case_arm].recipe.digest)
+        point = switch_number * len(digests) + scenario_number
+        return CaseArm(table, point, OWN).runs(effect.measure)
+
+    runs: dict[str, list[list[Any]]] = {}
+    for switch_number, key in enumerate([NONE, *tested_keys]):
+        runs[key] = []
+        for case in effect.cases:
+            runs[key].append([runs_of(case_arm, switch_number) for case_arm in case])
+    return runs
+
+
+def _original(results: Results | ChangeResults) -> Results:
+    """Return the results of the comparison or sweep, without the changes of any what-if."""
+    return _parts(results)[0]
 
 
 def _parts(results: Results | ChangeResults) -> list[Results]:
     """Return the studies behind some results: a comparison or a sweep, and then the changes of any what-if."""
-    return [results.results, results._changed_results] if isinstance(results, ChangeResults) else [results]
+    if isinstance(results, ChangeResults):
+        return [results.results, results._changed_results]
+    return [results]
 
 
 def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[CaseArm, Group]:
-    """Return how each side of an effect was run; raise `CeasefireError` if the switches do not apply to it."""
+    """Return the group of runs behind each arm of an effect; raise `CeasefireError` if switches may not work."""
     designs = {part.table: design_of(part.study) for part in _parts(results)}
-    groups = {x: groups_of(designs[x.table], x.point, x.arm)[0] for case in effect.cases for x in case}
+    groups: dict[CaseArm, Group] = {}
+    for case in effect.cases:
+        for case_arm in case:
+            design = designs[case_arm.table]
+            groups[case_arm] = groups_of(design, case_arm.point, case_arm.arm)[0]
     for group in groups.values():
-        if group.recipe.classes or any(map(rule_file, group.scenario.values.values())):
+        if group.recipe.classes or _uses_rule_file(group):
             raise CeasefireError("why cannot explain your own agents, because they may ignore its switches")
         if group.scenario.model_version:
             raise CeasefireError("why explains only runs of the current model version")
     return groups
 
 
-def _values(group: Group) -> dict[str, Any]:
+def _uses_rule_file(group: Group) -> bool:
+    settings = group.scenario.values
+    return any(rule_file(value) for value in settings.values())
+
+
+def _settings_of(group: Group) -> dict[str, Any]:
     """Return the parameters and the clauses with which a group was run."""
-    form = group.scenario.canonical()
-    return {**form["parameters"], **{FRAMEWORK + key: value for key, value in form["framework"].items()}}
+    scenario = group.scenario.canonical()
+    clauses = {FRAMEWORK + key: value for key, value in scenario["framework"].items()}
+    return {**scenario["parameters"], **clauses}
 
 
 def _enough_runs(effect: LeadingEffect) -> int:
     """Return the default number of runs: more for a less precise effect, but no more than the original had."""
-    estimate, stored = effect.change.effect, len(effect.cases[1][0].runs(effect.measure))
-    needed = stored * (STANDARD_ERRORS * estimate.error / estimate.value) ** 2
-    return max(DEFAULT_RUNS, min(DEFAULT_RUNS * round(needed / DEFAULT_RUNS), stored, HEADLINE_RUNS))
+    estimate = effect.change.effect
+    _, arms_after = effect.cases
+    original_runs = len(arms_after[0].runs(effect.measure))
+    needed_runs = original_runs * (STANDARD_ERRORS * estimate.error / estimate.value) ** 2
+    rounded_runs = DEFAULT_RUNS * round(needed_runs / DEFAULT_RUNS)
+    capped_runs = min(rounded_runs, original_runs, HEADLINE_RUNS)
+    return max(DEFAULT_RUNS, capped_runs)
 
 
-def _study(
+def _distinct_groups(effect: LeadingEffect, groups: Mapping[CaseArm, Group]) -> list[tuple[str, Group]]:
+    """Return a name, such as "before" or "after, Ukraine alone", and a group for each distinct scenario."""
+    groups_by_digest: dict[str, tuple[str, Group]] = {}
+    for stage, case in zip(("before", "after"), effect.cases, strict=True):
+        for case_arm in case:
+            name = f"{stage}, {case_arm.arm}" if case_arm.arm else stage
+            group = groups[case_arm]
+            groups_by_digest.setdefault(group.recipe.digest, (name, group))
+    return list(groups_by_digest.values())
+
+
+def _switch_study(
     results: Results | ChangeResults,
     effect: LeadingEffect,
     groups: Mapping[CaseArm, Group],
-    tested: Sequence[str],
+    tested_keys: Sequence[str],
     runs: int,
     command: str,
 ) -> Study:
-    """Return the study of every distinct side with all mechanisms, and then without each. `command` repeats it."""
-    sides: dict[str, tuple[str, Group]] = {}
-    for stage, case in zip(("before", "after"), effect.cases, strict=True):
-        for side in case:
-            name = f"{stage}, {side.arm}" if side.arm else stage
-            sides.setdefault(groups[side].recipe.digest, (name, groups[side]))
-    switches: dict[str, Mapping[str, float]] = {NONE: {}, **{key: mechanisms()[key].off for key in tested}}
-    cases = {
-        f"{name}: {label_of_switch(key)}": merged(group.settings, {DAYS: group.scenario.values[DAYS], **off})
-        | {"framework": group.framework}
-        for key, off in switches.items()
-        for name, group in sides.values()
-    }
+    """Return the study that runs an effect's scenarios with all mechanisms, and then without each tested one.
+
+    Its answer names `command` as the way to repeat the explanation.
+    """
+    named_groups = _distinct_groups(effect, groups)
+    switches: dict[str, Mapping[str, float]] = {NONE: {}}
+    for key in tested_keys:
+        switches[key] = mechanisms()[key].off
+    cases: dict[str, dict[str, Any]] = {}
+    for key, switch_settings in switches.items():
+        for name, group in named_groups:
+            label = f"{name}: {label_of_switch(key)}"
+            overrides = {DAYS: group.scenario.values[DAYS], **switch_settings}
+            cases[label] = merged(group.settings, overrides) | {"framework": group.framework}
+
     original = results.study
+    # The baselines are cases of this study, so its quantity is a level and not a difference.
+    quantity = released_name(effect.measure.quantity.key)
     fields = original.model_dump(include={"scenario", "seed", "fixed_parameters"})
-    fields |= {"name": WHY, "question": effect.question, "runs": runs, "named": {"case": cases}}
-    fields["quantity"] = released_name(effect.measure.quantity.key)  # a level, since baselines are cases here
-    fields["answer"] = {"note": f"To repeat the explanation, run: {command}"}
-    if fields["quantity"] in undeclared_outcomes(original):
+    fields |= {
+        "name": WHY,
+        "question": effect.question,
+        "runs": runs,
+        "named": {"case": cases},
+        "quantity": quantity,
+        "answer": {"note": f"To repeat the explanation, run: {command}"},
+    }
+    if quantity in undeclared_outcomes(original):
         fields["outcomes"] = original.outcomes
-    fields["files"] = {name: file for part in _parts(results) for name, file in part.study.files.items()}
-    # The answer needs no baseline. Monitoring only is always run, so the cases share it as far as they can.
-    unshared = [*original.framework_settings, *(key for off in switches.values() for key in off)]
-    fields |= {"ukraine_alone": False, "comparison": OBSERVE_ONLY, "framework_settings": unshared}
+    fields["files"] = {}
+    for part in _parts(results):
+        fields["files"].update(part.study.files)
+
+    # Monitoring only is always run, although this answer does not need it. Listing the switches as settings of the
+    # framework keeps them out of that baseline, so that the cases can share its runs.
+    framework_settings = list(original.framework_settings)
+    for switch_settings in switches.values():
+        framework_settings.extend(switch_settings.keys())
+    fields |= {"ukraine_alone": False, "comparison": OBSERVE_ONLY, "framework_settings": framework_settings}
     return parse_study(fields, WHY)
 
 
-def _command(results: Results | ChangeResults, arguments: Mapping[str, Any]) -> str:
+def _command(results: Results | ChangeResults, arguments: _WhyArguments) -> str:
     """Return the command that repeats an explanation. It is stored, and so has no absolute path."""
-    folder = _parts(results)[0].source.folder
+    folder = _original(results).source.folder
     if folder.is_relative_to(Path.cwd()):
         folder = folder.relative_to(Path.cwd())
     name = folder.name if folder.is_absolute() else folder.as_posix()
-    words = ["ceasefire", "effects", name, "--why", "--quantity", arguments["quantity"]]
-    if arguments["baseline"]:
-        words += ["--baseline", arguments["baseline"].lower().replace(" ", "-")]
-    for key, values in (arguments["where"] or {}).items():
+    words = ["ceasefire", "effects", name, "--why", "--quantity", arguments.quantity]
+    if arguments.baseline:
+        words += ["--baseline", arguments.baseline.lower().replace(" ", "-")]
+    for key, values in (arguments.where or {}).items():
         for value in as_list(values):
             words += ["--where", f"{key}={value}"]
-    if arguments["runs"]:
-        words += ["--runs", str(arguments["runs"])]
+    if arguments.runs:
+        words += ["--runs", str(arguments.runs)]
     return shell_join(words)
 
 
@@ -219,15 +304,16 @@ def _run(
     study: Study, answer: Callable[[EstimateTable, Path], WhyResults], workers: int | None, progress: bool
 ) -> WhyResults:
     """Run a study into a new default folder, and store its tables and the `answer` there."""
-    answers: list[WhyResults] = []
+    answers: list[WhyResults] = []  # filled by `finish`
 
     def finish(folder: Path) -> None:
         draft = Draft(folder, figures=False)
         write_outputs(folder, early=draft)
         if failed := draft.results.failed:
             raise RunFailed(f"{failed} runs failed, so there is no explanation. {first_failure(folder)}")
-        answers.append(answer(draft.results.table, folder))
-        store_answer(folder, answers[0])
+        explanation = answer(draft.results.table, folder)
+        store_answer(folder, explanation)
+        answers.append(explanation)
 
     with showing_progress(progress):
         warm()
@@ -235,12 +321,14 @@ def _run(
     return answers[0]
 
 
-def _reproduction(results: Results | ChangeResults, arguments: Mapping[str, Any]) -> Reproduction:
+def _reproduction(results: Results | ChangeResults, arguments: _WhyArguments) -> Reproduction:
     """Return how to repeat the original runs and their explanation, without completing a deferred comparison."""
-    changes, options = getattr(results, "changes", [None]), []
-    if len(changes) > 1:
-        changes, options = [None], ["--assumptions"]
-    again = Reproduction.of_study(results.study, _parts(results)[0]._provenance, changes[0], options)
-    given = ", ".join(f"{name}={plain(value)!r}" for name, value in arguments.items() if value)
-    again.remark = f"In Python, call why({given}) on the results of the following command."
-    return again
+    changes = getattr(results, "changes", [None])  # only `ChangeResults` has changes
+    ranks_assumptions = len(changes) > 1
+    change = None if ranks_assumptions else changes[0]
+    options = ["--assumptions"] if ranks_assumptions else []
+    reproduction = Reproduction.of_study(results.study, _original(results)._provenance, change, options)
+    keywords = [f"{name}={plain(value)!r}" for name, value in arguments._asdict().items() if value]
+    call = f"why({', '.join(keywords)})"
+    reproduction.remark = f"In Python, call {call} on the results of the following command."
+    return reproduction
