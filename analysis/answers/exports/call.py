@@ -31,7 +31,7 @@ EVENTS_FILE = "events.csv"
 
 
 class _FrameworkFile(NamedTuple):
-    """The text of a user's framework. Parsing it at every call would take longer than a run."""
+    """The unparsed text of a user's framework. Parsing it at every call would take longer than a run."""
 
     text: str
 
@@ -76,20 +76,24 @@ class RecordedCall:
         """Return the call as Python code for a reader, with the files that it needs."""
         from analysis.answers.reproduction import Reproduction
 
-        again = Reproduction.of_new_runs(self._model_version())
-        shared = again.settings(_shared(self.arguments, again))
-        words = [*map(repr, _shared([*self.starred], again))]
-        words += [f"{key}={value!r}" for key, value in shared.items() if key.isidentifier()]
-        if dotted := {key: value for key, value in shared.items() if not key.isidentifier()}:
-            words.append(f"**{dotted!r}")
-        again.command = f"import ceasefire; print(ceasefire.{self.function}({', '.join(words)}))"
-        again.is_python = True
-        return again
+        reproduction = Reproduction.of_new_runs(self._model_version())
+        keywords = reproduction.settings(_for_reader(self.arguments, reproduction))
+        words = [repr(_for_reader(value, reproduction)) for value in self.starred]
+        words += [f"{key}={value!r}" for key, value in keywords.items() if key.isidentifier()]
+        dotted_keywords = {key: value for key, value in keywords.items() if not key.isidentifier()}
+        if dotted_keywords:
+            words.append(f"**{dotted_keywords!r}")
+        reproduction.command = f"import ceasefire; print(ceasefire.{self.function}({', '.join(words)}))"
+        reproduction.is_python = True
+        return reproduction
 
     def _model_version(self) -> int | None:
         scenario = self.arguments.get("scenario")
-        patch = read_patch(scenario.content)[1] if isinstance(scenario, _Scenario) else {}
-        return selected_version({**patch, **plain_settings(self.arguments.get("settings")), **self.arguments})
+        scenario_settings: dict[str, Any] = {}
+        if isinstance(scenario, _Scenario):
+            _, scenario_settings, _ = read_patch(scenario.content)
+        settings = plain_settings(self.arguments.get("settings"))
+        return selected_version({**scenario_settings, **settings, **self.arguments})
 
 
 def records_call[**P, R](function: Callable[P, R]) -> Callable[P, R]:
@@ -98,15 +102,20 @@ def records_call[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     Place it below `plain_arguments`. Arguments named ``framework``, ``scenario`` and ``file`` may be the user's files.
     """
     parameters = inspect.signature(function).parameters.values()
-    positional = [each.name for each in parameters if each.kind is each.POSITIONAL_OR_KEYWORD]
+    positional_names = [
+        parameter.name for parameter in parameters if parameter.kind is parameter.POSITIONAL_OR_KEYWORD
+    ]
 
     @functools.wraps(function)
     def recording(*args: Any, **kwargs: Any) -> R:
         args = tuple(map(_repeatable, args))
         kwargs = {key: _repeatable(value) for key, value in kwargs.items()}
-        given = dict(zip(positional, args, strict=False)) | kwargs
-        arguments = {key: _captured(key, value) for key, value in given.items() if key not in WITHOUT_EFFECT}
-        starred = tuple(_captured("framework", value) for value in args[len(positional) :])
+        named_arguments = dict(zip(positional_names, args, strict=False)) | kwargs
+        arguments = {
+            key: _captured(key, value) for key, value in named_arguments.items() if key not in WITHOUT_EFFECT
+        }
+        extra_arguments = args[len(positional_names) :]
+        starred = tuple(_captured("framework", value) for value in extra_arguments)
         call = RecordedCall(function.__name__, arguments, starred)
         result = function(*args, **kwargs)
         object.__setattr__(result, "_call", call)  # results may be frozen
@@ -116,7 +125,7 @@ def records_call[**P, R](function: Callable[P, R]) -> Callable[P, R]:
 
 
 def _repeatable(value: Any) -> Any:
-    """Return an argument that can be read twice."""
+    """Return an argument unchanged, or the items of an iterator, which could otherwise be read only once."""
     return plain(value) if isinstance(value, Iterator) else value
 
 
@@ -126,12 +135,14 @@ def _captured(key: str, value: Any, folder: Path = Path()) -> Any:
     Frameworks are looked up in `folder` first.
     """
     if key == "frame":
-        return _Data(PureWindowsPath(value).name if isinstance(value, str | Path) else EVENTS_FILE)
+        if isinstance(value, str | Path):
+            return _Data(PureWindowsPath(value).name)  # splits at both kinds of slash
+        return _Data(EVENTS_FILE)
     value = plain(value, key)
     if isinstance(value, Mapping):
-        return {name: _captured(name, each, folder) for name, each in value.items()}
+        return {name: _captured(name, item, folder) for name, item in value.items()}
     if isinstance(value, list | tuple):
-        return [_captured(key, each, folder) for each in value]
+        return [_captured(key, item, folder) for item in value]
     if isinstance(value, str) and is_toml(value):
         with suppress(CeasefireError, OSError):  # the function itself reports a bad file
             return _contents(key, value, folder)
@@ -139,44 +150,49 @@ def _captured(key: str, value: Any, folder: Path = Path()) -> Any:
 
 
 def _contents(key: str, source: str, folder: Path) -> object:
+    """Return the contents of the TOML file `source` if the argument `key` takes a file, and otherwise its name."""
     if key == "framework":
-        path = folder / source if (folder / source).is_file() else user_path(source)
+        path = folder / source
+        if not path.is_file():
+            path = user_path(source)
         return _FrameworkFile(read_text(path, source))
     if key == "scenario":
         name, settings, _ = read_patch(source)
         return _Scenario(source, {"name": name, "set": settings})
     if key == "file":
         path = user_path(source)
-        return _Tables(path.stem, _captured("", read_toml(path), path.parent))
+        tables = _captured(key="", value=read_toml(path), folder=path.parent)
+        return _Tables(path.stem, tables)
     return source
 
 
-def _shared(value: Any, again: Reproduction) -> Any:
-    """Return a captured argument as the reader types it, and add what the reader needs for it to `again`."""
+def _for_reader(value: Any, reproduction: Reproduction) -> Any:
+    """Return a captured argument as the reader types it, and add the files and classes it needs to `reproduction`."""
     from experiments.designs.toml_text import toml_lines  # a call that writes no memo need not load studies
 
     match value:
         case Framework():
-            return again.framework(value)
+            return reproduction.framework(value)
         case _FrameworkFile(text):
-            return again.framework(frameworks.from_text(text))
+            return reproduction.framework(frameworks.from_text(text))
         case _Scenario(source, content):
-            return again.scenario(source, content)
+            return reproduction.scenario(source, content)
         case _Tables(stem, tables):
-            return again.add_file(stem, toml_lines(again.settings(_shared(tables, again))))
+            settings = reproduction.settings(_for_reader(tables, reproduction))
+            return reproduction.add_file(stem, toml_lines(settings))
         case _Data(name):
-            again.agents.append(name)
+            reproduction.agents.append(name)
             return name
         case type():
-            again.classes.append(value.__name__)
-            again.agents.append(f"the Python class {value.__name__}")
+            reproduction.classes.append(value.__name__)
+            reproduction.agents.append(f"the Python class {value.__name__}")
             return _Code(value.__name__)
         case date():
             return f"{value:%Y-%m-%d}"
         case float() if not math.isfinite(value):
             return _Code(f"float('{value}')")
         case Mapping():
-            return {key: _shared(each, again) for key, each in value.items()}
+            return {key: _for_reader(item, reproduction) for key, item in value.items()}
         case Iterable() if not isinstance(value, str):
-            return [_shared(each, again) for each in value]
+            return [_for_reader(item, reproduction) for item in value]
     return value

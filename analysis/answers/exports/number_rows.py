@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import product
 from typing import Any, NamedTuple
 
-from analysis.effects.factorial import Effect, Factorial
+from analysis.effects.factorial import Effect, Factorial, Layout
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure
 from experiments.settings.plain_names import plain_framework
 
-PERCENT, POINTS = "%", "percentage points"
+PERCENT = "%"
+POINTS = "percentage points"
+_EXPORTED_UNITS = {"": "number", "a year": "per year"}
+"""The units that a table words differently from a sentence."""
 
 
 class NumberRow(NamedTuple):
@@ -30,35 +33,52 @@ class NumberRow(NamedTuple):
     @classmethod
     def level(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate) -> NumberRow:
         """Return the row of a quantity as it was asked for."""
-        quantity, unit = replace(measure, as_stored=True).noun.removeprefix("the "), measure.unit.strip()
-        unit = {"": "number", "a year": "per year"}.get(unit, unit)
-        return cls(case, quantity, unit, estimate, measure.selection.baseline)
+        noun = replace(measure, as_stored=True).noun
+        unit = measure.unit.strip()
+        return cls(
+            case=case,
+            quantity=noun.removeprefix("the "),
+            unit=_EXPORTED_UNITS.get(unit, unit),
+            estimate=estimate,
+            compared_with=measure.selection.baseline,
+        )
 
     @classmethod
     def change(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate, start: str) -> NumberRow:
         """Return the row of a quantity's paired change from the case `start`."""
         unit = POINTS if measure.unit == PERCENT else cls.level(case, measure, estimate).unit
-        quantity = f"change in {replace(measure, as_stored=True).noun}"
-        return cls(case, quantity, unit, estimate.monte_carlo, start, is_change=True)
+        noun = replace(measure, as_stored=True).noun
+        return cls(
+            case=case,
+            quantity=f"change in {noun}",
+            unit=unit,
+            estimate=estimate.monte_carlo,
+            compared_with=start,
+            is_change=True,
+        )
 
 
 def level_rows(factorial: Factorial) -> Iterator[NumberRow]:
-    """Yield a quantity at every design point and, if it is a level, in both baselines. A shared one has one row."""
+    """Yield a quantity at every design point and, if it is a level, in both baselines.
+
+    If all points share a baseline, its rows are identical and name no factors.
+    """
     factorial = factorial.as_stored
-    cells, measure = factorial.layout.cells, factorial.measure
+    cells = factorial.layout.cells
+    measure = factorial.measure
     if not factorial.known:
         return
     for place, estimate in factorial.estimates.items():
         yield NumberRow.level(cells[place].columns, measure, estimate)
     if measure.selection.baseline or measure.selection.arm:
         return
-    has_rivals = len({cell.columns["framework"] for cell in cells.values()}) > 1
+    frameworks = {cell.columns["framework"] for cell in cells.values()}
     for arm in (UKRAINE_ALONE, MONITORING_ONLY):
         estimates = factorial.selecting(arm=arm).estimates
-        is_shared = len({*estimates.values()}) == 1
+        is_shared = len(set(estimates.values())) == 1
         for place, estimate in estimates.items():
-            case = {} if is_shared else {**cells[place].columns}
-            if has_rivals and not is_shared:
+            case = {} if is_shared else dict(cells[place].columns)
+            if len(frameworks) > 1 and not is_shared:
                 case["baseline_of"] = plain_framework(case["framework"])
             if estimate.is_known:
                 yield NumberRow.level(case | {"framework": arm}, measure, estimate)
@@ -68,21 +88,40 @@ def compared_rows(factorial: Factorial) -> Iterator[NumberRow]:
     """Yield the `level_rows` of a quantity and, if it is a comparison, the levels that it compares."""
     yield from level_rows(factorial)
     if factorial.measure.selection.baseline:
-        yield from level_rows(factorial.selecting(key=factorial.measure.quantity.key, baseline="", arm=""))
+        levels = factorial.selecting(key=factorial.measure.quantity.key, baseline="", arm="")
+        yield from level_rows(levels)
 
 
 def effect_rows(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[NumberRow]:
-    """Yield some effects. A factor over which one is averaged has no value in its row."""
-    measure, layout = factorial.measure, factorial.layout
-    is_amount = measure.kind == "amount" and measure.bounds[0] >= 0
+    """Yield a row for each effect. A clear change in an amount that cannot be negative also gets its relative size."""
+    measure = factorial.measure
+    layout = factorial.layout
+    is_nonnegative_amount = measure.kind == "amount" and measure.bounds[0] >= 0
     for effect in effects:
-        factor, levels = layout.factors[effect.factor], {**effect.within, effect.factor: effect.end}
-        places = product(
-            *([levels[k]] if k in levels else each.levels for k, each in enumerate(layout.factors))
-        )
-        first, *others = (layout.cells[place].columns for place in places if place in layout.cells)
-        case = {key: value for key, value in first.items() if all(each[key] == value for each in others)}
-        row = NumberRow.change(case, measure, effect.change, f"{factor.head}: {factor.labels[effect.start]}")
-        if is_amount and effect.change.is_clear and (start := effect.means[effect.start]):
-            row = row._replace(relative_change=effect.change.value / start)
+        factor = layout.factors[effect.factor]
+        case = _end_case(layout, effect)
+        start_label = f"{factor.head}: {factor.labels[effect.start]}"
+        row = NumberRow.change(case, measure, effect.change, start_label)
+        if is_nonnegative_amount and effect.change.is_clear:
+            start_mean = effect.means[effect.start]
+            if start_mean:
+                row = row._replace(relative_change=effect.change.value / start_mean)
         yield row
+
+
+def _end_case(layout: Layout, effect: Effect) -> dict[str, Any]:
+    """Return the columns that identify where an effect ends, without the factors over which it is averaged."""
+    fixed_levels = {**effect.within, effect.factor: effect.end}
+    levels_by_factor: list[Sequence[int]] = []
+    for index, factor in enumerate(layout.factors):
+        if index in fixed_levels:
+            levels_by_factor.append([fixed_levels[index]])
+        else:
+            levels_by_factor.append(factor.levels)
+    places = [place for place in product(*levels_by_factor) if place in layout.cells]
+    first_case, *other_cases = [layout.cells[place].columns for place in places]
+    common_columns: dict[str, Any] = {}
+    for key, value in first_case.items():
+        if all(case[key] == value for case in other_cases):
+            common_columns[key] = value
+    return common_columns

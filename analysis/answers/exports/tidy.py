@@ -7,9 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.estimation.estimate_table import (
-    EstimateTable,
-)
+from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.estimates import ROW_COLUMNS, Estimate
 from analysis.estimation.quantities import LASTS
 from analysis.estimation.vocabulary import Selection as Selection
@@ -24,7 +22,8 @@ if TYPE_CHECKING:
 MAIN = ("survival", "contribution", "war_risk")
 """The quantities of the printed table."""
 USUAL = (*MAIN, "cost", "major_attacks", "survival_ukraine_alone", "survival_monitoring_only")
-COLUMNS = ("quantity", "estimate", "p05", "p95", "mc_error")
+_NUMBER_COLUMNS = ("estimate", "p05", "p95", "mc_error")
+COLUMNS = ("quantity", *_NUMBER_COLUMNS)
 DECIMALS = 10
 """Numbers are rounded to this many decimals, so that pandas reads them back from CSV unchanged."""
 
@@ -36,74 +35,83 @@ def selections(
 
     `survival` is the key of survival to the horizon. A `ranked` study also has the difference from its first case.
     """
-    known = vocabulary(survival, own_outcomes, ranked)
-    usual = [*USUAL]
+    valid_names = vocabulary(survival, own_outcomes, ranked)
+    usual_names = list(USUAL)
     if survival == LASTS:
-        usual.append("one_year_survival")
+        usual_names.append("one_year_survival")
     if ranked:
-        usual.append("survival_change")
-    chosen = [(name, look_up(name, known)) for name in unpacked(names) or usual]
-    return dict(chosen)
+        usual_names.append("survival_change")
+    chosen_names = unpacked(names) or usual_names
+    return {name: look_up(name, valid_names) for name in chosen_names}
 
 
 def unpacked(names: Sequence[Any]) -> tuple[Any, ...]:
     """Return the names that were given one by one, or in a single list."""
-    return tuple(names[0] if len(names) == 1 and isinstance(names[0], list | tuple) else names)
+    if len(names) == 1 and isinstance(names[0], list | tuple):
+        return tuple(names[0])
+    return tuple(names)
 
 
-def chosen_quantities(names: Sequence[Any], known: Collection[str]) -> list[str]:
+def chosen_quantities(names: Sequence[Any], valid_names: Collection[str]) -> list[str]:
     """Return the quantities that were asked for, one by one or in a list; raise `BadInput` for an unknown one."""
     names = unpacked(names)
     for name in names:
-        if not isinstance(name, str) or name not in known:
-            raise BadInput("quantity", name, ", ".join(known), nearest=nearest(str(name), known))
-    return [*names]
+        if not isinstance(name, str) or name not in valid_names:
+            raise BadInput("quantity", name, ", ".join(valid_names), nearest=nearest(str(name), valid_names))
+    return list(names)
 
 
 def factors(study: Study, table: EstimateTable) -> dict[int, dict[str, Any]]:
     """Return the framework and the swept values of each completed design point, by column name."""
-    swept = [values for _, values in study.columns()]
-    frameworks = framework_columns(study, table)
-    return {
-        number: frameworks[number]
-        | dict(_factor(study, key, value) for key, value in swept[number].items() if key != "framework")
-        for number in table.points
-    }
+    swept_values = [values for _, values in study.columns()]
+    columns_by_point = framework_columns(study, table)
+    for number, columns in columns_by_point.items():
+        for key, value in swept_values[number].items():
+            if key != "framework":
+                column, entry = _factor_entry(study, key, value)
+                columns[column] = entry
+    return columns_by_point
 
 
 def framework_columns(study: Study, table: EstimateTable) -> dict[int, dict[str, Any]]:
     """Return the ``framework`` of each design point and, if two files have one name, its number among those files."""
     files = {number: row.get("framework") for number, row in enumerate(study.grid())}
-    namesakes: dict[str, list[Any]] = {}
+    files_by_name: dict[str, list[Any]] = {}
     columns: dict[int, dict[str, Any]] = {}
     for number, point in table.points.items():
         columns[number] = {"framework": point.framework}
-        same_name = namesakes.setdefault(point.framework, [])
-        if files[number] not in same_name:
-            same_name.append(files[number])
-    if study.files and any(len(same_name) > 1 for same_name in namesakes.values()):
+        files_with_name = files_by_name.setdefault(point.framework, [])
+        if files[number] not in files_with_name:
+            files_with_name.append(files[number])
+    if study.files and any(len(files_with_name) > 1 for files_with_name in files_by_name.values()):
         for number, point in table.points.items():
-            columns[number]["framework_number"] = namesakes[point.framework].index(files[number]) + 1
+            files_with_name = files_by_name[point.framework]
+            columns[number]["framework_number"] = files_with_name.index(files[number]) + 1
     return columns
 
 
-def _factor(study: Study, key: str, value: Any) -> tuple[str, Any]:
+def _factor_entry(study: Study, key: str, value: Any) -> tuple[str, Any]:
+    """Return the column name and the entry that the tidy table has for a swept value."""
     if key in INCENTIVE_KEYS and key not in study.named:
         return INCENTIVE, PLAIN_LEVELS.get(value, value)
     if study.target and value == DEFAULT:  # keeps the column numeric
         return key, None
-    return f"{key}_value" if key in COLUMNS else key, value
+    if key in COLUMNS:  # the name is taken
+        return f"{key}_value", value
+    return key, value
 
 
 def wide_frame(rows: Iterable[tuple[Mapping[str, Any], str, Estimate]]) -> pd.DataFrame:
     """Return the values of some (factors, quantity, estimate) rows, with one row per case and column per quantity."""
     cases: dict[tuple[Any, ...], dict[str, Any]] = {}
-    names: dict[str, None] = {}
-    for place, quantity, estimate in rows:
-        cases.setdefault(tuple(place.items()), dict(place))[quantity] = estimate.value
-        names |= dict.fromkeys(place)
+    factor_names: list[str] = []
+    for factor_values, quantity, estimate in rows:
+        case_key = tuple(factor_values.items())
+        record = cases.setdefault(case_key, dict(factor_values))
+        record[quantity] = estimate.value
+        factor_names += [name for name in factor_values if name not in factor_names]
     frame = pd.DataFrame(cases.values())
-    return frame.set_index([*names]) if names else frame
+    return frame.set_index(factor_names) if factor_names else frame
 
 
 def tidy_frame(
@@ -113,10 +121,13 @@ def tidy_frame(
 
     `with_bounds` adds the columns ``low`` and ``high``.
     """
-    numbers = [*COLUMNS[1:], "low", "high"] if with_bounds else [*COLUMNS[1:]]
-    records = [
-        {**place, "quantity": name, **{column: getattr(row, ROW_COLUMNS[column]) for column in numbers}}
-        for place, name, row in rows
-    ]
-    frame = pd.DataFrame(records, columns=None if records else ["framework", "quantity", *numbers])
-    return frame.round(dict.fromkeys(numbers, DECIMALS))
+    number_columns = list(_NUMBER_COLUMNS)
+    if with_bounds:
+        number_columns += ["low", "high"]
+    records: list[dict[str, Any]] = []
+    for factor_values, quantity, estimate in rows:
+        numbers = {column: getattr(estimate, ROW_COLUMNS[column]) for column in number_columns}
+        records.append({**factor_values, "quantity": quantity, **numbers})
+    columns_if_empty = ["framework", "quantity", *number_columns]
+    frame = pd.DataFrame(records, columns=None if records else columns_if_empty)
+    return frame.round(dict.fromkeys(number_columns, DECIMALS))
