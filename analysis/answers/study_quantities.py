@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 def study_answer(experiment: Experiment, quantities: Sequence[str], baseline: str) -> QuantityResults:
     """Return the answer about a study's quantities; raise `BadInput` if the runs do not allow the first."""
     first, *further = dict.fromkeys(quantities)
-    missing = [name for name in further if not _allows(experiment, name, "")]
+    missing = [name for name in further if not _allows(experiment, name, baseline="")]
     notes = [
         f"These runs allow no estimate of {experiment.factorial(name).measure.noun}." for name in missing
     ]
@@ -31,12 +31,13 @@ def study_answer(experiment: Experiment, quantities: Sequence[str], baseline: st
     parts = [leading]
     for name in further:
         if name not in missing:
-            subtracted = baseline if _allows(experiment, name, baseline) else ""
-            parts.append(QuantityResults(experiment, name, subtracted))
+            allowed_baseline = baseline if _allows(experiment, name, baseline) else ""
+            parts.append(QuantityResults(experiment, name, allowed_baseline))
     return StudyQuantities(parts) if len(parts) > 1 else leading
 
 
 def _allows(experiment: Experiment, quantity: str, baseline: str) -> bool:
+    """Return whether the runs give an estimate of a quantity at any design point."""
     try:
         return bool(experiment.factorial(quantity, baseline).known)
     except BadInput:
@@ -49,7 +50,10 @@ class StudyQuantities(SeveralQuantities):
     @property
     def selection(self) -> dict[str, Selection]:
         """What the quantities select, by name. The name of a difference includes its baseline."""
-        return {name: selection for part in self._parts for name, selection in part.selection.items()}
+        selections: dict[str, Selection] = {}
+        for part in self._parts:
+            selections |= part.selection
+        return selections
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield each quantity at each design point. A comparison names its baseline."""
