@@ -15,6 +15,9 @@ from analysis.estimation.verdicts import SMALL_RATE, SMALL_RISK, SMALL_SHARE, Sm
 from analysis.figures.case_rows import Case
 from analysis.wording import phrases
 
+RANKING_DECIMALS = 8
+"""Estimates are rounded to this many decimals for ranking, so that floating-point noise does not break ties."""
+
 
 @dataclass(frozen=True)
 class Cases[Key]:
@@ -34,9 +37,10 @@ class Cases[Key]:
     count
         The number of cases that were ranked, if `cases` has only some of them.
     are_shares
-        Whether the estimates are shares, for which one point is small. Otherwise 5% of the leading estimate is.
+        Whether the estimates are shares. A difference counts as small below one percentage point for shares, and
+        otherwise below 5% of the leading estimate.
     small
-        The small amount, if the quantity declares another.
+        The size below which a difference counts as small, if the quantity declares its own.
 
     Examples
     --------
@@ -72,14 +76,15 @@ class Cases[Key]:
             return self.small
         if self.are_shares:
             return SMALL_SHARE
-        return SMALL_RATE.of(self.cases[self.ranked[0]].estimate.value)
+        leader = self.cases[self.ranked[0]]
+        return SMALL_RATE.of(leader.estimate.value)
 
     def leads(self, first: Key, second: Key) -> bool:
         """Return whether one case is ahead of another, by a difference that is neither small nor undecided."""
         return is_change(self.lead(first, second), self._small)
 
     def tie(self, first: Key, second: Key, both: str = "") -> str:
-        """Return a clause on two cases of which neither `leads`. They are called `both`, or else by their labels."""
+        """Return a clause saying that two cases are tied. `both` names the pair; the default joins their labels."""
         lead = self.lead(first, second)
         both = both or f"{self.cases[first].label} and {self.cases[second].label}"
         return phrases.tie(lead, both, small=self._small)
@@ -87,48 +92,63 @@ class Cases[Key]:
     @cached_property
     def best(self) -> Key | None:
         """The first of the ranking if it `leads` every other case; otherwise None."""
-        return None if any(map(self._is_rival, self.ranked[1:])) else self.ranked[0]
+        if any(self._is_rival(key) for key in self.ranked[1:]):
+            return None
+        return self.ranked[0]
 
     @cached_property
     def rivals(self) -> list[Key]:
         """The cases that are tied with the first of the ranking, in their order."""
-        return [*filter(self._is_rival, self.ranked[1:])]
+        return [key for key in self.ranked[1:] if self._is_rival(key)]
 
     def _is_rival(self, other: Key) -> bool:
-        """Return whether the first case does not lead another.
+        """Return whether a case is tied with the first of the ranking.
 
         The error of a difference is at most the sum of the two errors. Beyond the runner-up, a case that is behind even
         by that bound needs no paired estimate.
         """
-        first, second = self.ranked[:2]
-        own, theirs = self.cases[first].estimate, self.cases[other].estimate
-        gap = self._score(first) - self._score(other)
-        bound = Estimate.around(gap, NORMAL_95 * (own.error + theirs.error), own.runs)
-        if other != second and bound.corrected(self._comparisons).low > self._small.size:
+        leader, runner_up = self.ranked[:2]
+        leading_estimate = self.cases[leader].estimate
+        largest_error = leading_estimate.error + self.cases[other].estimate.error
+        gap = self._score(leader) - self._score(other)
+        cautious_gap = Estimate.around(gap, NORMAL_95 * largest_error, leading_estimate.runs)
+        if other != runner_up and cautious_gap.corrected(self._comparisons).low > self._small.size:
             return False
-        return not self.leads(first, other)
+        return not self.leads(leader, other)
 
     def _score(self, key: Key) -> float:
-        value = round(self.cases[key].estimate.value, 8)
-        return {"highest": value, "lowest": -value, "largest": abs(value)}[self.order]
+        """Return the number by which a case is ranked; the highest leads."""
+        value = round(self.cases[key].estimate.value, RANKING_DECIMALS)
+        score_by_order = {"highest": value, "lowest": -value, "largest": abs(value)}
+        return score_by_order[self.order]
 
     @cached_property
     def riskiest_and_safest(self) -> tuple[Key, ...]:
         """The tied leaders with the highest and the lowest risk of direct war; empty unless they clearly differ."""
-        tied = [key for key in (self.ranked[0], *self.rivals) if self.cases[key].war_risk.is_known]
+        leaders = [self.ranked[0], *self.rivals]
+        tied = [key for key in leaders if self.cases[key].war_risk.is_known]
         if self.war_difference is None or len(tied) < 2:
             return ()
         safest, *_, riskiest = sorted(tied, key=lambda key: self.cases[key].war_risk.value)
         difference = self.war_difference(riskiest, safest).corrected(self._comparisons)
-        return (riskiest, safest) if is_change(difference, SMALL_RISK) and difference.value > 0 else ()
+        if is_change(difference, SMALL_RISK) and difference.value > 0:
+            return riskiest, safest
+        return ()
 
     def war_clause(self) -> str:
         """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""
         if not self.riskiest_and_safest:
             return ""
-        high, low = (self.cases[key] for key in self.riskiest_and_safest)
-        return phrases.higher_risk(high.in_sentence, high.war_risk.value, low.in_sentence, low.war_risk.value)
+        riskiest, safest = (self.cases[key] for key in self.riskiest_and_safest)
+        return phrases.higher_risk(
+            riskier=riskiest.in_sentence,
+            risk=riskiest.war_risk.value,
+            safer=safest.in_sentence,
+            other_risk=safest.war_risk.value,
+        )
 
     @property
     def _comparisons(self) -> int:
-        return max(self.count, len(self.cases), 2) - 1
+        """The number of comparisons of the leader with another case; at least one."""
+        case_count = max(self.count, len(self.cases))
+        return max(case_count - 1, 1)
