@@ -41,13 +41,12 @@ def advice_notes(
     if math.isinf(multiple):
         text = f"No practical number of runs is likely to decide this: it may take over {max(most_runs, runs):,}."
         return [Note(text, topic=ADVICE)]
-    size = round(multiple * runs)
-    forecast = f"About {size:,} runs instead of {runs:,} would probably decide this."
-    command = _command(experiment, size, measure or Measure.named(USUAL_QUANTITY))
+    advised_runs = round(multiple * runs)
+    forecast = f"About {advised_runs:,} runs instead of {runs:,} would probably decide this."
+    command = _command(experiment, advised_runs, measure or Measure.named(USUAL_QUANTITY))
     if not command:
-        return [
-            Note(f"{forecast} Repeat the study with --runs {size}, or runs={size} in Python.", topic=ADVICE)
-        ]
+        instruction = f"Repeat the study with --runs {advised_runs}, or runs={advised_runs} in Python."
+        return [Note(f"{forecast} {instruction}", topic=ADVICE)]
     return [Note(f"{forecast} Run: {command}", topic=ADVICE, command=command)]
 
 
@@ -56,12 +55,12 @@ def _command(experiment: Experiment, runs: int, measure: Measure) -> str:
     facts = experiment.facts
     if experiment.asked or experiment.origin or len(facts.changes) > 1:
         return ""
-    implied_baseline = vocabulary().get(measure.name, Selection(measure.name)).baseline
+    default_selection = vocabulary().get(measure.name, Selection(measure.name))
     baseline = measure.selection.baseline
     return command_with_runs(
         facts.study,
         runs,
         quantity="" if measure.name == USUAL_QUANTITY else measure.name,
-        baseline="" if baseline == implied_baseline else baseline,
+        baseline="" if baseline == default_selection.baseline else baseline,
         change=facts.changes[0] if facts.changes else None,
     )

@@ -41,7 +41,9 @@ if TYPE_CHECKING:
 
 FEWEST_MATCHES = 100
 NAME = "outlook"
-START, IN_FORCE, MATCHING = "at the start", "in force", "matching"
+START = "at the start"
+IN_FORCE = "in force"
+MATCHING = "matching"
 """The cases: all cease-fires on day 0, those in force on the day, and those with the given number of major attacks."""
 
 
@@ -54,11 +56,17 @@ class News(NamedTuple):
     @property
     def attacks(self) -> str:
         """The number of major attacks in words."""
-        few: dict[int | None, str] = {0: "no major attack", 1: "one major attack"}
-        return few.get(self.major_attacks, f"{self.major_attacks} major attacks")
+        if self.major_attacks == 0:
+            return "no major attack"
+        if self.major_attacks == 1:
+            return "one major attack"
+        return f"{self.major_attacks} major attacks"
 
     def __str__(self) -> str:
-        return counted(self.day, "day") + ("" if self.major_attacks is None else f" with {self.attacks}")
+        duration = counted(self.day, "day")
+        if self.major_attacks is None:
+            return duration
+        return f"{duration} with {self.attacks}"
 
 
 class Odds(NamedTuple):
@@ -72,17 +80,21 @@ def check_matches(news: News, matches: pd.DataFrame, histories: int) -> None:
     """Raise `CeasefireError` if too few histories match the news, or if too few parameter sets produce them."""
     if len(matches) < FEWEST_MATCHES:
         reason = f"and an estimate needs {FEWEST_MATCHES}"
-    elif (
-        len(matches) ** 2 / (matches[COLUMN].value_counts() ** 2).sum() < FEWEST_SETS
-    ):  # Kish's effective number
+    elif _effective_sets(matches) < FEWEST_SETS:
         reason = f"but they come from effectively fewer than {FEWEST_SETS} parameter sets"
     else:
         return
-    other = "an earlier day" if news.major_attacks is None else "leaving out the number of attacks"
+    remedy = "an earlier day" if news.major_attacks is None else "leaving out the number of attacks"
     raise CeasefireError(
         f"too few histories match: {len(matches):,} of {histories:,} simulated cease-fires lasted {news}, {reason}. "
-        f"Try more runs, other settings or {other}."
+        f"Try more runs, other settings or {remedy}."
     )
+
+
+def _effective_sets(runs: pd.DataFrame) -> float:
+    """Return Kish's effective number of parameter sets behind some runs."""
+    runs_per_set = runs[COLUMN].value_counts()
+    return float(len(runs) ** 2 / (runs_per_set**2).sum())
 
 
 @dataclass(frozen=True, repr=False, eq=False)
@@ -118,14 +130,14 @@ class OutlookResults(Result):
 
     @cached_property
     def _odds(self) -> dict[str, Odds]:
-        arms = {
-            case: Arm(runs.assign(**{BLOCK_COLUMN: runs[COLUMN]}), self.days)
-            for case, runs in self.futures.items()
-        }
-        return {
-            case: Odds(conditional_level(LASTS, arm), conditional_level("war-by", arm))
-            for case, arm in arms.items()
-        }
+        odds = {}
+        for case, runs in self.futures.items():
+            runs_in_blocks = runs.assign(**{BLOCK_COLUMN: runs[COLUMN]})  # one block per parameter set
+            arm = Arm(runs_in_blocks, self.days)
+            odds[case] = Odds(
+                survival=conditional_level(LASTS, arm), war_risk=conditional_level("war-by", arm)
+            )
+        return odds
 
     def answer(self) -> Answer:
         """Return the odds in three sentences, a table with and without the news, and its notes."""
@@ -136,7 +148,14 @@ class OutlookResults(Result):
         ]
         rows = [[case.label, _cell(case.estimate), *case.beside] for case in self._cases.values()]
         question = f"A cease-fire has lasted {self.news}. What are its odds now?"
-        return Answer(question, self._sentences(), heads, rows, self._notes(), self._setup)
+        return Answer(
+            question=question,
+            sentences=self._sentences(),
+            heads=heads,
+            rows=rows,
+            notes=self._notes(),
+            settings=self._setup,
+        )
 
     def summary(self) -> pd.DataFrame:
         """Return the numbers of the printed table.
@@ -153,10 +172,12 @@ class OutlookResults(Result):
         >>> odds.summary().index.tolist()
         ['at the start', 'in force', 'matching']
         """
-        rows = [(own.value, own.p05, own.p95, war.value, own.runs) for own, war in self._odds.values()]
-        return pd.DataFrame(
-            rows, pd.Index([*self._odds], name="case"), ["survival", "p05", "p95", "war", "runs"]
-        )
+        rows = [
+            (survival.value, survival.p05, survival.p95, war_risk.value, survival.runs)
+            for survival, war_risk in self._odds.values()
+        ]
+        index = pd.Index(list(self._odds), name="case")
+        return pd.DataFrame(rows, index=index, columns=["survival", "p05", "p95", "war", "runs"])
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield ``survival`` and ``war_risk`` over the period ahead, with the rows of `summary` as the factor ``case``.
@@ -193,9 +214,14 @@ class OutlookResults(Result):
         from analysis.figures.case_chart import plot_cases
 
         notes = [*assuming_briefly(self._setup), *self._notes("Bars")]
-        cases, period = [*self._cases.values()], self._period
-        heads = [f"Risk of direct war\nwithin {period}"]
-        return plot_cases(ax, cases, self._finding, f"lasts {period} from then on", notes, heads)
+        return plot_cases(
+            ax,
+            cases=list(self._cases.values()),
+            finding=self._finding,
+            axis_label=f"lasts {self._period} from then on",
+            notes=notes,
+            heads=[f"Risk of direct war\nwithin {self._period}"],
+        )
 
     def _reproduction(self) -> Reproduction:
         if self.reproduction:
@@ -213,20 +239,20 @@ class OutlookResults(Result):
             "seed": self.seed,
             "model_version": version_provenance(self.scenario.model_version)["semantics"],
             "histories": self.histories,
-            "matches": self._given.survival.runs,
+            "matches": self._odds_with_news.survival.runs,
             "caveats": scenario_caveats(self.scenario),
             "estimates": json_rows(self.tidy()),
         }
 
     @property
-    def _given(self) -> Odds:
+    def _odds_with_news(self) -> Odds:
+        """The odds of the cease-fires that match all that is known."""
         return self._odds.get(MATCHING, self._odds[IN_FORCE])
 
     @property
     def _setup(self) -> str:
-        return describe_setup(
-            simulated_settings(self.scenario, {**self.scenario.ranges, **self.settings}), self.scenario.name
-        )
+        settings = simulated_settings(self.scenario, {**self.scenario.ranges, **self.settings})
+        return describe_setup(settings, self.scenario.name)
 
     @property
     def _period(self) -> str:
@@ -241,7 +267,7 @@ class OutlookResults(Result):
     def _finding(self) -> str:
         framework = self.scenario.framework
         subject = describe_framework(framework)
-        share = format_percent(self._given.survival.value)
+        share = format_percent(self._odds_with_news.survival.value)
         return f"after {self.news}, {share} of cease-fires under {subject} last another {self._span}"
 
     @cached_property
@@ -256,29 +282,34 @@ class OutlookResults(Result):
                 labels[case],
                 odds.survival,
                 interval=(odds.survival.p05, odds.survival.p95),
-                beside=[_cell(odds.war_risk, 1)],
-                hollow=odds is not self._given,
+                beside=[_cell(odds.war_risk, digits=1)],
+                hollow=odds is not self._odds_with_news,
             )
             for case, odds in self._odds.items()
         }
 
     def _sentences(self) -> list[str]:
-        (survival, war), start, reached = self._given, self._odds[START], self._odds[IN_FORCE]
-        without = f"{format_percent(start.survival.value)} of new cease-fires last their first {self._span}"
-        other_risk = f"{format_percent(start.war_risk.value, 1)} for a new cease-fire"
+        odds = self._odds_with_news
+        start = self._odds[START]
+        reached = self._odds[IN_FORCE]
+        new_survival = (
+            f"{format_percent(start.survival.value)} of new cease-fires last their first {self._span}"
+        )
         if MATCHING in self._odds:
             qualifier = phrases.qualifier(self._difference(MATCHING, IN_FORCE))
-            others = f"that reach day {self.news.day:,}"
+            that_reach_day = f"that reach day {self.news.day:,}"
             share = format_percent(reached.survival.value)
-            without = f"{share} of all cease-fires {others} do so{qualifier}; {without}"
-            other_risk = f"{format_percent(reached.war_risk.value, 1)} for all {others}"
-        sentences = [
-            f"In the model, {self._finding}{_brackets(survival, 0, '90% interval ')}.",
-            f"By comparison, {without}.",
-        ]
-        if war.value > 0:
+            other_survival = f"{share} of all cease-fires {that_reach_day} do so{qualifier}; {new_survival}"
+            other_risk = f"{format_percent(reached.war_risk.value, 1)} for all {that_reach_day}"
+        else:
+            other_survival = new_survival
+            other_risk = f"{format_percent(start.war_risk.value, 1)} for a new cease-fire"
+        interval = _brackets(odds.survival, digits=0, name="90% interval ")
+        sentences = [f"In the model, {self._finding}{interval}.", f"By comparison, {other_survival}."]
+        if odds.war_risk.value > 0:
+            risk = _cell(odds.war_risk, digits=1)
             sentences.append(
-                f"The risk of direct war between Russia and the partners in the next {self._span} is {_cell(war, 1)}, "
+                f"The risk of direct war between Russia and the partners in the next {self._span} is {risk}, "
                 f"compared with {other_risk}."
             )
         return sentences
@@ -286,35 +317,43 @@ class OutlookResults(Result):
     def _difference(self, first: str, second: str) -> Estimate:
         """Estimate survival in one case minus that in another. The cases share their parameter sets."""
         runs = pd.concat([self.futures[first], self.futures[second]])
-        is_first = (np.arange(len(runs)) < len(self.futures[first])).astype(np.float64)
+        first_count = len(self.futures[first])
+        is_first = (np.arange(len(runs)) < first_count).astype(np.float64)
+        is_second = 1 - is_first
         survival = adjusted_survival(runs)
-        own, other = (Paired.ratio(survival * part, part) for part in (is_first, 1 - is_first))
-        difference = (own - other).by_block(runs[COLUMN].to_numpy()).to_estimate()
-        count = len(self.futures[first])
-        return replace(with_least_margin(difference, FEWEST_CHANGED_RUNS / count), runs=count)
+        first_mean = Paired.ratio(survival * is_first, is_first)
+        second_mean = Paired.ratio(survival * is_second, is_second)
+        parameter_sets = runs[COLUMN].to_numpy()
+        difference = (first_mean - second_mean).by_block(parameter_sets).to_estimate()
+        least_margin = FEWEST_CHANGED_RUNS / first_count
+        return replace(with_least_margin(difference, least_margin), runs=first_count)
 
     @property
     def _is_improved_by_attack(self) -> bool:
         """Whether survival is higher after the given attacks than among all cease-fires that reach the day."""
         if not self.news.major_attacks:
             return False
-        return self._given.survival.value > self._odds[IN_FORCE].survival.value
+        return self._odds_with_news.survival.value > self._odds[IN_FORCE].survival.value
 
     def _notes(self, marks: str = "Brackets") -> list[str]:
         sets = "calibrated parameter sets"
         if self.scenario.ranges:
             sets += " and the given ranges"
-        error = format_points(max(odds.survival.error for odds in self._odds.values()), 1)
-        matches = f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed})."
+        largest_error = max(odds.survival.error for odds in self._odds.values())
+        error = format_points(largest_error, 1)
+        match_count = self._odds_with_news.survival.runs
+        matches = f"{match_count:,} of {self.histories:,} simulated histories match (seed {self.seed})."
         intervals = f"{marks}: 90% intervals over {sets}"
+        good_faith_note = "" if self.scenario.values[UNMEANT] else GOOD_FAITH
+        shown_limits = [IMPROVED_BY_ATTACK] if self._is_improved_by_attack else []
         return [
             Note(f"{intervals}, weighted by how well they fit the news.", brief=f"{intervals}."),
             Note(f"{matches} Monte Carlo standard error of survival: up to {error} points.", brief=matches),
             f"No major attack is under way on day {self.news.day:,}.",
-            "" if self.scenario.values[UNMEANT] else GOOD_FAITH,
+            good_faith_note,
             NO_FORECAST,
             *scenario_notes(self.scenario),
-            *limit_notes(self.settings, [IMPROVED_BY_ATTACK] if self._is_improved_by_attack else []),
+            *limit_notes(self.settings, shown=shown_limits),
             *early_period_notes(self.days, self.scenario.values),
             *scenario_caveats(self.scenario),
         ]
