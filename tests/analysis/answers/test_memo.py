@@ -101,6 +101,7 @@ def test_many_settings_form_a_list_and_leave_the_chart_its_title(stored_sweep, t
     results.study = results.study.model_copy(update={"settings": settings})
     memo = Document(str(results.memo(tmp_path / "memo.docx")))
     items = [each.text for each in memo.paragraphs if each.style.name == "List Bullet"]
-    assert len(items) == 20 and memo.paragraphs[1].text == results.answer().lead != results.answer().paragraph
+    lead = memo.paragraphs[1].text.replace("\N{MINUS SIGN}", "-")
+    assert len(items) == 20 and lead == results.answer().lead != results.answer().paragraph
     assert all(f"\n- {item[:40]}" in str(results) for item in items)
     assert results._repr_html_().count("<li>") == 20
