@@ -98,10 +98,12 @@ def explain(
         notes=warnings,
         settings=experiment.settings,
         reproduction=_reproduction(results, arguments),
+        verdict_clause=effect.finding,
+        course=effect.course,
     )
     if effect.verdict is not Verdict.CHANGE:
         advice = advice_notes(experiment, effect.judged, effect.small, effect.measure)
-        return replace(unexplained, verdict_clause=effect.finding, notes=[*advice, *warnings])
+        return replace(unexplained, notes=[*advice, *warnings])
 
     # Choose the mechanisms that can be switched off, and run the effect's cases without each.
     group_settings = [_settings_of(group) for group in groups.values()]
