@@ -10,6 +10,7 @@ import pytest
 
 from analysis.answers.advice import ADVICE
 from analysis.answers.quantity_results import QuantityResults
+from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.estimation.reported import Estimate
 from analysis.estimation.runs_needed import chance_of_verdict, deciding_multiple
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
@@ -89,6 +90,7 @@ def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
     [advice] = advice_of(results)
     assert advice.command.startswith("ceasefire sweep --vary reliability=0.2,0.8 --runs ")
     assert f"  {advice.command}" in str(results).splitlines()
+    assert f"    {advice.command}" in answer_files(results, "")["answer.md"].decode().splitlines()
 
 
 def test_a_change_without_an_interval_is_undecided_even_if_no_run_differs():
