@@ -60,7 +60,7 @@ class CallsSuper(Russia):
 
 
 class FollowsWashington(State):
-    """The tutorial's partner."""
+    """A partner that overrides one decision, as in the tutorial."""
 
     def honours(self, call: Call) -> bool:
         """Return whether the state responds."""

@@ -28,6 +28,7 @@
 #let pctci(name) = joined(number(name).percent + "%", number(name).percent_interval)
 #let pts(name) = joined(in-points(number(name).percent), number(name).percent_interval)
 #let less-ci(name) = joined(number(name).less_text, number(name).less_interval)
+#let less-pct(name) = number(name).less_percent + "%"
 #let less-pctci(name) = joined(number(name).less_percent + "%", number(name).less_percent_interval)
 #let less-pts(name) = joined(in-points(number(name).less_percent), number(name).less_percent_interval)
 #let what(name) = number(name).what
@@ -73,7 +74,7 @@
   let it = looked-up("claims", name)
   if it.verdict == "no results" { return }
   let scope = (
-    n: n, ci: ci, pct: pct, pctci: pctci, pts: pts, less-ci: less-ci, less-pctci: less-pctci, less-pts: less-pts,
+    n: n, ci: ci, pct: pct, pctci: pctci, pts: pts, less-ci: less-ci, less-pct: less-pct, less-pctci: less-pctci, less-pts: less-pts,
     signed: signed, change: change, more: more, ends: ends, span: span, spanpts: spanpts, hundred: hundred, guess: guess, guesspct: guesspct,
     guesspts: guesspts, interval: interval,
     p: p, ppct: ppct, prange: prange, fw: fw, hours: hours, what: what,

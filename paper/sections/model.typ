@@ -2,7 +2,7 @@
 
 = The model <sec-model>
 
-The model is an agent-based, discrete-event simulation @terhoeven2025. It covers a front line of #count("line")~km in #count("sectors") sectors, for #p("scenario.days")
+The model is an agent-based, discrete-event simulation built on the Python library Mesa @terhoeven2025. It covers a front line of #count("line")~km in #count("sectors") sectors, for #p("scenario.days")
 unless stated otherwise. @fig-model shows its structure. The repository has a full description that follows the ODD+D protocol
 @grimm2020 @mueller2013.
 
@@ -35,7 +35,7 @@ The base probability that an exchange becomes direct war is #ppct("war.per_excha
 #ppct("halting.local_in_attack") of its usual effect against a major attack, because Ukraine would resist such an attack even without a plan.
 
 *A cease-fire can end in three ways.* It _collapses_ if a major attack continues for #p("endings.collapse_hours"). A party can _renounce_ it
-at a review held every #p("endings.review_days"). Or _direct war_ can break out between Russia and the partners. After a collapse or a renunciation, the partners are asked
+at a review held every #p("endings.review_days"). Or _direct war_ can break out between Russia and the partners. Reviews begin in the second month, unless Russia signed in bad faith. After a collapse or a renunciation, the partners are asked
 to respond once more, although they are less willing to join an open war. Without this rule, a violator could avoid any response by ending the cease-fire. All reported risks
 of direct war include this last response.
 

@@ -3,9 +3,9 @@
 = Introduction
 
 The Minsk agreements provided for monitors but not for a response to breaches. They were violated within days, and Russia's full-scale
-invasion ended them. For a future cease-fire, Ukraine and its partners have reportedly agreed the consequences in advance @unn2026 @paris2026. We call this
+invasion ended them. For a future cease-fire, Ukraine's partners have pledged guarantees @paris2026. According to the _Financial Times_, they have agreed the consequences of a breach with Ukraine in advance @unn2026. We call this
 agreement _the plan_. It has three steps, or _tiers_. First, a breach brings a warning and local action by Ukraine within
-#hours("tier_1", "deadline"). Second, if fighting continues, a coalition of #count("states") states is asked to send forces. Third, if the breach becomes a
+#hours("tier_1", "deadline"). Second, if fighting continues, a coalition (#count("states") states in our model) is asked to send forces. Third, if the breach becomes a
 _major attack_ (the plan says "expanded attack"), a joint military response with the United States follows #hours("tier_3", "opens") after the breach began.
 
 Whether such a plan deters is really three questions, because a cease-fire can go wrong in three ways. It can be eroded by daily fire and small incursions. It can _collapse_ in an

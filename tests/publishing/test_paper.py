@@ -33,8 +33,8 @@ from ceasefire.commands import findings, regeneration
 from ceasefire.commands.paper import make_results, unmade
 from ceasefire.publishing.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure, main_claims
 from ceasefire.publishing.findings import TEXTS as PAGE
+from ceasefire.publishing.paper import model_inputs, working_paper
 from ceasefire.publishing.paper import plan as paper_plan
-from ceasefire.publishing.paper import working_paper
 from ceasefire.publishing.paper.archive import MANIFEST, MARK, write_archive, write_paper
 from ceasefire.publishing.paper.claims import (
     ABSENT,
@@ -794,10 +794,24 @@ def test_every_name_in_the_text_exists(built):
         }
 
 
-def test_every_claim_is_made_in_the_paper_or_on_the_findings_page():
+def test_the_appendix_names_the_assumed_values_of_a_clause():
+    clauses = model_inputs.frameworks()["multi-tier"]["clauses"]
+    assert clauses["deployment"]["assumed"] == ["time to deploy half of the partners' forces"]
+    assert clauses["clock"]["assumed"] == []
+
+
+def test_the_supplement_discusses_tables_that_it_has(built):
+    notes = built.files["tables/notes.md"].decode()
+    for table, note in PAGE["notes"].items():
+        assert f"tables/{table}.csv" in built.files
+        assert note["context"][:30] in notes
+
+
+def test_every_claim_is_made_in_the_paper_its_supplement_or_on_the_findings_page():
     made = {name for text in TEXTS.values() for name in NAME_PATTERNS["claims"].findall(text)}
     for finding in PAGE["findings"]:
         made |= {f"{finding['name']}-lead", *finding["claims"], *finding.get("change", ())}
+    made |= {name for note in PAGE["notes"].values() for name in note["claims"]}
     assert made | set(main_claims()) == set(load_claims(SOURCES))
 
 

@@ -122,6 +122,9 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("quote-deterred", "frameworks.lesser.marginally.multi-tier", 10),
         ("quote-lower", "doubts.posterior.added.bad-faith", 0.05),
         ("quote-speed", "deterrence.attacks-relative.72.0.41", -0.2),
+        ("abstract-attacks", "deterrence.attacks-relative.18.0.41", 0.1),
+        ("violations-slight", "violations.level.1", -20),
+        ("patterns", "validation.forces", 0.2),
         ("abstract-history", "history.contribution.both.as-assumed", 0.03),
         ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
         ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
@@ -384,11 +387,11 @@ def test_the_chart_of_deterrence_marks_the_stored_estimates_for_other_waits(pape
 
 
 @pytest.mark.slow
-def test_the_abstract_has_at_most_six_numbers():
+def test_the_abstract_has_at_most_seven_numbers():
     pypdf = pytest.importorskip("pypdf")
     first_page = pypdf.PdfReader(ROOT / "docs/paper.pdf").pages[0].extract_text()
     abstract = re.search(r"(?s)Abstract(.+)Keywords", first_page)[1]
-    assert 0 < len(re.findall(r"\d[\d.,]*", abstract)) <= 6
+    assert 0 < len(re.findall(r"\d[\d.,]*", abstract)) <= 7
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/findings.md", "ceasefire/page/templates/index.html.j2"])

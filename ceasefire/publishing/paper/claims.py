@@ -60,6 +60,7 @@ FORMS: Mapping[str, str] = {
     "pctci": "{percent}% {percent_interval}",
     "pts": "{percent_points} {percent_interval}",
     "less-ci": "{less_text} {less_interval}",
+    "less-pct": "{less_percent}%",
     "less-pctci": "{less_percent}% {less_percent_interval}",
     "less-pts": "{less_percent_points} {less_percent_interval}",
     "signed": "{signed_text} {interval}",

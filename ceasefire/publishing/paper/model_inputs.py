@@ -6,8 +6,9 @@ from collections import Counter
 from functools import cache
 from typing import Any
 
+from analysis.wording.setting_words import setting_label
 from environment.data import tables
-from environment.frameworks.framework import leaves, load, shipped
+from environment.frameworks.framework import Framework, leaves, load, shipped
 from environment.frameworks.text import clauses
 from environment.parameters import defaults, schema
 from environment.support.formatting import typeset
@@ -31,6 +32,7 @@ def frameworks() -> dict[str, Any]:
                 "heading": HEADINGS.get(clause.id, clause.id.replace("_", " ").capitalize()),
                 "sentence": clause.sentence,
                 "status": ", ".join(f"{n} {each}" for each in STATUSES if (n := count[clause.id, each])),
+                "assumed": _assumed_labels(framework, clause.id),
             }
             for clause in clauses(framework)
         }
@@ -44,6 +46,15 @@ def frameworks() -> dict[str, Any]:
         about = {"title": framework.title, "summary": framework.summary, "clauses": texts}
         quoted[framework.name] = about | hours
     return quoted
+
+
+def _assumed_labels(framework: Framework, clause: str) -> list[str]:
+    """Return the labels of the values in a clause that no source states or implies."""
+    return [
+        setting_label(f"framework.{key}")
+        for key, leaf in leaves(framework).items()
+        if key.partition(".")[0] == clause and leaf.status == "assumed"
+    ]
 
 
 @cache

@@ -115,6 +115,7 @@ def build_paper(results: PaperResults, sources: Path = SOURCES, draft: bool = Fa
         refuse_unsupported(verdicts, numbers)
     tables = paper_tables(results, studies, numbers)
     tables |= {"claims": claims_table(verdicts, numbers), "studies": _studies(results, studies)}
+    tables["notes"] = _supplement_notes(verdicts, numbers)
     figures = draw_figures(studies, results)
     text = {
         path.relative_to(sources).as_posix(): path.read_bytes() for path in sorted(sources.rglob("*.typ"))
@@ -222,6 +223,16 @@ def _studies(results: PaperResults, studies: Mapping[str, Results]) -> Table:
     return text_table(
         ("study", "varied", "points", "pairs", "runs", "seed", "digest of the runs"), "lprrrrl", rows
     )
+
+
+def _supplement_notes(verdicts: Mapping[str, Verdict], numbers: Mapping[str, NamedEstimate]) -> Table:
+    """Return the paragraphs that discuss tables of the supplement, leaving out those without results."""
+    rows = []
+    for table, note in TEXTS["notes"].items():
+        sentences = [sentence(verdicts[name], numbers) for name in note["claims"]]
+        if all(sentences):
+            rows.append((table, " ".join([note["context"], *sentences])))
+    return text_table(("table", "note"), "lp", rows)
 
 
 def _check_names(text: Files, data: Mapping[str, Any]) -> None:
