@@ -22,7 +22,7 @@ MOST_EVENTS = 5_000_000
 PILOT_RUNS = 100
 """The number of runs from which the size of the frame is estimated before all runs are replayed."""
 LEAST_PILOT_STEP = 10
-"""The size is estimated only if the pilot needs at most one run in this many."""
+"""The pilot replays every n-th run. If n would be less than this, the experiment is too small to need a pilot."""
 
 
 def event_frame(
@@ -46,8 +46,10 @@ def event_frame(
         parts.append(factors.join(fields))
     frame = pd.concat(parts, ignore_index=True)
     for name in frame.select_dtypes("category"):
-        field = str(name).removesuffix("_of_event")
-        categories = dict(events.conditions).get(field) or events.kind.values(field)
+        field = str(name).removesuffix("_of_event")  # undoes the renaming above
+        requested_values = dict(events.conditions).get(field)
+        # Without a condition on the field, every possible value is a category.
+        categories = requested_values or events.kind.values(field)
         frame[name] = frame[name].cat.set_categories(categories)
     return frame
 
@@ -92,4 +94,5 @@ def _factors(experiment: Experiment, table: EstimateTable, case: Case) -> dict[A
     values = pd.DataFrame([cell.columns for cell in sharing_cells], dtype=object)
     is_constant = values.nunique() == 1
     factors = values.iloc[0].where(is_constant).to_dict()
-    return factors | {"framework": arm or factors["framework"]}
+    framework = factors["framework"] if arm == OWN else arm  # a baseline is listed under its own name
+    return factors | {"framework": framework}

@@ -15,6 +15,9 @@ from analysis.estimation.estimate_table import EstimateTable
 from analysis.wording.assumptions import long_list
 from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_words
 
+RANKING_REFERENCE = 0
+"""The design point with which a ranking compares the others."""
+
 
 def study_layout(facts: StudyFacts) -> Layout:
     """Lay out a study. The points of a ranking, and points that form no grid, become the levels of a single factor."""
@@ -24,10 +27,11 @@ def study_layout(facts: StudyFacts) -> Layout:
     factors = _swept_factors(facts, [key for key, count in level_counts.items() if count > 1])
     cells = {}
     for point, columns in tidy_columns(study, facts.table).items():
-        place = tuple(factor.values.index(grid[point][factor.key]) for factor in factors)
+        place = _place_of(grid[point], factors)
         labels = [factor.labels[level] for factor, level in zip(factors, place, strict=True)]
         cells[place] = DesignCell(facts.table, point, columns, labels)
-    is_ranking = bool(study.figure.ranking and factors) and 0 in facts.table.points
+    has_reference_point = RANKING_REFERENCE in facts.table.points
+    is_ranking = bool(study.figure.ranking and factors and has_reference_point)
     is_full_grid = len(grid) == math.prod(level_counts.values())
     if is_ranking or not is_full_grid:
         return _single_factor_layout(facts, factors, list(cells.values()), is_ranking)
@@ -37,6 +41,11 @@ def study_layout(facts: StudyFacts) -> Layout:
         return layout
     is_only_factor = len(factors) == 1
     return layout.with_factors([_worded_factor(facts, factor, is_only_factor) for factor in factors])
+
+
+def _place_of(row: Mapping[str, Any], factors: Sequence[Factor]) -> tuple[int, ...]:
+    """Return the index of each factor's level in a row of the study's grid."""
+    return tuple(factor.values.index(row[factor.key]) for factor in factors)
 
 
 def _swept_factors(facts: StudyFacts, keys: Sequence[str]) -> list[Factor]:
@@ -69,9 +78,12 @@ def _single_factor_layout(
         why_unused=" ".join(reasons) if all(reasons) else "",
         points=points,
     )
-    layout = Layout([stored_factor], {(level,): cell for level, cell in enumerate(cells)}, heads)
-    labels = [facts.title(line) for line in lines]
-    return layout.with_factors([replace(stored_factor, labels=labels, stored=stored_factor)])
+    cells_by_place: dict[tuple[int, ...], DesignCell] = {(level,): cell for level, cell in enumerate(cells)}
+    stored_layout = Layout([stored_factor], cells_by_place, heads)
+    # Answers use other labels than stored tables do. `with_factors` passes them on to the cells.
+    answer_labels = [facts.title(line) for line in lines]
+    answer_factor = replace(stored_factor, labels=answer_labels, stored=stored_factor)
+    return stored_layout.with_factors([answer_factor])
 
 
 def what_if_layout(
@@ -91,9 +103,11 @@ def what_if_layout(
     change = _change_factor(facts, changes, reworded)
     cells = {}
     for place, cell in before.cells.items():
-        sources = [(cell.table, cell.point)]
-        sources += [(after, cell.point * len(changes) + index) for index in range(len(changes))]
-        for level, (table, point) in enumerate(sources):
+        # For each unchanged design point, `after` has consecutive points: one per change.
+        first_changed_point = cell.point * len(changes)
+        unchanged_case = (cell.table, cell.point)
+        changed_cases = [(after, first_changed_point + index) for index in range(len(changes))]
+        for level, (table, point) in enumerate([unchanged_case, *changed_cases]):
             columns = {**cell.columns, change.key: change.values[level]}
             labels = [*cell.labels, change.labels[level]]
             cells[*place, level] = DesignCell(table, point, columns, labels)
@@ -138,7 +152,9 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     study = facts.study
     grid = study.grid()
     points: dict[Any, int] = {grid[point][key]: point for point in facts.table.points}
-    setting = next(iter(study.together.get(key, [key])))  # a group takes the values of its first setting
+    setting = key
+    if key in study.together:  # settings that vary together are represented by the first of them
+        setting = next(iter(study.together[key]))
     reference = study.answer.reference if study.answer else None
     has_reference = key == reference
     values = list(points)
@@ -200,11 +216,18 @@ def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> F
         has_clauses=has_clauses,
         stored=stored,
     )
-    if factor.axis or reported is None:
+    if factor.axis:  # a scale keeps its numerical order
         return factor
-    other_levels = [level for level in factor.levels if level != reported]
-    factor = factor.with_levels([reported, *other_levels])
-    return replace(factor, has_reference=has_clauses and is_only_factor)
+    if reported is None:  # no level is the plan as reported
+        return factor
+    return _with_first_level(factor, reported, is_reference=has_clauses and is_only_factor)
+
+
+def _with_first_level(factor: Factor, first_level: int, is_reference: bool) -> Factor:
+    """Move a level to the front. If it `is_reference`, the other levels are each compared with it."""
+    other_levels = [level for level in factor.levels if level != first_level]
+    reordered = factor.with_levels([first_level, *other_levels])
+    return replace(reordered, has_reference=is_reference)
 
 
 def _is_scale(setting: str, values: Sequence[Any]) -> bool:

@@ -21,7 +21,7 @@ from experiments.uncertainty.parameter_sets import COLUMN
 type Sources = Mapping[EstimateTable, Replays]
 """The runs behind each table of an experiment."""
 type Arms = dict[EstimateTable, dict[Case, Arm]]
-"""The arms of each table whose events are counted, with the days that count as their ``days_survived``."""
+"""The arms whose events are counted, by table and case. Events count up to each run's ``days_survived``."""
 
 
 def with_all_columns(
@@ -30,13 +30,21 @@ def with_all_columns(
     """Return an experiment whose tables have every stored outcome of the first `runs`, and their sources."""
     run_count = None if runs is None else whole_number("runs", runs, least=1)
     first_runs = slice(run_count)
-    tables = {}
-    for table, source in sources.items():
-        arms = source.table.distinct_arms()
-        shortened = {case: replace(arm, runs=select_runs(arm.runs, first_runs)) for case, arm in arms.items()}
-        tables[table] = source.table.with_arms(shortened, defined=[])
-    new_sources = {tables[table]: source for table, source in sources.items()}
-    return _with_tables(experiment, tables), new_sources
+    new_tables = {}
+    new_sources = {}
+    for old_table, source in sources.items():
+        new_table = _with_selected_runs(source.table, first_runs)
+        new_tables[old_table] = new_table
+        new_sources[new_table] = source
+    return _with_tables(experiment, new_tables), new_sources
+
+
+def _with_selected_runs(table: EstimateTable, selection: slice) -> EstimateTable:
+    """Return a copy of a table in which each arm has only the selected runs."""
+    arms = {}
+    for case, arm in table.distinct_arms().items():
+        arms[case] = replace(arm, runs=select_runs(arm.runs, selection))
+    return table.with_arms(arms, defined=[])
 
 
 def _with_tables(experiment: Experiment, tables: Mapping[EstimateTable, EstimateTable]) -> Experiment:
@@ -106,6 +114,7 @@ def events_behind(experiment: Experiment, asked: Sequence[str | OwnQuantity]) ->
     for quantity in asked:
         terms = _counted_terms(experiment, quantity)
         if not terms:
+            # Completes the error message by saying which quantities are allowed.
             allowed = (
                 "for a breakdown or the same days, one that counts events, such as violations, tiers_on_time_share "
                 "or any that `ceasefire list events` shows; plot_survival() shows survival over time"
@@ -118,15 +127,20 @@ def events_behind(experiment: Experiment, asked: Sequence[str | OwnQuantity]) ->
 
 def _counted_terms(experiment: Experiment, quantity: str | OwnQuantity) -> list[Term]:
     """Return the counts of events that a quantity consists of; empty if it needs anything else."""
-    terms: list[Term] = []
-    if isinstance(quantity, OwnQuantity):
-        terms = quantity.terms
-    else:
-        measure = experiment.factorial(quantity).measure
-        if measure.selection.key not in SPLIT:
-            terms = [name for name in measure.quantity.columns if name != "days_survived"]
+    terms = _terms_of(experiment, quantity)
     are_all_counts = all(isinstance(term, Count) or term in COUNTED_COLUMNS for term in terms)
     return terms if are_all_counts else []
+
+
+def _terms_of(experiment: Experiment, quantity: str | OwnQuantity) -> list[Term]:
+    """Return the counts and columns from which a quantity is computed."""
+    if isinstance(quantity, OwnQuantity):
+        return quantity.terms
+    measure = experiment.factorial(quantity).measure
+    if measure.selection.key in SPLIT:  # a part of a split effect cannot be counted in one arm
+        return []
+    # The duration of a run is known without counting events.
+    return [name for name in measure.quantity.columns if name != "days_survived"]
 
 
 def offering_same_days(experiment: Experiment, asked: Sequence[str | OwnQuantity]) -> Experiment:
@@ -146,5 +160,5 @@ def without_outcomes(arm: Arm) -> Arm:
 def with_counts(arm: Arm, tally: pd.DataFrame) -> Arm:
     """Return an arm with each run's total of each column of a tally."""
     totals = tally.groupby("replication").sum().reindex(arm.runs["replication"], fill_value=0)
-    count_columns = select_runs(totals, slice(None))
+    count_columns = {str(name): column.to_numpy() for name, column in totals.items()}
     return replace(arm, runs={**arm.runs, **count_columns})

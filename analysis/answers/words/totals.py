@@ -48,7 +48,9 @@ def outcome_note(facts: StudyFacts, effects: pd.DataFrame) -> str:
     if effects.empty:
         return ""
     outcome = str(effects["outcome"].iloc[0])
-    is_undefined = effects["effect"].isna().all() and effects["runs"].any()
+    has_no_estimate = effects["effect"].isna().all()
+    # If there are runs but no estimate, the baseline was zero.
+    is_undefined = has_no_estimate and effects["runs"].any()
     undefined = f"The outcome has no relative effect, because {ZERO_BASELINE}." if is_undefined else ""
     return f"{undefined} {explain_total(facts, outcome)}".strip()
 
