@@ -126,7 +126,10 @@ def test_conditional_quantities_count_only_the_runs_that_they_concern():
     found = {name: level(TALKS_QUANTITIES[name], arm) for name in expected}
     assert {name: each.value for name, each in found.items()} == pytest.approx(expected)
     survival = found["agreement_survival"]
-    assert (survival.low, survival.high) == pytest.approx((0.208, 0.939), abs=0.001)  # Wilson's, for 2 of 3
+    assert survival.basis == "3 agreed cease-fires" and pd.isna(survival.low)
+    larger_arm = Arm(pd.concat([arm.runs] * 4, ignore_index=True), 1095)
+    survival = level(TALKS_QUANTITIES["agreement_survival"], larger_arm)
+    assert (survival.low, survival.high) == pytest.approx((0.391, 0.862), abs=0.001)  # Wilson's, for 8 of 12
 
 
 @pytest.mark.slow

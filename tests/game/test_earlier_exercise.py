@@ -77,7 +77,7 @@ class Invented(Facts):
             lambda r: 0.4 + 0.01 * (r.doctrine.major == "force"),
             "force",
             "A firmer promise is not clearly",
-            "no clear",
+            "cannot tell",
         ),
         (
             lambda r: 0.4 + 0.1 * (r.doctrine.major == "force"),
@@ -101,7 +101,7 @@ class Invented(Facts):
         (
             lambda r: 0.4 + 0.1 * (r.doctrine.major == "force"),
             "support",
-            "Breaking this promise",
+            "These runs cannot tell whether breaking this promise",
             "bluff still gains 10",
         ),
     ],

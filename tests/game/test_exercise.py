@@ -233,8 +233,20 @@ class Invented(Facts):
     [
         (0.1, 0.1, "still pays in this model", "less than promising it", "could not be agreed"),
         (0.0, 0.1, "less than a kept promise", "helps the cease-fire last", "could not be agreed"),
-        (0.0, 0.0, "no clear cost in survival", "does not clearly help", "clearly lasts longest"),
-        (-0.1, 0.0, "no clear cost in survival", "does not clearly help", "longest with no guarantee"),
+        (
+            0.0,
+            0.0,
+            "cannot tell whether this bluff lowers survival",
+            "does not clearly help",
+            "clearly lasts longest",
+        ),
+        (
+            -0.1,
+            0.0,
+            "cannot tell whether this bluff lowers survival",
+            "does not clearly help",
+            "longest with no guarantee",
+        ),
     ],
 )
 def test_the_numbers_select_the_lessons(by_promise, by_conduct, bluff, more, guarantee):

@@ -247,7 +247,9 @@ def test_changes_named_are_the_largest_clear_ones():
     text = answer_to("war", war_changes=sure | unsure).change
     assert text.index(CHANGES["half believed"].words) < text.index(CHANGES["slow response"].words)
     assert "a year falls by" in text and "it rises by" in text and CHANGES["war likelier"].words not in text
-    assert answer_to("war", war_changes=unsure).change.startswith("none of the 10 changes tried")
+    assert answer_to("war", war_changes=unsure).change.startswith(
+        "these runs cannot tell whether any of the 10 changes tried"
+    )
 
 
 NONE = (math.nan,) * 3
@@ -577,7 +579,7 @@ def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     assert data["key"]["scenarios"] == shipped.scenarios_digest(made.measured.study), again
     texts = str(with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers))
     assert len(made.answers) == 5 and "unknown number" not in texts and "[[" not in texts
-    assert not re.search("cannot (tell|be estimated)|to tell|not estimated", texts)
+    assert not re.search("(?<![Tt]hese runs )cannot tell|cannot be estimated|to tell|not estimated", texts)
     assert (data["runs"], data["seed"]) == (2000, 1) and "precomputed" in made.sure
 
 
