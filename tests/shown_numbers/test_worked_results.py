@@ -15,7 +15,7 @@ from analysis.answers.outlook_results import News, OutlookResults
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.why_results import WhyResults
 from analysis.documents.stored_answer.answer_table import answer_table
-from analysis.effects.mechanisms import Change
+from analysis.effects.mechanisms import MeasuredEffect
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.vocabulary import Measure
 from analysis.sensitivity.drivers_chart import _bars
@@ -69,7 +69,7 @@ def test_an_explanation_exports_a_relative_effect_in_per_cent():
     explanation = WhyResults(
         measure=Measure.named("attacks"),
         is_relative=True,
-        original=Change(Estimate(5.0), Estimate(4.0), Estimate(-0.2, -0.3, -0.1)),
+        original=MeasuredEffect(Estimate(5.0), Estimate(4.0), Estimate(-0.2, -0.3, -0.1)),
         question="",
         effect_sentence="",
         other_changes="",
