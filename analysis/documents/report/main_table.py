@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.answers.advice import ADVICE
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
@@ -48,7 +49,10 @@ def main_tables(data: ReportContext) -> list[Table]:
             cells.append(Cell(text, numbers[-1].name))
         rows.append(tuple(cells))
     of_answer = data.results.about("survival").notes(states_rates=True)
-    notes = " ".join(ranked([*wording.table_notes(wording.columns), *of_answer, *wording.shared_notes]))
+    advice = [note for note in ranked(data.results.usual_answer().notes) if note.topic == ADVICE]
+    notes = " ".join(
+        ranked([*advice, *wording.table_notes(wording.columns), *of_answer, *wording.shared_notes])
+    )
     return [
         Table(
             tuple(" ".join(head.split()) for head in heads),

@@ -177,6 +177,10 @@ def test_a_briefing_of_model_version_7_opens_with_its_numbers(tmp_path):
     for name, old in before.items():
         new = written.numbers[name]
         assert new.value == pytest.approx(old.value, nan_ok=True), name
+        is_difference = name.split(".")[1].startswith(("gained", "added", "spared", "prevented", "change-"))
+        if is_difference and not old.low < old.high:  # it may have gained an interval
+            assert not (new.low > new.value or new.high < new.value), name
+            continue
         # The long side of a skewed interval may have become shorter.
         assert new.low == pytest.approx(old.low, nan_ok=True) or old.low < new.low < new.value, name
         assert new.high == pytest.approx(old.high, nan_ok=True) or new.value < new.high < old.high, name
