@@ -124,7 +124,7 @@ def with_interval(
     estimate = units.to_estimate(confidence, few=0)
     is_unchanged = estimate.value == estimate.error == 0
     if is_unchanged and _scenarios(quantity, added) == _scenarios(quantity, subtracted):
-        return estimate
+        return replace(estimate, low=0.0, high=0.0)  # however few the runs are
     if units.too_few_blocks or min(map(quantity.count, arms)) < FEW:
         has_error = is_unchanged or (estimate.error > 0 and min(map(quantity.count, arms)) > 1)
         return Estimate(estimate.value, error=estimate.error if has_error else math.nan)
