@@ -135,5 +135,7 @@ def open_study(folder: Path, quantities: Sequence[str]) -> Results:
         for each in quantities
         if each not in EFFECT_COLUMNS
     ]
-    columns = run_columns(stored.study, *(column for row in rows for column in row.quantity.columns))
+    columns = run_columns(
+        stored.study, "scenario", *(column for row in rows for column in row.quantity.columns)
+    )
     return Results.from_runs(stored.study, stored.load(columns), stored.without_partners(), stored)
