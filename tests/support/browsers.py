@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
 
-PATIENCE = 120_000  # ms; a cold machine compiles first
+PATIENCE = 400_000  # ms; some pages simulate for over a processor minute, beside other tests
 NAMES = ("chromium", "chromium-browser", "google-chrome")
 WORDS = (
     "--no-sandbox",
