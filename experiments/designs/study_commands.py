@@ -15,6 +15,7 @@ from experiments.designs.study_files import files_of
 from experiments.designs.study_model import AnswerOptions
 from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import plain_framework, with_plain_incentive
+from experiments.settings.what_ifs import MEMBERS, members_text
 from experiments.sweep import compare_study
 
 FROM_FILE = "ceasefire sweep study.toml --out DIR"
@@ -108,7 +109,9 @@ def command_with_runs(
     change
         The settings of a what-if.
     """
-    change = change or {}
+    change = dict(change or {})
+    if MEMBERS in change:  # Python takes a list, and the command a text
+        change[MEMBERS] = members_text(change[MEMBERS])
     values = [*study.settings.values(), *change.values(), *chain(*study.parameters.values())]
     if study.files or any(class_name(value) or rule_file(value) for value in values):
         return ""

@@ -9,7 +9,7 @@ from environment.frameworks import framework as frameworks
 from environment.frameworks.text import describe_key
 from environment.parameters import Spec
 from environment.support.formatting import exact, filled
-from experiments.settings.plain_names import VIOLATOR
+from experiments.settings.plain_names import UNDERLYING, VIOLATOR
 from experiments.settings.scenario import resolve
 from experiments.settings.search import index_of, listed_names, ranked
 from experiments.settings.table import CLAUSE, all_settings
@@ -81,7 +81,7 @@ def _defaults(command: str) -> dict[str, str]:
     for row in all_settings():
         if row.key == VIOLATOR or row.spec.status == "fitted":
             defaults[row.key] = "calibrated"
-        elif row.has_default:
+        elif row.has_default or row.key in UNDERLYING:
             defaults[row.key] = _typed(row.spec.value)
     return defaults
 
