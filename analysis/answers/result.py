@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
 from analysis.answers.answer import USUAL_LIMITS, Answer
 from analysis.figures.axes import RESIZABLE, ChartAxes, title_of
+from environment.support.formatting import significant
 from environment.support.plain_values import plain
 
 if TYPE_CHECKING:
@@ -308,7 +309,7 @@ class Result(ABC):
 
 
 def _cell_text(value: object) -> str:
-    return f"{value:.3g}" if isinstance(value, float) else str(value)
+    return significant(value, 3) if isinstance(value, float) else str(value)
 
 
 def _json_values(value: Any) -> Any:

@@ -18,6 +18,7 @@ from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RELATIVE, is_change
 from analysis.wording.labels import ZERO_BASELINE
 from analysis.wording.phrases import qualifier
+from environment.support.formatting import fixed
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -115,7 +116,7 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
     reference_case = table[case_column].iloc[0]
 
     def describe_change(row: pd.Series[Any]) -> str:
-        return f"{row[assumption_column]} ({row['change']:+.2f})"
+        return f"{row[assumption_column]} ({fixed(row['change'], 2, signed=True)})"
 
     lines = []
     for case, rows in table[table[case_column] != reference_case].groupby(case_column, sort=False):
