@@ -22,12 +22,13 @@ from analysis.wording.setting_words import describe_setup
 from ceasefire.solvers.design import files
 from ceasefire.solvers.design.design_text import SHORT, as_text
 from ceasefire.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
+from ceasefire.solvers.design.finding import describe_proposal
 from ceasefire.solvers.design.objectives import NAMES, Evaluation, format_objective, matrix, settings
 from ceasefire.solvers.design.pipeline import Question, SearchResult
 from ceasefire.solvers.design.robustness import POSTERIOR
 from ceasefire.solvers.design.wording import describe_changes
 from environment.frameworks.framework import Framework
-from environment.support.formatting import counted, filled, listed
+from environment.support.formatting import counted, filled
 from environment.support.platforms import shell_join
 from environment.support.user_files import write_files
 from experiments.settings.scenario import resolve
@@ -130,7 +131,10 @@ class DesignResult(Result):
             for name, plan, proposed, better, sets in table.itertuples(index=False)
         ]
         if isinstance(self.evaluation, SimulatedEvaluation):
-            basis = f"Values are means of {self.evaluation.runs:,} runs at fixed parameters, with Monte Carlo error."
+            basis = (
+                f"Values are means of {self.evaluation.runs:,} runs at fixed parameters, and have no intervals. "
+                "To test the proposal, save it and run `ceasefire compare plan best.toml` with the same settings."
+            )
         else:
             basis = (
                 "Values are solved for an optimal violator, in a reduced scenario at fixed parameters. There, all who "
@@ -257,17 +261,14 @@ class DesignResult(Result):
         write_files(folder, with_copies(texts) | figures)
 
     def _finding(self) -> str:
-        table = self.summary()
-        shown = [  # as the table prints them: a difference that rounding hides is not reported
-            (SHORT[name], float(format_objective(name, proposed)) - float(format_objective(name, plan)))
-            for name, plan, proposed in table[["objective", "plan", "proposed"]].itertuples(index=False)
-        ]
-        lower, higher = (listed([name for name, change in shown if sign * change > 0]) for sign in (-1, 1))
-        start = f"Out of {len(self.search.everyone):,} frameworks, the proposed one"
-        if not lower:
-            return f"{start} improves on the plan in no objective"
-        rest = f", but higher {higher}" if higher else ", and is no worse in any objective"
-        return f"{start} has lower {lower} than the plan{rest}"
+        search = self.search
+        clause = describe_proposal(
+            plan=search.own.objectives,
+            proposal=search.best[0].objectives,
+            names=search.question.names,
+            is_exact=not isinstance(self.evaluation, SimulatedEvaluation),
+        )
+        return f"The search tried {len(search.everyone):,} frameworks, and {clause}"
 
     def _smallest_change(self) -> list[str]:
         """Return a sentence on the fewest changes that improve the plan."""
