@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import is_change
+from analysis.estimation.verdicts import SMALL_SHARE, SmallAmount, is_change
 from analysis.wording import phrases
 from ceasefire.game.exercise import content
 from ceasefire.game.exercise.facts import CeasefireFacts, Play
@@ -42,9 +42,15 @@ def points_words(change: Estimate) -> str:
     )
 
 
-def is_rise(change: Estimate) -> bool:
-    """Return whether a paired difference is clear and positive."""
-    return change.is_clear and change.value > 0
+def is_rise(change: Estimate, small: SmallAmount = SMALL_SHARE) -> bool:
+    """Return whether the verdict on a paired difference is that it rises. The default suits survival."""
+    return is_change(change, small) and change.value > 0
+
+
+def measure_rises(facts: CeasefireFacts, before: Regime, after: Regime, measure: str) -> bool:
+    """Return whether `change_words` says that a change of regime raises a measure."""
+    small = small_amount(measure, facts.measures(before)[measure].value)
+    return is_rise(facts.change(before, after, measure), small)
 
 
 def change_words(facts: CeasefireFacts, before: Regime, after: Regime, measure: str) -> str:

@@ -14,6 +14,7 @@ from ceasefire.game.exercise.comparisons import (
     change_words,
     is_rise,
     level_words,
+    measure_rises,
     points_words,
     ranked_rows,
     replayed_orders,
@@ -205,7 +206,7 @@ def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Ite
     if (best := _extremes(facts, treaties)[1]) == own:
         return
     gain = facts.change(own, best)
-    if gain.corrected(len(treaties) - 1).is_clear and gain.value >= NOTABLE:
+    if is_rise(gain.corrected(len(treaties) - 1)) and gain.value >= NOTABLE:
         text = (
             f"Both sides would also have accepted these terms: {best.treaty.words}. Three-year survival would have "
             f"been {level_words(facts, best)} instead of {level_words(facts, own)}, "
@@ -219,8 +220,9 @@ def _early_response(facts: Facts, own: Regime) -> Iterator[Lesson]:
     if own.doctrine.lesser == "decline":
         return
     absent = Regime(own.treaty, own.doctrine._replace(lesser="decline"))
-    change, moves = partial(facts.change, absent, own), partial(change_words, facts, absent, own)
-    if is_rise(change("cost")) and not is_rise(change("survival")):
+    rises = partial(measure_rises, facts, absent, own)
+    moves = partial(change_words, facts, absent, own)
+    if rises("cost") and not rises("survival"):
         text = (
             f"If you promise {own.doctrine.lesser} against lesser violations instead of staying out, "
             f"{moves('survival')}. {phrases.capital(moves('lesser_violations'))}, and {moves('cost')}."
@@ -240,11 +242,11 @@ def _price(facts: Facts, own: Regime) -> Lesson:
         f"If you promise {pair[1]} against major attacks instead of {instead}, {moves('survival')}. "
         f"{phrases.capital(moves(price))}."
     )
+    if verdict_of(gain, SMALL_SHARE) is Verdict.SMALL:
+        return Lesson(NOTABLE, "A firmer promise adds little to survival", text)
     if not is_rise(gain):
         return Lesson(NOTABLE, "A firmer promise is not clearly a safer one", text)
-    if not is_change(gain):
-        return Lesson(NOTABLE, "A firmer promise adds little to survival", text)
-    if not is_rise(facts.change(weak, strong, price)):
+    if not measure_rises(facts, weak, strong, price):
         return Lesson(gain.value, "A firmer promise protects the cease-fire", text)
     title = "A weaker promise has a price" if own == weak else "Deterrence has a price"
     return Lesson(gain.value, title, f"{text} Whether that trade is worth making is your judgement.")
