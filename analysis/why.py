@@ -34,6 +34,7 @@ from environment.support.plain_values import plain, whole_number
 from environment.support.platforms import shell_join
 from experiments.designs.design import FRAMEWORK, OBSERVE_ONLY, Group
 from experiments.designs.study import Study, baseline_named, parse_study
+from experiments.designs.study_commands import baseline_option
 from experiments.designs.study_model import DEFAULT_RUNS, HEADLINE_RUNS
 from experiments.running.progress import say, showing_progress
 from experiments.running.warmup import warm
@@ -293,7 +294,7 @@ def _command(results: Results | ChangeResults, arguments: _WhyArguments) -> str:
     name = folder.name if folder.is_absolute() else folder.as_posix()
     words = ["ceasefire", "effects", name, "--why", "--quantity", arguments.quantity]
     if arguments.baseline:
-        words += ["--baseline", arguments.baseline.lower().replace(" ", "-")]
+        words += ["--baseline", baseline_option(arguments.baseline)]
     for key, values in (arguments.where or {}).items():
         for value in as_list(values):
             words += ["--where", f"{key}={value}"]

@@ -5,13 +5,15 @@ from __future__ import annotations
 import math
 
 from analysis.answers.asking.experiment import Experiment
+from analysis.answers.study_facts import StudyFacts
+from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.reported import Estimate
 from analysis.estimation.runs_needed import deciding_multiple
 from analysis.estimation.verdicts import SmallAmount, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure, Selection, vocabulary
 from analysis.wording.notes import Note
-from experiments.designs.study_commands import command_with_runs
+from experiments.designs.study_commands import command_in_folder, command_with_runs
 
 SIZES = (200, 400, 1000, 2000, 4000, 10_000, 20_000)
 """The numbers of runs that can be advised."""
@@ -43,24 +45,45 @@ def advice_notes(
         return [Note(text, topic=ADVICE)]
     advised_runs = round(multiple * runs)
     forecast = f"About {advised_runs:,} runs instead of {runs:,} would probably decide this."
-    command = _command(experiment, advised_runs, measure or Measure.named(USUAL_QUANTITY))
-    if not command:
-        instruction = f"Repeat the study with --runs {advised_runs}, or runs={advised_runs} in Python."
-        return [Note(f"{forecast} {instruction}", topic=ADVICE)]
-    return [Note(f"{forecast} Run: {command}", topic=ADVICE, command=command)]
+    measure = measure or Measure.named(USUAL_QUANTITY)
+    if not (experiment.asked or experiment.origin):
+        if command := _command(facts, advised_runs, measure):
+            return [Note(f"{forecast} Run: {command}", topic=ADVICE, command=command)]
+        if command := _folder_command(facts, advised_runs, measure):
+            return [Note(f"{forecast} In the results folder, run: {command}", topic=ADVICE, command=command)]
+    instruction = f"Repeat the study with --runs {advised_runs}, or runs={advised_runs} in Python."
+    return [Note(f"{forecast} {instruction}", topic=ADVICE)]
 
 
-def _command(experiment: Experiment, runs: int, measure: Measure) -> str:
-    """Return the command that gives the same answer from more runs; an empty text if no command can."""
-    facts = experiment.facts
-    if experiment.asked or experiment.origin or len(facts.changes) > 1:
+def _command(facts: StudyFacts, runs: int, measure: Measure) -> str:
+    """Return the command that gives the same answer from more runs; an empty text if options cannot describe it."""
+    if len(facts.changes) > 1:
         return ""
-    default_selection = vocabulary().get(measure.name, Selection(measure.name))
-    baseline = measure.selection.baseline
     return command_with_runs(
         facts.study,
         runs,
         quantity="" if measure.name == USUAL_QUANTITY else measure.name,
-        baseline="" if baseline == default_selection.baseline else baseline,
+        baseline=_chosen_baseline(measure),
         change=facts.changes[0] if facts.changes else None,
     )
+
+
+def _folder_command(facts: StudyFacts, runs: int, measure: Measure) -> str:
+    """Return the command that gives the same answer by extending the stored study; an empty text if none does."""
+    study = facts.study
+    baseline = _chosen_baseline(measure)
+    is_baseline_removed = study.baseline and not measure.selection.baseline  # no option does that
+    if facts.changes or is_baseline_removed:
+        return ""
+    default_quantity = study.target.measured if study.target else USUAL_QUANTITY
+    own_quantity = chosen_quantity(study) or default_quantity
+    if (measure.name, baseline) == (own_quantity, study.baseline):
+        return command_in_folder(study, runs)
+    return command_in_folder(study, runs, measure.name, baseline)
+
+
+def _chosen_baseline(measure: Measure) -> str:
+    """Return the baseline of a measure; an empty text if it has none, or if its name implies it."""
+    default_selection = vocabulary().get(measure.name, Selection(measure.name))
+    baseline = measure.selection.baseline
+    return "" if baseline == default_selection.baseline else baseline

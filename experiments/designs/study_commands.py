@@ -87,7 +87,7 @@ def compare_again(study: Study, *more: str) -> str:
     for quantity in filter(None, [study.quantity, *options.also]):
         words += ["--quantity", quantity]
     if options.baseline:
-        words += ["--baseline", _baseline_option(options.baseline)]
+        words += ["--baseline", baseline_option(options.baseline)]
     if study.fixed_parameters:
         words.append("--fixed-parameters")
     if study.arms == NESTED:
@@ -112,8 +112,7 @@ def command_with_runs(
     change = dict(change or {})
     if MEMBERS in change:  # Python takes a list, and the command a text
         change[MEMBERS] = members_text(change[MEMBERS])
-    values = [*study.settings.values(), *change.values(), *chain(*study.parameters.values())]
-    if study.files or any(class_name(value) or rule_file(value) for value in values):
+    if study.files or _names_own_agent([study.model_dump(), change]):
         return ""
     fields: dict[str, Any] = {"runs": runs, "incentive_runs": None, "precision": None, "quantity": None}
     if study.answer and not (study.answer.reference or study.answer.note):
@@ -124,12 +123,38 @@ def command_with_runs(
         command = "" if change else _vary_again(larger_study)
     if not command:
         return ""
-    options = as_options("--change", change)
+    options = [*as_options("--change", change), *_question_options(quantity, baseline)]
+    return f"{command} {shell_join(options)}".rstrip()
+
+
+def command_in_folder(study: Study, runs: int, quantity: str = "", baseline: str = "") -> str:
+    """Return the command that adds runs to a study, if it is typed in the study's results folder.
+
+    Return an empty text if the study needs a class of the user's, or if its ``precision`` would stop it earlier.
+    """
+    if study.precision or _names_own_agent(study.model_dump()):
+        return ""
+    words = ["ceasefire", "sweep", "study.toml", "--out", ".", "--resume", "--runs", str(runs)]
+    return shell_join([*words, *_question_options(quantity, baseline)])
+
+
+def _names_own_agent(value: Any) -> bool:
+    """Return whether a value, or any value nested in it, names an agent class of the user's."""
+    if isinstance(value, Mapping):
+        return any(map(_names_own_agent, value.values()))
+    if isinstance(value, list | tuple):
+        return any(map(_names_own_agent, value))
+    return bool(class_name(value) or rule_file(value))
+
+
+def _question_options(quantity: str, baseline: str) -> list[str]:
+    """Return the options that choose a quantity and a baseline, leaving out any that is empty."""
+    options = []
     if quantity:
         options += ["--quantity", quantity]
     if baseline:
-        options += ["--baseline", _baseline_option(baseline)]
-    return f"{command} {shell_join(options)}".rstrip()
+        options += ["--baseline", baseline_option(baseline)]
+    return options
 
 
 def _vary_again(study: Study) -> str:
@@ -156,7 +181,8 @@ def _vary_again(study: Study) -> str:
     return shell_join([*words, *as_options("--set", with_plain_incentive(study.settings))])
 
 
-def _baseline_option(baseline: str) -> str:
+def baseline_option(baseline: str) -> str:
+    """Return a baseline's name as ``--baseline`` spells it."""
     return baseline.lower().replace(" ", "-")
 
 

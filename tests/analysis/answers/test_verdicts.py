@@ -8,6 +8,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
+import ceasefire
 from analysis.answers.advice import ADVICE
 from analysis.answers.quantity_results import QuantityResults
 from analysis.documents.stored_answer.answer_files import answer_files
@@ -19,7 +20,8 @@ from analysis.results import Results
 from analysis.talks.experiment import talks_experiment
 from analysis.wording.notes import SCALED_RISKS
 from experiments.designs.study import parse_study
-from experiments.designs.study_commands import command_with_runs
+from experiments.designs.study_commands import command_in_folder, command_with_runs
+from tests.support.command_line import printed
 from tests.support.invented_results import exact_sweep, invented
 from tests.support.toy_designs import toy_results, with_outcomes
 
@@ -128,6 +130,29 @@ def test_the_advised_command_keeps_every_choice_of_the_study():
         "--set bad_faith=0.3 --quantity incursions --baseline ukraine-alone"
     )
     assert not command_with_runs(parse_study(SCALE | {"comparison": "shared"}, "test"), 400)
+
+
+NAMED = {"named": {"case": {"usual": {}, "slower partners": {"arrival_hours": 48}}}}
+
+
+def test_a_study_that_options_cannot_describe_is_extended_in_its_folder():
+    [advice] = advice_of(invented(NAMED, UNCHANGED, (6, 2, 0.004), runs=40))
+    assert advice.endswith(f"In the results folder, run: {advice.command}")
+    assert advice.command.startswith("ceasefire sweep study.toml --out . --resume --runs ")
+    assert "--quantity" not in advice.command
+    assert not command_in_folder(parse_study(NAMED | {"precision": 0.5}, "test"), 400)
+
+
+@pytest.mark.slow
+def test_the_command_for_a_results_folder_runs_there_as_printed(tmp_path, monkeypatch, unrendered):
+    study = parse_study(NAMED | {"runs": 4, "days": 10}, "test")
+    results = ceasefire.sweep(study, tmp_path / "results", workers=1, progress=False)
+    command = command_in_folder(results.study, 8, "incursions", "Ukraine alone")
+    monkeypatch.chdir(results.folder)
+    printed(*command.split()[1:], "--workers", "1")
+    extended = ceasefire.load(".").study
+    assert (extended.runs, extended.quantity, extended.baseline) == (8, "incursions", "Ukraine alone")
+    assert extended.named == study.named
 
 
 def test_an_undecided_risk_keeps_both_levels():
