@@ -32,7 +32,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
     parameter = str(row["parameter"])
     name = NAMES.get(outcome, outcome_subject(outcome))
     is_plural = name.startswith(PLURAL)
-    change = "rise" if outcome != ATTACKS and improvement_sign(outcome) < 0 else "fall"
+    change = "rise" if _is_rise(outcome) else "fall"
     verb = change if is_plural else f"{change}s"
     subject = capital(name)
     by_target = describe_target(float(row["target"]))
@@ -110,6 +110,10 @@ def _unit(parameter: str) -> str:
 
 
 def _best_improvement(row: Mapping[Any, Any]) -> str:
-    return estimated(
-        row["best"], row["best_low"], min(row["best_high"], 1.0), 0, style=format_points, unit="%"
-    )
+    """Format the improvement at the end of the range. Only a fall is limited to 100%."""
+    high = row["best_high"] if _is_rise(row["outcome"]) else min(row["best_high"], 1.0)
+    return estimated(row["best"], row["best_low"], high, 0, style=format_points, unit="%")
+
+
+def _is_rise(outcome: str) -> bool:
+    return outcome != ATTACKS and improvement_sign(outcome) < 0

@@ -144,3 +144,10 @@ DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "hi
 )
 def test_the_sentence_follows_what_was_found(changes, words):
     assert words in reach_sentence(ROW | changes)
+
+
+@pytest.mark.parametrize(("outcome", "high"), [("days_survived", 120), ("violence", 100)])
+def test_only_the_interval_of_a_fall_ends_at_100_per_cent(outcome, high):
+    row = {"outcome": outcome, "parameter": "reliability", "target": 0.9, "at": "", "status": NOWHERE}
+    row |= {"first": 0, "last": 1, "rising": True, "best": 0.8, "best_low": 0.4, "best_high": 1.2}
+    assert f"[40, {high}]" in reach_sentence(row)
