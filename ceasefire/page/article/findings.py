@@ -22,7 +22,7 @@ VIOLATIONS = {
 }
 TOTALS = {"attacks": "Major attacks", "lesser": "All lesser violations"}
 """The labels of the table's main rows. The other `VIOLATIONS` are parts of the second."""
-ARRANGEMENTS = ("US high-tech monitoring", "no monitors")
+MONITORING_CASES = ("US high-tech monitoring", "no monitors")
 PARTS = {
     "The whole plan": ("on time", "as assumed"),
     "Only the timely response": ("on time", "almost none"),
@@ -79,9 +79,9 @@ def findings(folder: Path) -> dict[str, Any]:
         ],
         "monitoring": [
             monitoring.estimate("intensity-change", is_versus=True, arrangement=name, assumptions="defaults")
-            for name in ARRANGEMENTS
+            for name in MONITORING_CASES
         ],
-        "monitored_survival": [_monitored_survival(monitoring, name) for name in ARRANGEMENTS],
+        "monitored_survival": [_monitored_survival(monitoring, name) for name in MONITORING_CASES],
         "arming": _arming(arming),
     }
 
