@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import numpy as np
@@ -100,3 +101,11 @@ def test_a_study_stored_by_an_earlier_model_version_means_fixed_parameters(tmp_p
         assert stored_study(tmp_path).fixed_parameters is load_study(file).fixed_parameters is fixed
     file.write_text("parameters.reliability = [0.5]\n", "utf-8")
     assert (load_study(file).fixed_parameters, load_study(file).runs) == (False, 400)
+
+
+def test_another_thread_does_not_discard_the_set_up_of_a_scenario():
+    scenario = resolve()
+    first = replication_scenario(scenario, 1, 0)
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(replication_scenario, resolve("snapback"), 1, 0).result()
+    assert replication_scenario(scenario, 1, 1) is first
