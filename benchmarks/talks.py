@@ -1,4 +1,4 @@
-"""Compare two sweeps of talks with another checkout: processor time, peak memory, and whether the runs are identical.
+"""Compare two sweeps of talks with another checkout: processor time, peak memory, and any difference between the runs.
 
 Each sweep has one worker and starts with an empty cache of package values, which needs Linux. The time includes the
 start, the answer and the figures. Time and memory are sampled every second, over all processes.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import argparse
 import hashlib
+import math
 import os
 import shutil
 import subprocess
@@ -17,6 +18,7 @@ from contextlib import suppress
 from pathlib import Path
 from unittest.mock import patch
 
+import pandas as pd
 import psutil
 
 from benchmarks.against import checked_out, megabytes, python, usual_cache
@@ -53,15 +55,29 @@ def runs_digest(folder: Path) -> str:
     return digest.hexdigest()[:16]
 
 
-def measure(checkout: Path, options: Sequence[str], runs: int, scratch: Path) -> Figures:
-    """Run a sweep in a checkout, and return its processor time, its peak memory and the digest of its runs."""
+def largest_difference(first: Path, second: Path) -> float:
+    """Return the largest difference between the numbers in two folders' runs; infinity if anything else differs.
+
+    Precomputed package values can differ in their last bit from those that another processor calculates.
+    """
+    before, after = (pd.read_parquet(folder / "runs") for folder in (first, second))
+    numbers = before.select_dtypes("float").columns
+    has_same_gaps = before.isna().equals(after.isna())
+    if not (has_same_gaps and before.drop(columns=numbers).equals(after.drop(columns=numbers))):
+        return math.inf
+    differences = (before[numbers] - after[numbers]).abs()
+    return float(differences.max().max())
+
+
+def measure(checkout: Path, options: Sequence[str], runs: int, out: Path) -> Figures:
+    """Run a checkout's sweep into a new folder, and return its processor time, peak memory and digest of runs."""
     compiled_cache = usual_cache()
-    shutil.rmtree(scratch / "cache" / "ceasefire", ignore_errors=True)
-    out = Path(tempfile.mkdtemp(dir=scratch)) / "results"
+    cache = out.parent / "cache"
+    shutil.rmtree(cache / "ceasefire", ignore_errors=True)
     words = ["-m", "ceasefire", "sweep", *options, "--runs", str(runs), "--workers", "1", "--out", str(out)]
     seconds = peak = 0.0
     with (
-        patch.dict(os.environ, XDG_CACHE_HOME=str(scratch / "cache")),
+        patch.dict(os.environ, XDG_CACHE_HOME=str(cache)),
         python(words, checkout, compiled_cache) as process,
     ):
         while process.poll() is None:
@@ -81,15 +97,18 @@ def benchmark(other: str, sweeps: Sequence[str] = tuple(SWEEPS), runs: int = RUN
     with tempfile.TemporaryDirectory() as folder:
         scratch = Path(folder)
         other_checkout = checked_out(other, scratch / "other")
-        for checkout in {other_checkout, ROOT}:
-            measure(checkout, WARM_UP, 2, scratch)
+        for number, checkout in enumerate({other_checkout, ROOT}):
+            measure(checkout, WARM_UP, 2, scratch / f"warm-up-{number}")
         for name in sweeps:
-            before = measure(other_checkout, SWEEPS[name], runs, scratch)
-            after = measure(ROOT, SWEEPS[name], runs, scratch)
+            other_folder = scratch / f"{name}-other"
+            own_folder = scratch / name
+            before = measure(other_checkout, SWEEPS[name], runs, other_folder)
+            after = measure(ROOT, SWEEPS[name], runs, own_folder)
             figures[name] = {
                 "ratio_cpu": after["seconds_cpu"] / before["seconds_cpu"],
                 "ratio_memory": after["peak_mb"] / before["peak_mb"],
                 "identical": after["digest"] == before["digest"],
+                "largest_difference": f"{largest_difference(other_folder, own_folder):.1g}",
                 "this": after,
                 "other": before,
             }

@@ -135,7 +135,7 @@ def test_talks(capsys):
     talks.benchmark(str(talks.ROOT), sweeps=["pressure"], runs=2)
     figures = last_line(capsys.readouterr().out)["pressure"]
     assert_positive(figures, {"ratio_cpu", "ratio_memory"})
-    assert figures["identical"]
+    assert figures["identical"] and figures["largest_difference"] == "0"
 
 
 @pytest.mark.long
