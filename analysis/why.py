@@ -269,7 +269,7 @@ def _switch_study(
         "runs": runs,
         "named": {"case": cases},
         "quantity": quantity,
-        "answer": {"note": f"To repeat the explanation, run: {command}"},
+        "answer": {"note": f"To repeat the explanation, run `{command}`."},
     }
     if quantity in undeclared_outcomes(original):
         fields["outcomes"] = original.outcomes

@@ -143,3 +143,12 @@ def test_the_released_chart_of_talks_is_still_drawn_from_their_table(tmp_path):
     files = draw_talks(pd.read_csv(unpacked("talks", tmp_path) / "talks.csv"), "My caption.")
     assert files.keys() == {"zone.svg", "zone.png", "zone.pdf"}
     assert b"the share of talks that agree is 0.25" in files["zone.svg"]
+
+
+@pytest.mark.slow
+def test_a_stored_explanation_keeps_its_question_and_its_numbers(tmp_path):
+    results = ceasefire.load(unpacked("why", tmp_path))
+    answer = results.answer()
+    assert answer.question.startswith("Why does the number of major attacks under the plan fall")
+    assert "run `ceasefire effects sweep --why --quantity major_attacks --runs 8`. " in answer.paragraph
+    assert results.chosen.tidy()["estimate"].head(2).tolist() == pytest.approx([1.64, 1.55], abs=0.005)
