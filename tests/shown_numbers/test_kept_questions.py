@@ -36,7 +36,7 @@ def test_a_why_folder_keeps_its_question_and_its_explanation():
     assert opened.answer().question == why.question
     assert opened.chosen.tidy()["estimate"][0] == pytest.approx(9.3 - 3 * 0.87)
     assert printed("effects", str(why.folder)).strip() == str(opened)
-    command = opened.answer().sentences[-1].partition("run: ceasefire ")[2]
+    command = opened.answer().sentences[-1].partition("run `ceasefire ")[2].removesuffix("`.")
     assert printed(*shlex.split(command)).startswith(str(why))
     for runs in (80, 84):
         ceasefire.sweep(why.folder / "study.toml", out=why.folder, resume=True, runs=runs, **QUIET)
