@@ -15,7 +15,7 @@ SELECTABLE = (9, 10)
 """The versions that the setting ``model_version`` can select (`experiments.versioning.earlier_versions`)."""
 SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
-ESTIMATOR = 2
+ESTIMATOR = 3
 """The version of the estimators. Increment it whenever the same runs can give other published estimates."""
 UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
 LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
