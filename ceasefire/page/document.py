@@ -96,6 +96,7 @@ def exercise_page(files: bool = False, home: bool = True) -> str:
         opening=screens.opening(),
         stakes=precomputed.stakes(),
         firm_seed=precomputed.firm_seed(),
+        released=precomputed.released_stakes(),
         lone=precomputed.lone_ceasefires(),
         packed=_packed(precomputed.exported()) if files else None,
         readings=_references(READINGS),

@@ -137,7 +137,7 @@ def test_the_exercise_is_resumed_at_any_point_and_ends_with_lessons(tmp_path: Pa
     assert "Do you keep your word?" in play(tmp_path, f"{draft}sign\n", *resume).stdout
     last = " ".join(play(tmp_path, "decline\n" * 3, *resume, "--log", "log.jsonl").stdout.split())
     talks = TalksGame.load(tmp_path / resume[1])
-    assert talks.ceasefire == 6 and "because an order is decisive" in last
+    assert talks.ceasefire == precomputed.lone_ceasefire(seed) and "because an order is decisive" in last
     assert talks.game.choices[0] == "decline" and talks.game.outcomes and (tmp_path / "log.jsonl").exists()
     assert (
         "You promised support, and in a crisis you stayed out" in last

@@ -11,22 +11,29 @@ import pytest
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire import BadInput, TalksGame
 from ceasefire.game import crises
-from ceasefire.game.exercise import lessons, precomputed
+from ceasefire.game.exercise import lessons, precomputed, seeds
 from ceasefire.game.exercise.comparisons import LASTS, replayed_orders
-from ceasefire.game.exercise.facts import Facts, Figure, Play
+from ceasefire.game.exercise.facts import Facts, Figure, Play, draft_digits
 from ceasefire.game.exercise.parts import Exercise
-from ceasefire.game.guarantees import Draft
+from ceasefire.game.guarantees import DRAFTS, Draft
 from ceasefire.game.order_effects import CEASEFIRES
 from ceasefire.game.treaties import RESPONSES, TREATIES, measures
 from experiments.versioning.identity import SEMANTICS
 
 STALE = "stale: run `python -m ceasefire.game.exercise.precomputed`"
+RELEASED_SEEDS = [8, 21, 7, 78, 27, 161]
+MIDDLE = ("zone", "rear", "800", "phased", "support")
 
 
 @pytest.fixture(scope="module")
 def stored():
     assert not precomputed.why_outdated(), STALE
     return Exercise(precomputed.stored_facts())
+
+
+@pytest.fixture(scope="module")
+def released():
+    return Exercise(precomputed.stored_facts(model_version=11), model_version=11)
 
 
 def signed(facts, draft, play):
@@ -37,12 +44,44 @@ def signed(facts, draft, play):
     return talks.sign(replication=facts.replication(play))
 
 
-def test_six_stored_stakes_allow_a_few_deals_each_and_no_draft_suits_more_than_two(stored):
+def test_the_stored_stakes_allow_a_few_deals_each_and_share_few_drafts(stored):
     zones = [Facts({}).signable(seed, False) for seed in precomputed.stakes()]
     assert zones == [stored.facts.signable(seed, False) for seed in precomputed.stakes()]
-    assert len(zones) == 6 and all(3 <= len(zone) <= 12 for zone in zones)
-    assert max(Counter(treaty for zone in zones for treaty in zone).values()) <= 2
+    assert len(zones) == 7 and all(3 <= len(zone) <= 12 for zone in zones)
+    assert max(Counter(treaty for zone in zones[1:] for treaty in zone).values()) <= 2
     assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) in (2, 3)
+
+
+def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
+    talks = TalksGame(precomputed.stakes()[0])
+    assert not any(talks.propose(*MIDDLE).agreed for _ in range(talks.rounds_left))
+
+
+def test_the_seeds_of_release_1_2_stay_precomputed_and_seed_8_keeps_its_game(stored, released):
+    assert set(RELEASED_SEEDS) < set(precomputed.stakes()) and precomputed.firm_seed() == 29
+    assert TalksGame(8).propose(*MIDDLE).agreed
+    for draft in released.facts.signable(8, False):
+        play = Play(8, precomputed.lone_ceasefire(8), draft.regime)
+        assert stored.is_stored(f"2/story/{play.path}")
+        assert stored.facts.pick(play) == released.facts.pick(play)
+
+
+def test_a_first_seed_needs_force_troops_and_a_refusal_of_the_middle_draft():
+    def suits(*drafts):
+        return seeds.suits_new_player({each: [1, 2, 3, 4] for each in DRAFTS if draft_digits(each) in drafts})
+
+    with_force, with_troops, others = "12010", "11011", ("02202", "02212", "02221")
+    assert suits(with_force, with_troops, *others)
+    assert not suits(with_force, *others) and not suits(with_troops, *others)
+    assert not suits(with_force, with_troops, "11111", *others)
+    assert not suits(with_force, with_troops)
+
+
+@pytest.mark.slow
+def test_the_rule_puts_a_new_seed_first_and_one_that_signs_the_middle_draft_last(released):
+    assert precomputed.chosen_stakes(11) == [64, 21, 7, 78, 27, 161, 8]
+    assert not TalksGame(64, model_version=11).propose(*MIDDLE).agreed
+    assert seeds.flexible_seeds(released.facts, [8, 64, 21]) == [64, 21, 8]
 
 
 @pytest.mark.long
@@ -196,9 +235,24 @@ def test_russia_believes_less_after_a_broken_promise_than_after_a_kept_one(store
     assert sum(beliefs(0)) < sum(beliefs(1)) < sum(beliefs(2))
 
 
-def test_more_expected_force_is_called_a_limit_only_after_a_broken_promise(stored):
-    notes = [stored.part(f"2/story/8/1/0222/11/{order}")["belief"]["note"] for order in range(3)]
-    assert [note == BROKEN_PROMISE for note in notes] == [True, False, False]
+def notes_on_a_promise_of_support(exercise):
+    """Return the note on Russia's belief after each first order, and the debrief's note on bluffs."""
+    beliefs = [exercise.part(f"2/story/8/1/0222/11/{order}")["belief"]["note"] for order in range(3)]
+    draft = next(each for each in DRAFTS if draft_digits(each) == "02221")
+    play = exercise.facts.finished(Play(8, 1, draft.regime))
+    sections = exercise.part(f"2/debrief/flexible/{play.path}")["sections"]
+    return beliefs, next(each["note"] for each in sections if each["key"] == "habits")
+
+
+def test_more_expected_force_is_called_a_limit_after_a_broken_promise_in_version_11(released):
+    beliefs, bluffs = notes_on_a_promise_of_support(released)
+    assert [note == BROKEN_PROMISE for note in beliefs] == [True, False, False] and BROKEN_PROMISE in bluffs
+
+
+def test_a_broken_promise_is_said_to_raise_no_expectation_in_the_current_version(stored):
+    beliefs, bluffs = notes_on_a_promise_of_support(stored)
+    assert ["never more than was promised" in note for note in beliefs] == [True, False, False]
+    assert BROKEN_PROMISE not in bluffs
 
 
 def test_the_cards_rank_the_options_by_the_gains_of_their_party(stored):

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from playwright.sync_api import BrowserContext, Page
 
 SEED = precomputed.stakes()[0]
+CEASEFIRE = precomputed.lone_ceasefire(SEED)
 
 
 @pytest.fixture(scope="module")
@@ -90,8 +91,11 @@ def test_a_play_ends_with_the_debrief_of_the_library(
         page.set_viewport_size({"width": 390, "height": 800})
         page.emulate_media(color_scheme="dark")
     orders = play(open_page(page, address), draft, check_accessibility)
-    debrief = library.part(f"2/debrief/flexible/{SEED}/6/{draft[:4]}/12/{orders}")
-    assert "&ceasefire=6&" in page.url and page.inner_text("#screen h1") == debrief["sections"][0]["title"]
+    debrief = library.part(f"2/debrief/flexible/{SEED}/{CEASEFIRE}/{draft[:4]}/12/{orders}")
+    assert (
+        f"&ceasefire={CEASEFIRE}&" in page.url
+        and page.inner_text("#screen h1") == debrief["sections"][0]["title"]
+    )
     assert bottom_of(page, ".again .main") <= 800 and not page.locator(".lessons").is_visible()
     for summary in page.locator(".fold > summary").all():
         summary.press("Enter")
@@ -119,8 +123,8 @@ def test_the_orders_of_every_crisis_of_the_default_game_fit_on_a_laptop(
     page.set_viewport_size({"width": 1280, "height": 800})
     for draft, rounds in library.facts.signable(SEED, False).items():
         drafts, doctrine = ".".join([draft_digits(draft)] * rounds[0]), response_digits(draft.regime.doctrine)
-        link = f"{one_file}#v=2&seed={SEED}&drafts={drafts}&doctrine={doctrine}&ceasefire=6"
-        for each in library.facts.branches(Play(SEED, 6, draft.regime)):
+        link = f"{one_file}#v=2&seed={SEED}&drafts={drafts}&doctrine={doctrine}&ceasefire={CEASEFIRE}"
+        for each in library.facts.branches(Play(SEED, CEASEFIRE, draft.regime)):
             if "crisis" in library.facts.situation(each):
                 open_page(page, f"{link}&orders={response_digits(each.orders)}&at=story")
                 assert bottom_of(page, ".orders") <= 800, page.url

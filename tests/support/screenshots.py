@@ -9,13 +9,12 @@ from pathlib import Path
 from playwright.sync_api import Browser
 
 from ceasefire.api.sweeps import sweep
-from ceasefire.game.exercise.precomputed import stakes
 from ceasefire.page.document import exercise_page, single_file, stored
 from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
-DRAFT = "10101"  # a first draft in the exercise to which all three parties object
+SEED, DRAFT = 8, "10101"  # a first draft in the exercise to which all three parties object
 ATTACK_DAY = 29  # of the dashboard's opening run
 COLOURS = 256
 
@@ -56,7 +55,7 @@ def exercise(browser: Browser, path: Path) -> None:
     page = browser.new_page(viewport={"width": 1060, "height": 1000}, color_scheme="light")
     with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address:
         Path(own, "index.html").write_text(exercise_page(files=True), "utf-8", newline="\n")
-        open_page(page, f"{address}#v=2&seed={stakes()[0]}&drafts={DRAFT}&at=draft")
+        open_page(page, f"{address}#v=2&seed={SEED}&drafts={DRAFT}&at=draft")
     top, bottom = page.evaluate(
         "() => ['#acts', '.actions'].map((each) => document.querySelector(each).getBoundingClientRect())"
     )

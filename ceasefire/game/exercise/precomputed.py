@@ -2,10 +2,12 @@
 
 ``python -m ceasefire.game.exercise.precomputed [RUNS [STAKES]]`` regenerates the file; smaller numbers make a quick
 trial. An interrupted call resumes. The file holds no sentences, so a change of wording outdates nothing.
+An earlier model version keeps its numbers in a `released_file`, and its seeds stay precomputed in later ones.
 """
 
 from __future__ import annotations
 
+import gzip
 import json
 import sys
 from collections.abc import Collection, Iterator
@@ -23,26 +25,59 @@ from ceasefire.game.talks_game import ROUNDS, WEEKS_APART
 from ceasefire.game.treaties import MEASURES, RUNS, TREATIES, setting_of
 from experiments.running.progress import bar
 from experiments.storage.journal import journal, write_whole
-from experiments.versioning.identity import SEMANTICS
+from experiments.versioning import earlier_versions
+from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from experiments.versioning.outdated import Key, current_key, describe
 
 FILE = Path(__file__).with_name("precomputed.json")
-STAKES = len(seeds.ALLOWS_FORCE)
+
+
+def released_file(model_version: int) -> Path:
+    """Return the path of the compressed copy of `FILE` that an earlier model version keeps."""
+    return earlier_versions.FOLDER / f"{model_version}-exercise.json.gz"
 
 
 def _read(path: Path) -> dict[str, Any]:
-    found: dict[str, Any] = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    if not path.is_file():
+        return {}
+    content = path.read_bytes()
+    found: dict[str, Any] = json.loads(gzip.decompress(content) if path.suffix == ".gz" else content)
     return found
 
 
+def _released() -> list[Path]:
+    """Return the files of the earlier model versions, oldest first."""
+    return [path for path in map(released_file, SELECTABLE) if path.is_file()]
+
+
 def stakes(path: Path = FILE) -> list[int]:
-    """Return the seeds of the stored stakes."""
+    """Return the seeds of the stored stakes. A new player gets the first."""
     return list(_read(path).get("stakes", ()))
 
 
 def firm_seed(path: Path = FILE) -> int:
     """Return the stored seed under which a firm Russia can sign."""
-    return int(_read(path).get("firm_seed") or seeds.firm_seed())
+    return int(_read(path)["firm_seed"])
+
+
+def released_stakes() -> dict[int, list[int]]:
+    """Return the `stakes` of each earlier model version that keeps its numbers."""
+    return {version: found for version in SELECTABLE if (found := stakes(released_file(version)))}
+
+
+def chosen_stakes(model_version: int = SEMANTICS) -> list[int]:
+    """Return the seeds that `renew` stores, by `game.exercise.seeds.flexible_seeds`."""
+    return seeds.flexible_seeds(Facts({}, model_version=model_version), stakes(_released()[-1]))
+
+
+def _earliest_decisive(seed: int, drafts: Collection[Draft], facts: Facts) -> int:
+    """Return the cease-fire with a decisive order whose first crisis comes earliest on average over some drafts."""
+    days = {
+        number: sum(facts.situation(Play(seed, number, draft.regime))["day"] for draft in drafts)
+        for number in CEASEFIRES
+        if seeks_decisive(seed, number)
+    }
+    return min(days, key=lambda number: days[number])
 
 
 @cache
@@ -50,21 +85,16 @@ def lone_ceasefires() -> dict[str, int]:
     """Return the cease-fire of a lone player's new game for each stored seed, and for any other "even" or "odd" one.
 
     Of those that are picked for a decisive order, a stored seed gets the one whose first crisis comes earliest on
-    average over its treaties. Any other seed gets the first, because comparing them would take minutes.
+    average over its treaties, under the first model version that stored it. Any other seed gets the first, because
+    comparing them would take minutes.
     """
-    facts = Facts(_read(FILE)["facts"])
-
-    def earliest(seed: int, drafts: Collection[Draft] = ()) -> int:
-        days = {
-            number: sum(facts.situation(Play(seed, number, draft.regime))["day"] for draft in drafts)
-            for number in CEASEFIRES
-            if seeks_decisive(seed, number)
-        }
-        return min(days, key=lambda number: days[number])
-
-    is_firm = dict.fromkeys(stakes(), False) | {firm_seed(): True}
-    stored = {str(seed): earliest(seed, facts.signable(seed, firm)) for seed, firm in is_firm.items()}
-    return stored | {"even": earliest(0), "odd": earliest(1)}
+    found = {"even": _earliest_decisive(0, (), Facts({})), "odd": _earliest_decisive(1, (), Facts({}))}
+    for stored in map(_read, [*_released(), FILE]):
+        facts = Facts(stored["facts"], model_version=stored["key"]["model"])
+        is_firm = dict.fromkeys(stored["stakes"], False) | {stored["firm_seed"]: True}
+        for seed, firm in is_firm.items():
+            found.setdefault(str(seed), _earliest_decisive(seed, facts.signable(seed, firm), facts))
+    return found
 
 
 def lone_ceasefire(seed: int) -> int:
@@ -73,27 +103,20 @@ def lone_ceasefire(seed: int) -> int:
 
 
 def stored_facts(path: Path = FILE, model_version: int = SEMANTICS) -> dict[str, Any]:
-    """Return the stored numbers for `Exercise`, or none if they are outdated or of another model version."""
+    """Return a model version's stored numbers for `Exercise`, or none if it has none or they are outdated."""
     if model_version != SEMANTICS:
-        return {}
-    stored = _read(path)
-    return {} if _key(RUNS, STAKES).why_outdated(stored.get("key")) else dict(stored["facts"])
+        return dict(_read(released_file(model_version)).get("facts", {}))
+    return {} if why_outdated(path) else dict(_read(path)["facts"])
 
 
 def why_outdated(path: Path = FILE) -> str:
     """Return why the stored numbers are outdated; an empty string if they are current."""
-    return _key(RUNS, STAKES).why_outdated(_read(path).get("key"))
+    return _key(RUNS, None).why_outdated(_read(path).get("key"))
 
 
-def _key(runs: int, count: int) -> Key:
-    choice = [
-        count,
-        seeds.ALLOWS_FORCE,
-        seeds.FEWEST_SIGNABLE,
-        seeds.MOST_SIGNABLE,
-        seeds.MOST_IF_FIRM,
-        seeds.MOST_SHARED,
-    ]
+def _key(runs: int, count: int | None) -> Key:
+    latest = _released()[-1]
+    choice = [count, stakes(latest), firm_seed(latest), seeds.FEWEST_SIGNABLE, seeds.MOST_SIGNABLE]
     rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, CEASEFIRES, DECISIVE_IF_ODD, SEARCHED]
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
     values = values_file(SEMANTICS).is_file() and guarantee_values(SEMANTICS).round(6).tolist()
@@ -110,12 +133,12 @@ def _paths(exercise: Exercise, flexible: list[int], firm: int) -> Iterator[str]:
     yield from exercise.paths(firm, "firm")
 
 
-def renew(path: Path = FILE, runs: int = RUNS, count: int = STAKES) -> None:
-    """Simulate everything that a play with one of `count` stakes can show, and replace the file."""
-    flexible, firm = seeds.flexible_seeds(count), seeds.firm_seed()
-    with journal(f"exercise-{runs}-{count}") as facts:
+def renew(path: Path = FILE, runs: int = RUNS, count: int | None = None) -> None:
+    """Simulate all that a play with the `chosen_stakes`, or the first `count`, can show, and replace the file."""
+    flexible, firm = chosen_stakes()[:count], firm_seed(_released()[-1])
+    with journal(f"exercise-{runs}-{len(flexible)}") as facts:
         exercise = Exercise(facts, runs)
-        with bar(len(DRAFTS) + len(RUSSIAS) * count + 1, "simulating the exercise", "step") as shown:
+        with bar(len(DRAFTS) + len(RUSSIAS) * len(flexible) + 1, "simulating the exercise", "step") as shown:
             for each in _paths(exercise, flexible, firm):
                 exercise.part(each)
                 if each.split("/")[1] in ("draft", "key"):  # a seed's key is its last part

@@ -2,49 +2,39 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from itertools import count
+from collections.abc import Sequence
+from itertools import chain, count
 
 from ceasefire.game.exercise.facts import Facts
-from ceasefire.game.guarantees import Draft
+from ceasefire.game.guarantees import DRAFTS, Draft
 from ceasefire.game.talks_game import ROUNDS
 
-ALLOWS_FORCE = (True, False, True, False, True, True)
-"""For each precomputed seed, whether a draft that promises force can be signed."""
 FEWEST_SIGNABLE, MOST_SIGNABLE = 3, 9
-MOST_IF_FIRM = 5
-MOST_SHARED = 2
-"""The largest number of the precomputed seeds under which any one draft may be signable."""
+MIDDLE = DRAFTS[len(DRAFTS) // 2]
+"""The draft with the middle option on every issue, which is the likeliest first draft."""
 
 
-def _choice(seed: int, firm: bool) -> list[Draft]:
-    """Return a seed's signable drafts if they are few, are enough in every round, and differ in their guarantee."""
-    signable = Facts({}).signable(seed, firm)
-    lasting = [draft for draft, rounds in signable.items() if len(rounds) == ROUNDS]
-    is_narrow = len(lasting) >= FEWEST_SIGNABLE and len(signable) <= (MOST_IF_FIRM if firm else MOST_SIGNABLE)
-    return list(signable) if is_narrow and len({draft.guarantee for draft in lasting}) > 1 else []
+def suits_new_player(signable: dict[Draft, list[int]]) -> bool:
+    """Return whether a seed's signable drafts, given with their rounds, make a good first game.
 
-
-def flexible_seeds(number: int) -> list[int]:
-    """Return the lowest seeds that offer a choice, follow `ALLOWS_FORCE` and share few drafts.
-
-    The first, which a new player gets, must also allow Western troops in some draft.
+    They must be few, and leave a choice of guarantees in every round. Some must have force, some must have Western
+    troops, and none may be the `MIDDLE` draft.
     """
-    seeds, uses = list[int](), Counter[Draft]()
-    for allows_force in ALLOWS_FORCE[:number]:
-        for seed in count(1):
-            drafts = _choice(seed, False)
-            if not drafts or seed in seeds or any(uses[draft] == MOST_SHARED for draft in drafts):
-                continue
-            has_force = any(draft.guarantee == "force" for draft in drafts)
-            has_troops = any(draft.treaty.deployment != "none" for draft in drafts)
-            if has_force == allows_force and (has_troops or seeds):
-                seeds.append(seed)
-                uses.update(drafts)
-                break
-    return seeds
+    lasting = [draft for draft, rounds in signable.items() if len(rounds) == ROUNDS]
+    is_narrow = len(lasting) >= FEWEST_SIGNABLE and len(signable) <= MOST_SIGNABLE
+    has_choice = len({draft.guarantee for draft in lasting}) > 1
+    has_force = any(draft.guarantee == "force" for draft in signable)
+    has_troops = any(draft.treaty.deployment != "none" for draft in signable)
+    return is_narrow and has_choice and has_force and has_troops and MIDDLE not in signable
 
 
-def firm_seed() -> int:
-    """Return the lowest seed that offers a choice with the firm Russia."""
-    return next(seed for seed in count(1) if _choice(seed, True))
+def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
+    """Return the seed of a new player, and then the `released` seeds, which teachers' links and cards name.
+
+    The first is a released seed that `suits_new_player` or, if there is none, the lowest such seed. Seeds under which
+    the `MIDDLE` draft can be signed come last, because a player is offered the seeds in this order.
+    """
+    candidates = chain(released, count(1))
+    first = next(seed for seed in candidates if suits_new_player(facts.signable(seed, False)))
+    others = [seed for seed in released if seed != first]
+    return [first, *sorted(others, key=lambda seed: MIDDLE in facts.signable(seed, False))]

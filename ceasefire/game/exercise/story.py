@@ -90,7 +90,12 @@ def _belief(facts: Facts, play: Play) -> content.Beliefs:
     is_broken = RESPONSES.index(play.orders[-1]) < RESPONSES.index(play.regime.doctrine.major)
     if before == after:
         note = "Russia learns only from what it sees arrive or fail to arrive, and has seen nothing to change its mind."
-    elif is_broken and after.fights > before.fights and not facts.caps_force:
+    elif is_broken and facts.caps_force:
+        note = (
+            "Once Russia sees a promise broken, it expects what partners do without one, but never more than was "
+            "promised. It also learns from the forces that it sees fight. Its memory fades with time."
+        )
+    elif is_broken and after.fights > before.fights:
         note = BROKEN_PROMISE
     elif is_broken:
         note = (

@@ -2,11 +2,11 @@
 
 import { api, embedded, files } from "./dom.js";
 
-const { opening, stakes: seeds, firmSeed, lone, model, packed } = embedded("exercise");
+const { opening, stakes: seeds, firmSeed, released, lone, model, packed } = embedded("exercise");
 const bytes = new Blob([Uint8Array.from(atob(packed ?? ""), (letter) => letter.charCodeAt(0))]);
 const stored = packed && new Response(bytes.stream().pipeThrough(new DecompressionStream("gzip"))).json();
 export { opening };
-/** The current model version. A play of an earlier one keeps its own, and is simulated by the server. */
+/** The current model version. A play of an earlier one keeps its own, and needs a server. */
 export const MODEL = String(model);
 export const STAKES = seeds.map(String);
 /** The precomputed seed under which a firm Russia can sign. */
@@ -84,8 +84,11 @@ export function newGame(play) {
   return { ...play, ceasefire: String(lone[play.seed] ?? lone[play.seed.at(-1) % 2 ? "odd" : "even"]) };
 }
 
-const hasStoredSeed = ({ seed, russia }) => STAKES.includes(seed) || (seed === FIRM_SEED && russia === "firm");
-export const isPrecomputed = (play) => play.v === VERSION && play.model === MODEL && hasStoredSeed(play);
+/** The precomputed seeds by model version. */
+const STORED_SEEDS = { ...released, [MODEL]: seeds };
+export const hasStoredModel = (play) => play.model in STORED_SEEDS;
+const hasStoredSeed = (play) => STORED_SEEDS[play.model].map(String).includes(play.seed) || (play.seed === FIRM_SEED && play.russia === "firm");
+export const isPrecomputed = (play) => play.v === VERSION && hasStoredModel(play) && hasStoredSeed(play);
 
 /** Throw an error that says how to open a play, if this page cannot. */
 function checkPlayable(play) {

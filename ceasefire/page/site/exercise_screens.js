@@ -2,7 +2,7 @@
 
 import { $, link, make } from "./dom.js";
 import { POINTS, box, comparison, gainsChart, gauge, hundredDots, list, note, text, timeline } from "./exercise_charts.js";
-import { CEASEFIRES, FIRM_SEED, MODEL, STAKES, capital, ceasefireOf, isPrecomputed, linkTo, newGame, opening, partOf, termsOf } from "./exercise_play.js";
+import { CEASEFIRES, FIRM_SEED, MODEL, STAKES, capital, ceasefireOf, hasStoredModel, isPrecomputed, linkTo, newGame, opening, partOf, termsOf } from "./exercise_play.js";
 
 const COLOURS = { Russia: "ru", Ukraine: "ua", Europe: "pa" };
 export const heading = (step, title) => box("", text(step, "step"), make("h1", { tabIndex: -1 }, title));
@@ -65,7 +65,7 @@ function reply({ play, talks, replies, last }, go) {
   return [heading(round.title, last.title), text(`Your draft: ${termsOf(last.draft)}.`), verdicts(last), last.outlook ? outlook(last.outlook) : "",
     text(round.delay || (last.agreed ? "This was the last round." : "This was the last round. The war goes on.")),
     row(...steps.map(([words, next], k) => button(words, () => go({ ...play, ...next }), k ? "" : "main"))), rounds(replies.slice(0, -1)),
-    note(last.outlook && `${last.outlook.note} ${play.model === MODEL ? PRECOMPUTED : ""}`)];
+    note(last.outlook && `${last.outlook.note} ${hasStoredModel(play) ? PRECOMPUTED : ""}`)];
 }
 
 /** Only a play of version 1 has this screen. */
