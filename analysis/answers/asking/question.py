@@ -34,6 +34,8 @@ from environment.errors import BadInput, nearest
 from environment.support.plain_values import plain
 from experiments.running.pool import Workers
 
+type Answering = Callable[[Experiment, Sequence[str], str], QuantityResults]
+"""A function that answers about some quantities of an experiment, compared with a baseline."""
 type Asked = str | Count | Ratio | OwnQuantity
 
 
@@ -53,7 +55,7 @@ class QuantityQuestion:
         experiment: Experiment,
         read: Callable[[], Sources],
         workers: Workers,
-        answering: Callable[[Experiment, Sequence[str], str], QuantityResults] = answer_about,
+        answering: Answering = answer_about,
     ) -> QuantityResults:
         """Return the answer of `answering`. Further columns are `read`, and runs replayed, only if it needs them."""
         quantities = self._quantities(experiment)
