@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Sequence
 from typing import Any
 
 import click
@@ -12,6 +14,20 @@ EVERYDAY = (
 )  # fmt: skip
 TYPED = "ceasefire.typed"
 """The key under which a context keeps the words that followed the command."""
+SPLIT_NUMBER = re.compile(r"\b(\w+)=(?:\S*[,.])?\d{1,3}(?:\n\d{3}\b\S*)+")
+"""Matches a setting whose number continues in the next words, in a text with one word on each line."""
+
+
+def refuse_split_size(words: Sequence[str], ctx: click.Context) -> None:
+    """Raise a usage error if the shell has split a number of soldiers at its spaces, as in ``army=600 000``."""
+    for found in SPLIT_NUMBER.finditer("\n".join(words)):
+        from experiments.settings.headcounts import HEADCOUNTS
+
+        if found[1] in HEADCOUNTS:
+            parts = found[0].split()
+            typed, joined = " ".join(parts), "".join(parts)
+            message = f"{typed} was read as several words. If the spaces mark thousands, write {joined}"
+            raise click.UsageError(message, ctx)
 
 
 class SuggestingCommand(click.Command):
@@ -20,6 +36,7 @@ class SuggestingCommand(click.Command):
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse the command line, and add any suggestion to a usage error."""
         ctx.meta[TYPED] = [*args]
+        refuse_split_size(list(map(str, args)), ctx)
         try:
             return super().parse_args(ctx, args)
         except click.UsageError as error:

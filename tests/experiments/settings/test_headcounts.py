@@ -124,6 +124,26 @@ def test_drawn_sizes_are_never_taken_for_thousands():
     assert {*sampled} == {0, 1000, 2000}
 
 
+@pytest.mark.parametrize(
+    ("words", "joined"),
+    [
+        ("compare plan --set army=600 000", "army=600000"),
+        ("run --days 5 --set army=1 200 000 --seed 1", "army=1200000"),
+        ("compare --change=troops=22 500", "troops=22500"),
+        ("sweep --vary army=600 000,800 000", "army=600000,800000"),
+    ],
+)
+def test_a_size_that_the_shell_has_split_is_refused_with_the_joined_number(words, joined):
+    done = command(*words.split())
+    assert done.exit_code == 2 and done.stderr.rstrip().endswith(f"write {joined}")
+
+
+@pytest.mark.parametrize("setting", ["troops=10000 20000", "arrival_hours=18 144"])
+def test_whole_values_between_spaces_are_taken_for_a_list(setting):
+    done = command("compare", "--set", *setting.split())
+    assert done.exit_code == 2 and f"--vary {setting.replace(' ', ',')}" in done.stderr
+
+
 def test_a_threshold_tries_round_sizes():
     assert values_to_try("troops") == [10_000, 15_000, 22_000, 32_000, 46_000, 68_000, 100_000]
     assert values_to_try("army", ("600k", "1.2m")) == [*range(600_000, 1_200_001, 100_000)]
