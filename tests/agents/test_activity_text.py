@@ -53,7 +53,7 @@ def test_every_agent_reports_an_activity_without_affecting_the_run() -> None:
 
 
 def test_before_the_signature_only_the_partners_wait_for_the_guarantee() -> None:
-    late = {"entry.partners_only": 1, "framework.entry.condition": "signature", "entry.signature_day": 30}
+    late = {"framework.entry.condition": "signature", "entry.signature_day": 30}
     found, _ = state_activities(**late)
     waiting = {each.who for each in found if each.why == "The guarantee is not in force."}
     assert len(waiting) == 36 and sum(each.what == DELIVERED for each in found) == 1

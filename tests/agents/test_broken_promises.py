@@ -81,10 +81,12 @@ def test_a_secret_loss_of_will_is_seen_as_a_broken_promise_and_a_public_one_is_n
     assert (lost(change | {"schedule.a.public": 0}), lost(change)) == (1.0, 0.0)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize("wait", [0.0, 720.0])
-def test_a_discredited_promise_is_valued_as_one_that_was_never_believed(wait):
+@pytest.mark.parametrize("is_capped", [True, False])
+def test_a_discredited_promise_deters_at_most_as_one_that_was_never_believed(wait, is_capped):
     settings = PENALTY | FORCE | {"doctrine.lesser": "support", "beliefs.waits_in_war_hours": wait}
+    settings |= {} if is_capped else {"doctrine.caps_force": 0}
     settings |= {"reply.harm": 0.0}  # Ukraine's trust, and so its retaliation, still rests on the promise
 
     def values(credibility, discredit):
@@ -100,7 +102,11 @@ def test_a_discredited_promise_is_valued_as_one_that_was_never_believed(wait):
         ]
 
     believed, discredited, ignored = values(0.7, 0.0), values(0.7, 1.0), values(0.0, 0.0)
-    assert discredited == pytest.approx(ignored)
+    if is_capped:  # where Russia would expect more without a promise, it does not
+        assert discredited[0] > ignored[0] and discredited[1] > ignored[1]
+        assert discredited[2:] == pytest.approx(ignored[2:])
+    else:
+        assert discredited == pytest.approx(ignored)
     assert discredited[0] > believed[0] and discredited[1] > believed[1]
 
 

@@ -1,4 +1,4 @@
-"""With ``doctrine.caps_force``, a broken promise never raises the response that Russia expects (R38)."""
+"""A broken promise never raises the response that Russia expects (R38)."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from agents.reasoning.doctrine import expected_answer
 from environment.parties import Outlook, Situation
 from experiments.compose import compose
 from experiments.settings.scenario import resolve
-from tests.support.corrections import CORRECTED, UNCORRECTED
+from tests.support.corrections import UNCORRECTED
 
 OPPORTUNITY = Situation(0.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.0, 1.0, 0.5)
 PROMISES = list(product(["none", "decline", "support", "force"], ["decline", "support", "force"]))
@@ -31,7 +31,7 @@ def test_a_discredited_promise_of_support_does_not_raise_the_share_expected_to_f
 
     before, after = shares(UNCORRECTED)
     assert after > 3 * before
-    assert shares(CORRECTED) == (before, before)
+    assert shares({}) == (before, before)
 
 
 def test_a_discredited_promise_of_force_loses_as_much_as_without_the_cap():
@@ -40,7 +40,7 @@ def test_a_discredited_promise_of_force_loses_as_much_as_without_the_cap():
         record["discredit"] = 0.5
         return expected_answer(record, 2, True, 0.0)
 
-    assert expectation(CORRECTED) == expectation(UNCORRECTED)
+    assert expectation({}) == expectation(UNCORRECTED)
 
 
 def expectations(russia, discredit):
@@ -66,7 +66,7 @@ def test_no_expectation_rises_with_the_loss_of_credibility(lesser, major):
         "reliability": random.uniform(0.05, 0.8),
         "payoff.peace_ends": 0,
     }
-    russia = russia_under(CORRECTED | settings)
+    russia = russia_under(settings)
     trusting = expectations(russia, 0.0)
     for discredit in (0.05, random.random(), 1.0):
         assert np.all(expectations(russia, discredit) <= trusting + 1e-12)

@@ -9,7 +9,7 @@ from environment.narration.sentences import sentence
 from environment.parties import Outlook
 from experiments.compose import compose
 from experiments.settings.scenario import resolve
-from tests.support.corrections import CORRECTED, change, survival_by_block
+from tests.support.corrections import change, survival_by_block
 from tests.support.scripted_runs import NO_BACKGROUND, begins, play, simulate
 
 OPTION = {"tripwire.in_war": 1}
@@ -68,7 +68,7 @@ def test_russia_expects_the_cost_and_the_risk_of_hitting_the_force(to_war):
 
 
 def effect_on_survival(half_life, runs):
-    settings = CORRECTED | {"framework.deployment.half_life_days": half_life}
+    settings = {"framework.deployment.half_life_days": half_life}
     without, with_option = (resolve("forward-tripwire", settings=settings | each) for each in ({}, OPTION))
     return change(survival_by_block(with_option, runs, 2), survival_by_block(without, runs, 2))
 

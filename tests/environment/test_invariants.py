@@ -216,10 +216,14 @@ def audit(run: FinishedRun, background: bool) -> None:
     open_cases: set[int] = set()
     began: dict[int, int] = {}
     before = 0
+    accused: dict[int, int] = {}
     lapse: Row | None = None
     for row in in_cases(run.rows):
         assert row.time >= before, "the log runs backwards"
-        if lapse and row.event in RESPONSES:
+        has_lapsed = (
+            lapse is not None and row.event in RESPONSES and _expires(run, row.tier, accused[row.case])
+        )
+        if has_lapsed:
             assert row.event not in CALLS, "a framework that has lapsed calls a tier"
             assert row.event != Event.DEADLINE_CANCELLED or row.time == lapse.time, (
                 "still armed after the lapse"
@@ -232,6 +236,7 @@ def audit(run: FinishedRun, background: bool) -> None:
             assert row.case not in began
             open_cases.add(row.case)
             began[row.case] = row.time - row.clock
+            accused[row.case] = row.actor
         if row.case >= 0 and row.event in BOOKKEEPING - {Event.CASE_OPENED}:
             assert row.case in open_cases, f"{Event(row.event).name} in a case that is not open"
             assert row.clock == row.time - began[row.case], "a clock that is not the case's"
@@ -239,10 +244,17 @@ def audit(run: FinishedRun, background: bool) -> None:
             open_cases.remove(row.case)
             assert not [key for key, state in armed.items() if key[0] == row.case and state == "armed"]
         if row.event in RESPONSES:
-            _audit_response(row, tiers, armed, ledger, background, lapse is not None)
-            waits.read(row, lapse is not None)
+            _audit_response(row, tiers, armed, ledger, background, has_lapsed)
+            waits.read(row, has_lapsed)
     for (case, _), state in armed.items():
         assert state in ("delivered", "missed", "cancelled") or case in open_cases
+
+
+def _expires(run, tier, accused):
+    """Return whether the term applies to a tier. By default, Ukraine's own tier against Russia outlasts it."""
+    world = run.model.world
+    is_ukraines_own = accused == RUSSIA and world.framework.tiers[tier - 1].called.value == ("ukraine",)
+    return not (is_ukraines_own and world.p.entry_partners_only)
 
 
 def _audit_response(row, tiers, armed, ledger, background, lapsed):

@@ -565,13 +565,19 @@ def test_p67_tier_3_due_within_72_h_that_opens_at_24_is_called_beside_tier_2():
     assert run.clocks(MISSED, tier=3) == hours(72)
 
 
-def test_p68_before_signature_nothing_is_called_and_on_entry_open_cases_keep_the_clock_of_the_breach():
-    run = play(begins(30), framework__entry__condition="signature", entry__signature_day=3)
+def test_p68_before_signature_no_partner_is_called_and_on_entry_open_cases_keep_the_clock_of_the_breach():
+    late = {"framework__entry__condition": "signature", "entry__signature_day": 3}
+    run = play(begins(30), **late)
     assert run.times(Event.FRAMEWORK_IN_FORCE) == hours(72)
     assert run.times(Event.CASE_OPENED) == hours(30)
-    assert run.times(OPENED) == hours(72, 72, 102)
-    assert run.clocks(OPENED) == hours(42, 42, 72)
-    assert run.clocks(MISSED, tier=1) == hours(42) and run.find(DELIVERED, tier=1)
+    assert run.times(OPENED) == hours(30, 72, 102)
+    assert run.clocks(OPENED) == hours(0, 42, 72)
+    assert not run.find(MISSED, tier=1) and run.find(DELIVERED, tier=1)
+
+    ukraine_waits = play(begins(30), entry__partners_only=0, **late)
+    assert ukraine_waits.times(OPENED) == hours(72, 72, 102)
+    assert ukraine_waits.clocks(OPENED) == hours(42, 42, 72)
+    assert ukraine_waits.clocks(MISSED, tier=1) == hours(42) and ukraine_waits.find(DELIVERED, tier=1)
 
 
 def test_p69_a_breach_that_ended_before_the_peace_deal_calls_no_force_after_it():
@@ -579,9 +585,12 @@ def test_p69_a_breach_that_ended_before_the_peace_deal_calls_no_force_after_it()
     assert {r.tier for r in run.find(OPENED)} <= {1} and not run.find(ARRIVED, tier=2)
 
 
-def test_p70_a_framework_that_never_enters_into_force_never_acts():
-    run = play(begins(0), framework__entry__condition="signature", entry__signature_day=100)
-    assert not run.find(Event.FRAMEWORK_IN_FORCE) and not run.find(OPENED) and not run.find(DECIDED)
+def test_p70_a_framework_that_never_enters_into_force_calls_no_partner():
+    never = {"framework__entry__condition": "signature", "entry__signature_day": 100}
+    for rule, tiers in (({}, [1]), ({"entry__partners_only": 0}, [])):
+        run = play(begins(0), **never | rule)
+        assert not run.find(Event.FRAMEWORK_IN_FORCE)
+        assert [row.tier for row in run.find(OPENED)] == [row.tier for row in run.find(DECIDED)] == tiers
 
 
 def test_p71_an_entry_after_n_quiet_days_waits_for_n_days_without_an_open_case():
@@ -590,7 +599,7 @@ def test_p71_an_entry_after_n_quiet_days_waits_for_n_days_without_an_open_case()
     broken = play(begins(24), ceases(30), **quiet)  # the case closes at hour 78
     assert broken.times(Event.CASE_CLOSED) == hours(78)
     assert broken.times(Event.FRAMEWORK_IN_FORCE) == hours(9 * 24)
-    assert not broken.find(OPENED)
+    assert [row.tier for row in broken.find(OPENED)] == [1]
 
 
 def test_p72_days_after_the_signature_are_added_to_its_day():

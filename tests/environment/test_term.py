@@ -13,13 +13,15 @@ from environment.parties import Situation
 from environment.rules.slow import lapsed
 from experiments import compiled as engine
 from experiments.compose import compose
-from experiments.settings.scenario import resolve, without_response
+from experiments.settings.scenario import resolve, without_partners, without_response
 from tests.environment.test_golden import SETTINGS
 from tests.support.scripted_runs import begins, ceases, hours, play, sees
 
 LAPSES, ENTERS = Event.FRAMEWORK_LAPSES, Event.FRAMEWORK_IN_FORCE
 OPENED, DELIVERED, ARRIVED = Event.TIER_OPENED, Event.TIER_DELIVERED, Event.RESPONSE_ARRIVED
 MISSED, CANCELLED = Event.DEADLINE_MISSED, Event.DEADLINE_CANCELLED
+UKRAINE_TOO = {"entry.partners_only": 0}
+"""The earlier rule, under which the term also ends Ukraine's own action."""
 
 
 def test_r36_a_term_has_run_out_when_its_days_have_passed():
@@ -54,7 +56,8 @@ def test_the_term_counts_once_from_the_entry_into_force():
 @pytest.mark.parametrize("condition", ["cease-fire", "signature"])
 def test_a_framework_with_a_term_of_zero_days_never_enters_into_force(condition):
     run = play(begins(0), entry__term_days=0, framework__entry__condition=condition)
-    assert not run.find(ENTERS) and not run.find(LAPSES) and not run.find(OPENED)
+    assert not run.find(ENTERS) and not run.find(LAPSES)
+    assert [row.tier for row in run.find(OPENED)] == [1]
     assert run.find(Event.CASE_OPENED) and not run.model.state.lapsed
 
 
@@ -106,9 +109,22 @@ def run_of(settings: dict[str, Any], replication: int, framework: str = "multi-t
     return model.log
 
 
-@pytest.mark.parametrize("framework", ["multi-tier", "forward-tripwire", "article-5"])
-def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework):
+@pytest.mark.parametrize("framework", ["multi-tier", "forward-tripwire"])
+def test_a_term_of_zero_days_has_the_violence_and_the_ending_of_ukraine_alone(framework):
     scenario = resolve(framework, settings=SETTINGS | {"entry.term_days": 0})
+    limited, alone = (
+        engine.simulate_many(each, 7, range(5)) for each in (scenario, without_partners(scenario))
+    )
+    for name in ("violence", "days_survived", "ending", "tier_1_called", "tiers_called"):
+        assert list(limited[name]) == list(alone[name]), name
+    assert limited["tier_1_called"].all()
+
+
+@pytest.mark.parametrize(
+    ("framework", "rule"), [("article-5", {}), ("multi-tier", UKRAINE_TOO), ("forward-tripwire", UKRAINE_TOO)]
+)
+def test_a_term_of_zero_days_that_leaves_no_tier_equals_observe_only_draw_for_draw(framework, rule):
+    scenario = resolve(framework, settings=SETTINGS | rule | {"entry.term_days": 0})
     for replication in range(5):
         rows, outcomes = engine.run(scenario, 7, replication)
         others, expected = engine.run(without_response(scenario), 7, replication)
@@ -118,13 +134,12 @@ def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework):
         assert not any(outcomes[name] for name in of_tiers)
 
 
-def test_a_zero_day_term_with_late_entry_does_not_change_russian_expectations():
+@pytest.mark.parametrize(("rule", "baseline"), [({}, without_partners), (UKRAINE_TOO, without_response)])
+def test_a_zero_day_term_with_late_entry_does_not_change_russian_expectations(rule, baseline):
     late = {"entry.term_days": 0, "framework.entry.condition": "signature", "entry.signature_day": 30}
-    scenario = resolve("multi-tier", settings=late)
+    scenario = resolve("multi-tier", settings=late | rule)
     seen = Situation(24.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 0.0, False, 1.0, 1.0, 0.5, left=29.0)
-    with_it, without = (
-        compose(each).parties.leaderships[0] for each in (scenario, without_response(scenario))
-    )
+    with_it, without = (compose(each).parties.leaderships[0] for each in (scenario, baseline(scenario)))
     assert with_it.prospects(seen) == pytest.approx(without.prospects(seen))
 
 
@@ -147,5 +162,5 @@ def test_a_term_does_not_affect_a_myopic_violator_before_it_ends():
         at = next((i for i, row in enumerate(short) if row.event == LAPSES), len(short) - 1)
         assert unlimited[:at] == short[:at]
         lapses += short[at].event == LAPSES
-        assert not any(row.event == OPENED for row in short[at:])
+        assert not any(row.event == OPENED and row.tier > 1 for row in short[at:])
     assert lapses >= 3

@@ -1,4 +1,4 @@
-"""With ``response.by_strength``, a tier's effect depends on the strength of those who come (R15)."""
+"""A tier's effect depends on the strength of those who come (R15)."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from environment.log import Event
 from experiments import compiled
 from experiments.settings.reduced import reduced
 from experiments.settings.scenario import resolve
-from tests.support.corrections import CORRECTED, UNCORRECTED, change, survival_by_block
+from tests.support.corrections import UNCORRECTED, change, survival_by_block
 from tests.support.scripted_runs import DENIAL, begins, intervene, play, sees
 from tests.support.tiers import long_except
 
@@ -32,7 +32,7 @@ def members(states):
 
 
 def tiers_of(settings, framework="multi-tier"):
-    return resolve(framework, settings=CORRECTED | settings).world.tiers
+    return resolve(framework, settings=settings).world.tiers
 
 
 def test_a_tier_is_measured_against_the_coalition_and_the_united_states_if_it_asks_it():
@@ -58,7 +58,7 @@ def test_the_absence_of_one_small_state_hardly_moves_the_substantial_force(usual
 
 
 def scripted(settings, *acts):
-    keywords = {key.replace(".", "__"): value for key, value in (CORRECTED | settings).items()}
+    keywords = {key.replace(".", "__"): value for key, value in settings.items()}
     return play(begins(0, level=2), *acts, **keywords)
 
 
@@ -104,7 +104,7 @@ def random_case(number):
     }
     if random.random() < 0.4:
         settings |= {"framework.tier_2.decision": "quorum", "framework.tier_2.quorum": random.uniform(0.2, 1)}
-    return random.choice(WITH_THREE_TIERS), states, CORRECTED | EVENTFUL | settings
+    return random.choice(WITH_THREE_TIERS), states, EVENTFUL | settings
 
 
 @pytest.mark.quick_cases(2)
@@ -123,13 +123,13 @@ def test_both_ways_of_naming_a_coalition_give_the_same_runs(number):
 def test_the_exact_solver_sees_a_small_coalition_at_its_strength():
     from ceasefire.solvers.exact.responses import outcomes
 
-    world = reduced(settings=CORRECTED | called(["GBR", "FRA"])).world
+    world = reduced(settings=called(["GBR", "FRA"])).world
     _, both = outcomes(world, 1)
     assert both.delivered and both.share == pytest.approx(BRITAIN_AND_FRANCE / COALITION_WEIGHT)
 
 
 def survival(settings, runs, framework="multi-tier"):
-    return survival_by_block(resolve(framework, settings=CORRECTED | settings), runs)
+    return survival_by_block(resolve(framework, settings=settings), runs)
 
 
 @pytest.mark.slow

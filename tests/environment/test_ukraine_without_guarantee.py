@@ -1,4 +1,4 @@
-"""With ``entry.partners_only``, entry into force and the term concern only the partners (R36)."""
+"""Entry into force and the term concern only the partners (R36)."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from environment.parties import Situation
 from experiments import compiled
 from experiments.compose import compose
 from experiments.settings.scenario import UKRAINE_ACTS, resolve, settings_without_partners, without_partners
-from tests.support.corrections import CORRECTED, UNCORRECTED, log_of
+from tests.support.corrections import UNCORRECTED, log_of
 from tests.support.scripted_runs import DENIAL, begins, hours, intervene, play, sees
 
-EVENTFUL = CORRECTED | {"scenario.days": 90, "opportunities.russia_per_day": 0.08}
+EVENTFUL = {"scenario.days": 90, "opportunities.russia_per_day": 0.08}
 LATE = {"framework.entry.condition": "signature", "entry.signature_day": 10}
 EXPIRED = {"entry.term_days": 1}
 OUT_OF_FORCE = pytest.mark.parametrize("clause", [LATE, EXPIRED], ids=["before entry", "after the term"])
@@ -32,7 +32,7 @@ def test_ukraines_tier_opens_without_the_guarantee_and_the_partners_tiers_do_not
         run = scripted(switches | clause | {"scenario.days": 9}, begins(48, level=2))
         return [(row.tier, row.time // 3_600_000) for row in run.find(Event.TIER_OPENED)]
 
-    assert openings(CORRECTED) == [(1, 48)]
+    assert openings({}) == [(1, 48)]
     assert openings(UNCORRECTED) == []
 
 
@@ -43,22 +43,22 @@ def test_ukraine_defends_itself_as_under_the_guarantee(clause):
         run = scripted(settings, begins(48), sees(60, lambda model: rates.append(intervene(model, DENIAL))))
         return rates, run.times(Event.SELF_DEFENCE)
 
-    rates, defences = denial(CORRECTED | clause)
-    assert (rates, defences) == denial(CORRECTED) and rates[0] > 0 and defences == hours(48)
+    rates, defences = denial(clause)
+    assert (rates, defences) == denial({}) and rates[0] > 0 and defences == hours(48)
     assert denial(UNCORRECTED | clause) == ([0.0], [])
 
 
 def test_the_term_cancels_only_the_partners_deadlines():
     slow = {"response.local_minimum_hours": 20, "response.preagreed_minimum_hours": 40}
     early = {"framework.tier_2.opens_hours": 0, "entry.term_days": 2}
-    run = scripted(CORRECTED | slow | early, begins(40, level=2))
+    run = scripted(slow | early, begins(40, level=2))
     assert [row.tier for row in run.find(Event.DEADLINE_CANCELLED)] == [2]
     assert run.outcomes["deadlines_met"] == 1
 
 
 def test_a_tier_against_ukraine_needs_the_guarantee():
     def openings(clause):
-        settings = {key.replace(".", "__"): value for key, value in (CORRECTED | clause).items()}
+        settings = {key.replace(".", "__"): value for key, value in clause.items()}
         return play(begins(48, level=2, side=1), framework="two-sided", **settings).find(Event.TIER_OPENED)
 
     assert openings({}) and not openings(EXPIRED)
@@ -70,8 +70,8 @@ def test_without_the_guarantee_russia_plans_as_against_ukraine_alone():
     def russia(framework, settings):
         return compose(resolve(framework, settings=settings)).parties.leaderships[0]
 
-    alone = russia(UKRAINE_ACTS, CORRECTED)
-    expired, old = (russia("multi-tier", switches | EXPIRED) for switches in (CORRECTED, UNCORRECTED))
+    alone = russia(UKRAINE_ACTS, {})
+    expired, old = (russia("multi-tier", switches | EXPIRED) for switches in ({}, UNCORRECTED))
     assert expired.prospects(seen) == pytest.approx(alone.prospects(seen._replace(in_force=True)))
     assert old.prospects(seen)[5] > expired.prospects(seen)[5]
     # Users' agents read the same expectations.
@@ -120,7 +120,7 @@ def test_no_clause_on_entry_term_or_partners_changes_a_run_of_ukraine_alone(numb
 
 @pytest.mark.slow
 def test_a_guarantee_that_nobody_honours_changes_nothing_by_beginning_and_ending():
-    unreliable = CORRECTED | {"reliability": 0, "scenario.days": 210}
+    unreliable = {"reliability": 0, "scenario.days": 210}
     brief = {"framework.entry.condition": "signature", "entry.signature_day": 100, "entry.term_days": 100}
     usual, limited = (
         compiled.simulate_many(resolve(settings=unreliable | clause), 1, range(150)) for clause in ({}, brief)
@@ -128,7 +128,7 @@ def test_a_guarantee_that_nobody_honours_changes_nothing_by_beginning_and_ending
     assert list(usual["violence"]) == list(limited["violence"])
 
 
-@pytest.mark.parametrize(("framework", "switches"), [("two-sided", CORRECTED), ("multi-tier", UNCORRECTED)])
+@pytest.mark.parametrize(("framework", "switches"), [("two-sided", {}), ("multi-tier", UNCORRECTED)])
 def test_the_baseline_keeps_entry_and_term_if_it_binds_ukraine_or_has_the_old_rule(framework, switches):
     baseline = without_partners(resolve(framework, settings=switches | LATE | EXPIRED))
     assert (baseline.world.entry_day, baseline.world.p.entry_term_days) == (10, 1)
@@ -138,7 +138,7 @@ def test_the_baseline_keeps_entry_and_term_if_it_binds_ukraine_or_has_the_old_ru
 def test_a_sweep_over_the_term_has_one_baseline(tmp_path):
     results = ceasefire.sweep(
         {"entry.term_days": [5, 20, 400]},
-        settings=CORRECTED | LATE,
+        settings=LATE,
         runs=8,
         days=40,
         workers=1,

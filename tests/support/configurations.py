@@ -260,12 +260,14 @@ def _later_setting(dice: Dice, key: str) -> Any:
 
 
 def _provoked_switch(index: int) -> dict[str, Any]:
-    """Return settings that turn one switch on and bring its rule into play, for half of the scenarios."""
+    """Return settings that bring one switch's rule into play, or the earlier rule, for half of the scenarios."""
     dice = Dice(MENDED, index)
     if dice.chance(0.5):
         return {}
     switch = dice.pick(list(FOR_SWITCH))
-    return {switch: 1} | {key: dice.pick(values) for key, values in FOR_SWITCH[switch].items()}
+    provoking = {key: dice.pick(values) for key, values in FOR_SWITCH[switch].items()}
+    is_on_by_default = schema()[switch].value == 1
+    return {switch: dice.pick([0, 1]) if is_on_by_default else 1} | provoking
 
 
 def _later_rules(index: int, clauses: Mapping[str, Any]) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""The switches that correct the rules of model version 11, and helpers for testing them."""
+"""The switches that give the default rules or those of model version 11, and helpers for testing them."""
 
 from __future__ import annotations
 

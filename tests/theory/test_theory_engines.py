@@ -35,6 +35,8 @@ CHEAP = [
 BOTH_WAYS = (1, -1)
 MESA_DAYS = 60
 """Longest run of the Mesa engine here."""
+BY_STRENGTH = {"response.by_strength": 1, "measures.punishment": 232 / 26, "measures.denial": 232 / 26}
+"""The default rule, with measures that make up for Britain's having 26 of the coalition's 232 points."""
 
 
 def names(oracle: Oracle) -> str:
@@ -110,11 +112,12 @@ def test_both_engines_give_identical_logs_in_the_simplified_scenarios(oracle):
             assert len(rows) > 2, "something must happen"
 
 
+@pytest.mark.parametrize("rule", [{}, BY_STRENGTH], ids=["full effect", "by strength"])
 @pytest.mark.parametrize("oracle", [o for o in EXACT if len(o.worlds) == 2], ids=names)
-def test_the_mesa_engine_changes_its_choice_within_two_percent_of_a_threshold(oracle):
+def test_the_mesa_engine_changes_its_choice_within_two_percent_of_a_threshold(oracle, rule):
     choices = []
     for world in oracle.worlds:
-        model = compose(world.scenario(), SEED, 0)
+        model = compose(world.but(rule).scenario(), SEED, 0)
         model.run()
         choices.append(first_choice(model.log))
     assert choices[0] != choices[1], "the choice is the same 2% below and 2% above the threshold"

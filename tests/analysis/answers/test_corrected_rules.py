@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 import ceasefire
@@ -10,12 +12,12 @@ from analysis.wording import limits
 from analysis.wording.limits import scenario_warnings
 from ceasefire import Study
 from experiments.settings.scenario import resolve
-from tests.support.corrections import CORRECTED, UNCORRECTED
+from tests.support.corrections import UNCORRECTED
 
 ESTONIA = {"framework.tier_2.called": "EST"}
 SHORT_TERM = {"entry.term_days": 20}
 BLUFF = {"doctrine.major": "support", "conduct.major": "decline"}
-OLD_RULES = [limits.FEW_STATES, limits.EARLY_EXPIRY, limits.BROKEN_PROMISE]
+OLD_RULES = [limits.FEW_STATES, limits.EARLY_EXPIRY, limits.UNCAPPED_FORCE]
 
 
 @pytest.mark.parametrize(
@@ -33,24 +35,34 @@ OLD_RULES = [limits.FEW_STATES, limits.EARLY_EXPIRY, limits.BROKEN_PROMISE]
 )
 def test_a_scenario_has_the_notes_of_its_rules(framework, settings, old_notes, new_notes):
     assert scenario_warnings(resolve(framework, settings=settings | UNCORRECTED)) == old_notes
-    assert scenario_warnings(resolve(framework, settings=settings | CORRECTED)) == new_notes
+    assert scenario_warnings(resolve(framework, settings=settings)) == new_notes
 
 
-def test_an_earlier_model_version_has_the_old_rules():
-    scenario = resolve(settings=ESTONIA | SHORT_TERM | {"model_version": 10})
-    assert scenario_warnings(scenario) == [limits.FEW_STATES, limits.EARLY_EXPIRY]
+@pytest.mark.parametrize("version", [9, 10, 11])
+def test_an_earlier_model_version_has_the_old_rules_until_their_advice_is_followed(version):
+    def old_rules(settings):
+        scenario = resolve(settings=ESTONIA | SHORT_TERM | {"model_version": version} | settings)
+        notes = [*scenario_warnings(scenario), *limits.limit_notes(BLUFF, scenarios=[scenario])]
+        return [note for note in OLD_RULES if note in notes]
+
+    assert old_rules({}) == OLD_RULES
+    for note in OLD_RULES:
+        advice = dict(re.findall(r"set ([\w.]+)=(\d)", note))
+        assert old_rules(advice) == [other for other in OLD_RULES if other != note]
 
 
 @pytest.mark.parametrize("points", [2, 201], ids=["small", "large"])
-@pytest.mark.parametrize(("switches", "has_note"), [(UNCORRECTED, True), (CORRECTED, False)])
+@pytest.mark.parametrize(("switches", "has_note"), [(UNCORRECTED, True), ({}, False)])
 def test_the_note_on_a_broken_promise_follows_the_studys_rule(points, switches, has_note):
     penalties = [number / points for number in range(points)]
     study = Study(parameters={"doctrine.broken_penalty": penalties}, settings=BLUFF | switches)
-    assert (limits.BROKEN_PROMISE in study_notes(study)) == has_note
+    assert (limits.UNCAPPED_FORCE in study_notes(study)) == has_note
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("switches", "expected"), [({}, OLD_RULES), (CORRECTED, [])])
+@pytest.mark.parametrize(
+    ("switches", "expected"), [({"model_version": 11}, OLD_RULES), (UNCORRECTED, OLD_RULES), ({}, [])]
+)
 def test_a_reopened_folder_warns_of_the_rules_that_its_runs_had(switches, expected, tmp_path):
     settings = ESTONIA | SHORT_TERM | BLUFF | switches
     ceasefire.compare(settings=settings, runs=4, days=40, workers=1, out=tmp_path / "runs")

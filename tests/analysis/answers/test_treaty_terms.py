@@ -19,7 +19,7 @@ from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
 from tests.support.command_line import printed
-from tests.support.corrections import CORRECTED, UNCORRECTED
+from tests.support.corrections import UNCORRECTED
 
 SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
 
@@ -38,9 +38,9 @@ def one_line(text):
         ({"army": 600_000, "army_exponent": "0.1..0.9"}, [limits.ARMY_DETERS]),
         ({"guarantee_years": 15}, [limits.TERM_TRANSLATION]),
         ({"guarantee_years": "2..30"}, [limits.TERM_TRANSLATION, limits.POSTPONED_WAR]),
-        ({"guarantee_years": 0.5} | CORRECTED, [limits.TERM_TRANSLATION]),
+        ({"guarantee_years": 0.5}, [limits.TERM_TRANSLATION]),
         ({"guarantee_years": 0.5} | UNCORRECTED, [limits.TERM_TRANSLATION, limits.EARLY_EXPIRY]),
-        ({"signature_day": 180} | CORRECTED, [limits.SIGNATURE_TRANSLATION]),
+        ({"signature_day": 180}, [limits.SIGNATURE_TRANSLATION]),
         ({"signature_day": 180} | UNCORRECTED, [limits.SIGNATURE_TRANSLATION, limits.EARLY_EXPIRY]),
     ],
 )
@@ -75,7 +75,7 @@ def test_a_signature_on_the_first_day_is_a_case_like_any_other():
 
 def opened_tiers(settings):
     """Return the day and the tier of every opening in some runs of 120 days."""
-    results = ceasefire.compare(settings=CORRECTED | settings, figures=False, **SMALL | {"days": 120})
+    results = ceasefire.compare(settings=settings, figures=False, **SMALL | {"days": 120})
     opened = results.events("tier_opened", baselines=False, workers=1)
     return [*zip(opened["day"], opened["tier"], strict=True)]
 
@@ -91,7 +91,7 @@ def test_before_the_signature_and_after_the_term_only_ukraine_responds(tmp_path,
 
 @pytest.mark.parametrize("varied", ["troops=10k,60k", "signature_day=0,180", "guarantee_years=0.1,15"])
 def test_the_partners_terms_share_their_baselines(varied):
-    study = typed_study(None, [varied]).model_copy(update={"settings": CORRECTED})
+    study = typed_study(None, [varied])
     arms = [group.arm for group in design_of(study).groups]
     assert sorted(arms) == ["full", "full", "observe-only", "ukraine-acts"]
 

@@ -10,11 +10,13 @@ from matplotlib.text import Text
 import ceasefire
 from analysis.answers.caveats import study_warnings
 from analysis.wording.limits import (
+    COALITION_AS_MEASURE,
     EARLY_EXPIRY,
     FEW_STATES,
     FORCE_ON_LINE,
     POSTPONED_WAR,
     SIGNATURE_TRANSLATION,
+    SMALL_COALITION,
     scenario_warnings,
 )
 from ceasefire.api.sweeps import comparison
@@ -26,11 +28,16 @@ from environment.parameters import DATA
 from experiments.settings.scenario import resolve, resolve_with_ranges, shipped
 from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
+from tests.support.corrections import UNCORRECTED
 
 CALLED, TERM = "framework.tier_2.called", "entry.term_days"
 SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
-TRAPS = [({CALLED: "EST"}, FEW_STATES), ({TERM: 30}, EARLY_EXPIRY), ({TERM: 730}, POSTPONED_WAR)]
-each_trap = pytest.mark.parametrize(("settings", "warning"), TRAPS, ids=["one state", "30 days", "two years"])
+TRAPS = {
+    "two years": ({TERM: 730}, POSTPONED_WAR),
+    "one state, earlier rule": ({CALLED: "EST", "response.by_strength": 0}, FEW_STATES),
+    "30 days, earlier rule": ({TERM: 30, "entry.partners_only": 0}, EARLY_EXPIRY),
+}
+each_trap = pytest.mark.parametrize(("settings", "warning"), TRAPS.values(), ids=[*TRAPS])
 SMALLEST = "EST,LVA,IRL,LUX,NZL,ALB,SVN,HRV,ISL,MNE,CYP,MLT,DNK,LTU,PRT,BGR,AUT,NOR,SWE"
 PLAN_FILE = (DATA / "frameworks" / "multi-tier.toml").read_text("utf-8").replace('"multi-tier"', '"mine"')
 ESTONIAN_PLAN = PLAN_FILE.replace('called = { value = ["coalition"]', 'called = { value = ["EST"]')
@@ -46,7 +53,7 @@ def chart_has(warning, axes):
 
 
 def test_built_in_frameworks_and_scenarios_have_no_warning():
-    assert scenario_warnings(*map(resolve, frameworks.shipped())) == [FORCE_ON_LINE]
+    assert scenario_warnings(*map(resolve, frameworks.shipped())) == [COALITION_AS_MEASURE, FORCE_ON_LINE]
     assert scenario_warnings(*(resolve(scenario=name) for name in shipped())) == []
 
 
@@ -76,36 +83,45 @@ def test_built_in_frameworks_and_scenarios_have_no_warning():
     ],
 )
 def test_the_resolved_scenario_decides(settings, expected):
-    assert scenario_warnings(resolve_with_ranges(settings=settings)) == expected
+    assert scenario_warnings(resolve_with_ranges(settings=UNCORRECTED | settings)) == expected
+    by_default = [
+        note for note in scenario_warnings(resolve_with_ranges(settings=settings)) if note != SMALL_COALITION
+    ]
+    assert by_default == [note for note in expected if note not in (FEW_STATES, EARLY_EXPIRY)]
 
 
 def test_a_framework_without_tiers_has_no_term_to_warn_of():
-    assert scenario_warnings(resolve("observe-only", settings={TERM: 30})) == []
+    assert scenario_warnings(resolve("observe-only", settings=UNCORRECTED | {TERM: 30})) == []
 
 
 def test_files_and_large_designs_are_covered(tmp_path):
     (tmp_path / "mine.toml").write_text(ESTONIAN_PLAN, "utf-8")
     (tmp_path / "short.toml").write_text(f'[set]\n"{TERM}" = 30\n', "utf-8")
-    study = comparison(("plan", str(tmp_path / "mine.toml")), {}, str(tmp_path / "short.toml"))
+    study = comparison(
+        ("plan", str(tmp_path / "mine.toml")), {"model_version": 11}, str(tmp_path / "short.toml")
+    )
     assert study_warnings(study) == [FEW_STATES, EARLY_EXPIRY]
-    assert has(FEW_STATES, command("frameworks", "check", str(tmp_path / "mine.toml")).output)
-    sampled = ceasefire.Study(sample={"method": "latin-hypercube", "size": 8, "keys": {TERM: [10, 300]}})
-    assert study_warnings(sampled) == [EARLY_EXPIRY]
+    assert has(SMALL_COALITION, command("frameworks", "check", str(tmp_path / "mine.toml")).output)
+    sample = {"method": "latin-hypercube", "size": 8, "keys": {TERM: [10, 300]}}
+    assert study_warnings(ceasefire.Study(sample=sample)) == []
+    assert study_warnings(ceasefire.Study(sample=sample, settings=UNCORRECTED)) == [EARLY_EXPIRY]
 
 
 @pytest.mark.parametrize(
     ("query", "expected"),
     [
-        (CALLED, [FEW_STATES]),
-        ("called", [FEW_STATES]),
-        (TERM, [EARLY_EXPIRY, POSTPONED_WAR]),
-        ("entry", [EARLY_EXPIRY, POSTPONED_WAR]),
+        (CALLED, [SMALL_COALITION, COALITION_AS_MEASURE]),
+        ("called", [SMALL_COALITION, COALITION_AS_MEASURE]),
+        ("coalition_members", [SMALL_COALITION]),
+        (TERM, [POSTPONED_WAR]),
+        ("entry", [POSTPONED_WAR]),
         ("reliability", []),
     ],
 )
 def test_explain_prints_the_warnings_of_its_settings(query, expected):
     text = printed("run", "--explain", query)
-    assert [warning for _, warning in TRAPS if has(warning, text)] == expected
+    warnings = (FEW_STATES, EARLY_EXPIRY, POSTPONED_WAR, SMALL_COALITION, COALITION_AS_MEASURE)
+    assert [warning for warning in warnings if has(warning, text)] == expected
 
 
 @each_trap
@@ -119,9 +135,10 @@ def test_a_single_run_warns(settings, warning):
 @pytest.mark.slow_cases(2)
 @each_trap
 def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unrendered, monkeypatch):
-    [(key, value)], folder = settings.items(), str(tmp_path / "typed")
+    folder = str(tmp_path / "typed")
+    changes = [f"--change={key}={value}" for key, value in settings.items()]
     size = ("--runs", "4", "--days", "40", "--workers", "1")
-    assert has(warning, printed("compare", "--change", f"{key}={value}", *size, "--out", folder))
+    assert has(warning, printed("compare", *changes, *size, "--out", folder))
     assert has(warning, (tmp_path / "typed" / "answer.md").read_text("utf-8").replace("\\", ""))
     assert has(warning, printed("effects", folder, "--quantity", "major_attacks"))
     fresh = ceasefire.compare(changes=settings, out=tmp_path / "called", **SMALL)
@@ -141,7 +158,8 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
 
 @pytest.mark.slow
 def test_a_sweep_and_everything_read_from_its_folder_warn(tmp_path, unrendered):
-    results = ceasefire.sweep({TERM: [30, 3650]}, settings={CALLED: ["EST"]}, out=tmp_path / "out", **SMALL)
+    settings = {CALLED: ["EST"], "model_version": 11}
+    results = ceasefire.sweep({TERM: [30, 3650]}, settings=settings, out=tmp_path / "out", **SMALL)
     folder = str(results.folder)
     outputs = {
         "Python": results,
@@ -163,8 +181,9 @@ def test_the_remedy_for_an_early_expiry_leaves_ukraine_acting(tmp_path, monkeypa
         results = ceasefire.compare(settings=settings, **SMALL | {"days": 120})
         return len(results.events("tier_opened", baselines=False, workers=1).query("day > 11"))
 
-    assert late_tiers({TERM: 10}) == 0
-    assert late_tiers({TERM: 10, "entry.partners_only": 1}) > 0
+    assert late_tiers({TERM: 10, "model_version": 11}) == 0
+    assert late_tiers({TERM: 10, "model_version": 11, "entry.partners_only": 1}) > 0
+    assert late_tiers({TERM: 10}) > 0
 
 
 @pytest.mark.slow
@@ -174,4 +193,4 @@ def test_a_proposal_of_design_warns(monkeypatch):
     for called, expected in (("coalition", False), ("usa", True)):
         monkeypatch.setattr(type(result.search), "proposed", resolve(settings={CALLED: called}).framework)
         found = replace(result, search=replace(result.search, improvement=None))
-        assert has(FEW_STATES, found) == has(FEW_STATES, found.details()) == expected
+        assert has(SMALL_COALITION, found) == has(SMALL_COALITION, found.details()) == expected

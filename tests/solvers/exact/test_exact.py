@@ -32,7 +32,6 @@ from experiments.compose import compose
 from experiments.settings.reduced import ALL_FIGHT, reduced
 from experiments.settings.scenario import Scenario, resolve
 from tests.support.command_line import printed
-from tests.support.corrections import CORRECTED
 from tests.support.tiers import long_except
 
 SMALL: dict[str, Any] = {
@@ -358,14 +357,14 @@ def test_the_simulated_policy_earns_its_value_and_beats_every_built_in_rule(
 @pytest.mark.long
 def test_the_policy_against_a_small_coalition_earns_its_value(tmp_path):
     few = {"framework.tier_2.called": ["GBR", "FRA"], "framework.tier_3.called": ["usa", "GBR", "FRA"]}
-    scenario, solution = solved("multi-tier", SMALL | CORRECTED | few)
+    scenario, solution = solved("multi-tier", SMALL | few)
     save(as_arrays(solution.joint, solution.result.policy), tmp_path / "policy.npz")
     load.cache_clear()
     earned = results(in_engines(scenario, tmp_path / "policy.npz"), 11, range(700))["t_utility"][:, 0]
     margin = NORMAL_999 * earned.std(ddof=1) / math.sqrt(len(earned))
     cut = solution.result.high * math.exp(-solution.rate * float(scenario.values["scenario.days"]) / 365.0)
     assert solution.result.low - cut - margin <= earned.mean() <= solution.result.high + margin
-    assert solution.result.value > solved("multi-tier", SMALL | CORRECTED)[1].result.value + margin
+    assert solution.result.value > solved("multi-tier", SMALL)[1].result.value + margin
 
 
 @pytest.mark.verification
