@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from experiments.settings.scenario import Scenario, resolve
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.versioning import identity
-from experiments.versioning.earlier_versions import FOLDER
+from experiments.versioning.earlier_versions import FOLDER, KEY
 
 
 class ModelRecord(NamedTuple):
@@ -60,19 +60,22 @@ def values_of(scenario: Scenario | Setting) -> dict[str, Any]:
 
 
 @cache
-def current_defaults(talks: bool = True) -> Mapping[str, Any]:
+def current_defaults(talks: bool = True, model_version: int | None = None) -> Mapping[str, Any]:
     """Return the default of every parameter and the plan's clauses, with or without the parameters of the talks."""
-    return values_of(resolve_talks() if talks else resolve())
+    settings = {KEY: model_version} if model_version else {}
+    return values_of(resolve_talks(settings=settings) if talks else resolve(settings=settings))
 
 
-def departures(scenario: Scenario | Setting) -> dict[str, Any]:
+def departures(scenario: Scenario | Setting, model_version: int | None = None) -> dict[str, Any]:
     """Return the values in which a scenario differs from the recorded defaults, with None for what it lacks.
 
     A parameter that has been added since the record is compared with its current default. Adding one therefore changes
     no description, whereas changing a recorded default changes the description of every scenario that uses it.
+    The record is that of the current version, or of an earlier `model_version`.
     """
-    values, then = values_of(scenario), recorded().defaults
-    usual = {key: then.get(key, now) for key, now in current_defaults(isinstance(scenario, Setting)).items()}
+    values, then = values_of(scenario), recorded(model_version).defaults
+    current = current_defaults(isinstance(scenario, Setting), model_version)
+    usual = {key: then.get(key, now) for key, now in current.items()}
     differing = {key: value for key, value in values.items() if value != usual.get(key)}
     parts = {_part(key) for key in values}
     lacking = {key if _part(key) in parts else _part(key) for key in usual.keys() - values.keys()}
