@@ -44,6 +44,7 @@ from experiments.settings.plain_names import DAYS
 from experiments.storage.explanation import WHY
 from experiments.storage.folder import RESULTS
 from experiments.sweep import design_of, run_sweep
+from experiments.versioning.earlier_versions import KEY as VERSION_KEY
 
 STANDARD_ERRORS = 8
 """The default number of runs is chosen so that the effect is about this many standard errors."""
@@ -74,10 +75,8 @@ def explain(
         workers = whole_number("workers", workers, least=1)
     study = results.study
     experiment = with_cases(results._experiment(), where)
-    if experiment.origin or study.model_version():
-        raise CeasefireError(
-            "why explains only runs of the current model version; run the study again with it"
-        )
+    if not experiment.is_repeatable:
+        raise CeasefireError(f"why cannot repeat these runs. {experiment.origin}")
     if quantity is None:
         quantity = chosen_quantity(study) or results._default_quantity
         if baseline is None:
@@ -101,6 +100,7 @@ def explain(
         reproduction=_reproduction(results, arguments),
         verdict_clause=effect.finding,
         course=effect.course,
+        origin=experiment.origin,
     )
     if effect.verdict is not Verdict.CHANGE:
         advice = advice_notes(experiment, effect.judged, effect.small, effect.measure)
@@ -197,8 +197,8 @@ def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[Cas
     for group in groups.values():
         if group.recipe.classes or _uses_rule_file(group):
             raise CeasefireError("why cannot explain your own agents, because they may ignore its switches")
-        if group.scenario.model_version:
-            raise CeasefireError("why explains only runs of the current model version")
+    if len({group.scenario.model_version for group in groups.values()}) > 1:
+        raise CeasefireError("why cannot explain a difference between model versions")
     return groups
 
 
@@ -258,6 +258,7 @@ def _switch_study(
             label = f"{name}: {label_of_switch(key)}"
             overrides = {DAYS: group.scenario.values[DAYS], **switch_settings}
             cases[label] = merged(group.settings, overrides) | {"framework": group.framework}
+            cases[label].pop(VERSION_KEY, None)  # it is a setting of the whole study
 
     original = results.study
     # The baselines are cases of this study, so its quantity is a level and not a difference.
@@ -273,6 +274,9 @@ def _switch_study(
     }
     if quantity in undeclared_outcomes(original):
         fields["outcomes"] = original.outcomes
+    _, first_group = named_groups[0]
+    if version := first_group.scenario.model_version:
+        fields["settings"] = {VERSION_KEY: version}
     fields["files"] = {}
     for part in _parts(results):
         fields["files"].update(part.study.files)

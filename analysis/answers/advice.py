@@ -46,7 +46,7 @@ def advice_notes(
     advised_runs = round(multiple * runs)
     forecast = f"About {advised_runs:,} runs instead of {runs:,} would probably decide this."
     measure = measure or Measure.named(USUAL_QUANTITY)
-    if not (experiment.asked or experiment.origin):
+    if experiment.is_repeatable and not experiment.asked:
         if command := _command(facts, advised_runs, measure):
             return [Note(f"{forecast} Run: {command}", topic=ADVICE, command=command)]
         if command := _folder_command(facts, advised_runs, measure):

@@ -19,7 +19,7 @@ from environment.support.formatting import format_percent, listed
 from environment.support.platforms import shell_join
 from environment.support.spellings import CLASS_REFERENCE, class_name
 from environment.support.user_files import numbered
-from experiments.designs.study import Study, as_run, parse_study
+from experiments.designs.study import Study, parse_study
 from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
 from experiments.designs.toml_text import study_toml, toml_lines
 from experiments.running.plan import CLASSES
@@ -96,11 +96,6 @@ class Reproduction:
         options: Sequence[str] = (),
     ) -> Reproduction:
         """Return the reproduction of a study that was run by the versions in `provenance`; see `of_folder`."""
-        if not is_reproducible(provenance):
-            earlier_study = as_run(study, provenance)
-            if earlier_study:
-                study = earlier_study
-                provenance = {**provenance, **version_provenance(study.model_version())}
         change = change or {}
         reproduction = cls(provenance, assumed=_main_assumptions(study, provenance, change))
         study = reproduction._shared_study(study)

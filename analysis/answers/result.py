@@ -290,7 +290,7 @@ class Result(ABC):
 
     @property
     def _origin_note(self) -> str:
-        """A note on the model version of a stored result that this version cannot reproduce; otherwise empty."""
+        """A note on the model version of a stored result, if it is an earlier one; otherwise empty."""
         return ""
 
     def displayed(self) -> Answer:

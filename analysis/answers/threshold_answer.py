@@ -13,6 +13,7 @@ import pandas as pd
 from analysis.answers.advice import advice_notes
 from analysis.answers.answer import Answer
 from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.old_values import has_current_default
 from analysis.answers.exports.number_rows import PERCENT, NumberRow, compared_rows, level_rows
 from analysis.answers.exports.tidy import MAIN
 from analysis.answers.study_facts import TableLine
@@ -206,7 +207,9 @@ class ThresholdAnswer(MainTable):
     def _default(self) -> str:
         """The default of the setting in words; empty if it is calibrated or may depend on other choices."""
         spec = spec_of(self.setting)
-        if self.study.scenario != "baseline" or self.study.model_version() or is_what_if(self.setting):
+        if self.study.scenario != "baseline" or is_what_if(self.setting):
+            return ""
+        if not has_current_default(self.study, self.setting):
             return ""
         if spec is None or spec.status == "fitted" or spec.value == spec.unset:
             return ""

@@ -136,7 +136,7 @@ class SurvivalAnalyses(StudyRuns):
         Raises
         ------
         CeasefireError
-            If another version of the model made the folder.
+            If this release lacks the model version that made the folder.
 
         Examples
         --------

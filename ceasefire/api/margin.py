@@ -65,9 +65,14 @@ def run_to_margin(
         The study with the number of runs that was reached, and the options that complete its folder. The results are
         then those of asking for that number at the start.
     """
+    from experiments.storage.resume import resumed_study
+
     limit = most_runs or MOST_RUNS
+    is_resumed = execution.resume or execution.recheck
+    if is_resumed:
+        study = resumed_study(study, Path(str(execution.out)))
     runs, trial = min(DEFAULT_RUNS, limit), override(study, "--margin", violators=())
-    if execution.resume or execution.recheck:
+    if is_resumed:
         with suppress(
             OSError, CeasefireError
         ):  # missing or damaged: resuming starts it, or reports the error

@@ -160,11 +160,15 @@ def sweep_talks(
     from analysis.talks.experiment import framework_warnings
     from analysis.talks.study_results import TalksResults
     from experiments.storage.folder import store_files
+    from experiments.storage.resume import resumed_study
     from experiments.sweep import checked_workers, claimed_folder, design_of, run_sweep
 
     simulate = ENGINES[_checked_engine(engine)]
     study = _checked_study(study)
     threads = checked_workers(workers, cluster)
+    if resume:
+        out = results_folder(out, study, resume)
+        study = resumed_study(study, out)
     design = design_of(study)
     settings = cast("list[Setting]", [group.scenario for group in design.groups])
     for setting in settings:

@@ -45,6 +45,9 @@ def sweep_again(study: Study) -> str:
     changes["runs"] = None if study.incentive_runs else study.runs
     changes["ukraine_alone"] = study.ukraine_alone  # --quantity adds these runs if they are needed
     changes["violators"] = study.violators  # additional incentives do not affect the other runs
+    changes["figure"] = shipped.figure.model_copy(
+        update={"marks": study.figure.marks}
+    )  # releases differ in these
     changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
     more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}
     if override(shipped, "shipped study", **changes, settings=more) != study:

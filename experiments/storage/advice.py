@@ -1,13 +1,12 @@
 """Tell the user how to repair or finish a particular results folder.
 
-Resuming restores almost any file, but only with the model version and the libraries that wrote the folder. The advice
+Resuming restores almost any file, but needs the model version and the libraries that wrote the folder. The advice
 names ``--resume`` only where it will be accepted.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -17,6 +16,7 @@ from experiments.engines import DEFAULT_ENGINE, ENGINES
 from experiments.running.plan import PROVENANCE, STUDY_FILE, library_versions
 from experiments.storage.folder import part_folders, read_provenance
 from experiments.storage.layout import RUNS, is_derived
+from experiments.storage.stated_version import stated_version
 from experiments.versioning.identity import SEMANTICS, is_reproducible
 
 RESTORE = "restore {} from a backup or another copy of the folder"
@@ -59,7 +59,7 @@ def advice_for(folder: Path, damaged: set[str]) -> Advice:
     """Return the advice for a results folder, given which of its study and provenance files are unusable."""
     sources = [folder, *part_folders(folder)]
     provenance = next(filter(None, map(read_provenance, sources)), {})
-    obstacle = _version_obstacle(provenance or _shard_origin(folder))
+    obstacle = _version_obstacle(provenance or {"semantics": stated_version(folder) or SEMANTICS})
     if not obstacle and {STUDY_FILE, PROVENANCE} <= damaged and any((folder / RUNS).glob("*.parquet")):
         obstacle = f"it cannot be resumed without {STUDY_FILE} or {PROVENANCE}"
     engine = next((name for name, path in ENGINES.items() if path == provenance.get("engine")), None)
@@ -77,7 +77,8 @@ def _run(*words: str) -> str:
 
 def _version_obstacle(provenance: Mapping[str, Any]) -> str:
     """Return why the installed versions cannot resume a folder; empty if they can."""
-    if (version := provenance.get("semantics", SEMANTICS)) != SEMANTICS and not is_reproducible(provenance):
+    if not is_reproducible(provenance):
+        version = provenance["semantics"]
         return f"only model version {version} can resume this folder, and this is version {SEMANTICS}"
     stored = provenance.get("versions")
     if not isinstance(stored, Mapping):
@@ -86,14 +87,3 @@ def _version_obstacle(provenance: Mapping[str, Any]) -> str:
         f"{name} {stored.get(name)}" for name, own in library_versions().items() if stored.get(name) != own
     ]
     return f"this folder can only be resumed with {' and '.join(needed)}" if needed else ""
-
-
-def _shard_origin(folder: Path) -> dict[str, int]:
-    """Return the model version that a readable shard states, for a folder that has lost its provenance."""
-    import pyarrow as pa
-    import pyarrow.parquet as pq
-
-    for path in (folder / RUNS).glob("*.parquet"):
-        with suppress(pa.ArrowException, OSError, KeyError, ValueError):
-            return {"semantics": int((pq.read_schema(path).metadata or {})[b"semantics"])}
-    return {}

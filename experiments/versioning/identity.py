@@ -2,7 +2,7 @@
 
 Increment `SEMANTICS` whenever the same scenario, seed and replication can give different outcomes, for example after a
 change to a rule, the order of events, a random stream or the meaning of an outcome. Changes to speed, wording or
-storage do not count. Every shard records the version, and ``--resume`` rejects a folder from another version.
+storage do not count. Every shard records the version, and a folder is resumed only under the version that made it.
 """
 
 from __future__ import annotations
@@ -60,15 +60,14 @@ def version_provenance(model_version: int | None) -> dict[str, Any]:
 
 
 def is_reproducible(provenance: Mapping[str, Any]) -> bool:
-    """Return whether this release reproduces the runs of a results folder from its study.
+    """Return whether this release includes the model version that made a results folder.
 
     Parameters
     ----------
     provenance
         Content of the folder's provenance.json.
     """
-    version = provenance.get("semantics")
-    return bool(version == SEMANTICS or (provenance.get(SELECTED) and version in SELECTABLE))
+    return provenance.get("semantics") in (*SELECTABLE, SEMANTICS)
 
 
 def describe_other_version(provenance: Mapping[str, Any]) -> str:
@@ -86,7 +85,8 @@ def describe_model_version(provenance: Mapping[str, Any]) -> str:
     text = f"Made by model version {version}" + (f" ({', '.join(details)})" if details else "")
     if version == SEMANTICS:
         return f"{text}, the current one."
-    if is_reproducible(provenance):
+    if not is_reproducible(provenance):
+        return f"{text}. Only that version reproduces these runs; this is model version {SEMANTICS}."
+    if provenance.get(SELECTED):
         return f"{text}, which the study selects. The current model version is {SEMANTICS}."
-    option = f" (in a new folder, with --set model_version={version})" if version in SELECTABLE else ""
-    return f"{text}. Only that version reproduces these runs{option}; this is model version {SEMANTICS}."
+    return f"{text}, whose rules the folder keeps. The current model version is {SEMANTICS}."

@@ -21,6 +21,7 @@ ARCHIVES = {
 KINDS = {
     "what-if": "ChangeResults",
     "copied": "ChangeResults",
+    "two-frameworks": "ChangeResults",
     "sobol": "SampledResults",
     "talks": "TalksResults",
 }
@@ -31,6 +32,8 @@ ESTIMATES = {
     "baseline": ("cost", [18.217856, 22.951816]),
     "several": ("major_attacks", [0.672334, 0.559984]),
     "talks": ("agreed", [0.25, 0.625, 0.25, 0.5, 0, 0]),
+    "matched": ("survival", [0.8513, 0.8582, 0.8602, 0.8603, 0.8888, 0.9389, 0.9641, 0.9096]),
+    "two-frameworks": ("survival", [0.8975, 0.8442, 0.8432, 0.8420]),
 }
 """What the release that wrote each folder answered about it."""
 

@@ -153,8 +153,8 @@ def test_a_stored_study_gives_the_same_runs_and_its_folder_says_how(tmp_path):
     with tarfile.open(FOLDER.parent / "results" / "semantics-9.tar.xz") as archive:
         archive.extractall(tmp_path, filter="data")
     old, new = tmp_path / "semantics-9", tmp_path / "new"
-    assert "--set model_version=9" in Results(old).made_by
-    words = "sweep", str(old / "study.toml"), "--set", "model_version=9", "--out", str(new), "--workers", "1"
+    assert "whose rules the folder keeps" in Results(old).made_by
+    words = "sweep", str(old / "study.toml"), "--out", str(new), "--workers", "1"
     assert "Made by model version 9" in printed(*words)
     then, now = Results(old).runs, Results(new).runs
     columns = ["scenario", "replication", "ending"]

@@ -551,9 +551,13 @@ def stored(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFact
 def version_pattern(folder: Path) -> str:
     """Return a regular expression for the message that names the model version of a results folder."""
     version = int(folder.name.rpartition("-")[2])
-    current = "the current one." if version == SEMANTICS else f"this is model version {SEMANTICS}."
     made = rf"(?s)[Mm]ade by model version {version} \(ceasefire \S+, commit \w+\)"
-    return made + rf"(, |\. Only that version .*; ){current}"
+    if version == SEMANTICS:
+        return f"{made}, the current one."
+    if version in SELECTABLE:
+        words = f"whose rules the folder keeps. The current model version is {SEMANTICS}."
+        return made + r",\s+" + words.replace(" ", r"\s+")
+    return made + rf"\. Only that version .*; this is model version {SEMANTICS}."
 
 
 def printed(*words: str) -> str:
@@ -626,7 +630,7 @@ def test_stored_results_keep_the_meaning_that_reliability_had_in_their_version(s
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-def test_trace_of_stored_results_gives_commands_only_for_the_version_that_reproduces_them(
+def test_trace_of_stored_results_gives_commands_only_for_the_versions_that_this_release_includes(
     stored: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(
@@ -638,11 +642,13 @@ def test_trace_of_stored_results_gives_commands_only_for_the_version_that_reprod
     assert re.search(version_pattern(stored), traced), traced
     assert "calculated again from the stored runs" in traced
     assert traced.endswith(": equal\n")
-    current = stored.name == f"semantics-{SEMANTICS}"
-    assert ("ceasefire run " in traced, "ceasefire sweep " in traced) == (current, current)
-    assert current or re.search(version_pattern(stored), reported), reported
+    version = int(stored.name.removeprefix("semantics-"))
+    is_included = version in (*SELECTABLE, SEMANTICS)
+    assert ("ceasefire run " in traced, "ceasefire sweep " in traced) == (is_included, is_included)
+    assert (f"--set model_version={version}" in traced) == (version in SELECTABLE)
+    assert version == SEMANTICS or re.search(version_pattern(stored), reported), reported
     page = (stored / "report" / "report.html").read_text("utf-8")
-    assert ("ceasefire run --framework" in page, "ceasefire sweep " in page) == (current, current)
+    assert ("ceasefire run --framework" in page, "ceasefire sweep " in page) == (is_included, is_included)
 
 
 @pytest.mark.slow
@@ -668,9 +674,9 @@ def test_posterior_means_of_version_7_are_reported_as_other_runs_and_traced(
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(
-    "stored", [each for each in STORED if each != f"semantics-{SEMANTICS}"], indirect=True
+    "stored", [f"semantics-{version}" for version in range(3, min(SELECTABLE))], indirect=True
 )
-def test_a_closed_form_in_a_report_of_an_earlier_version_is_traced_without_an_error(
+def test_a_closed_form_in_a_report_of_an_absent_version_is_traced_without_an_error(
     stored: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The version that made the report wrote its own threshold, which no stored run can confirm."""
@@ -685,4 +691,4 @@ def test_a_closed_form_in_a_report_of_an_earlier_version_is_traced_without_an_er
     numbers = json.loads((stored / "report" / "numbers.json").read_text("utf-8"))
     assert numbers["tiny.threshold"]["value"] == 0.44
     traced = printed("trace", "tiny.threshold", "--report", str(stored))
-    assert ("needs the model version that made it" in traced) == (version != SEMANTICS)
+    assert "needs the model version that made it" in traced

@@ -57,6 +57,11 @@ class Experiment(NamedTuple):
         """Return the whole of a study."""
         return cls(facts, study_layout(facts), facts.settings)
 
+    @property
+    def is_repeatable(self) -> bool:
+        """Whether this release has the model version of the runs. A stored study selects it if it is an earlier one."""
+        return not self.origin or self.facts.study.names_version()
+
     def factorial(self, quantity: str, baseline: str = "") -> Factorial:
         """Return a quantity over the design; raise `BadInput` if its name or its baseline is unknown."""
         cells = self.layout.cells.values()

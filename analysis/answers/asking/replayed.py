@@ -145,7 +145,7 @@ def _terms_of(experiment: Experiment, quantity: str | OwnQuantity) -> list[Term]
 
 def offering_same_days(experiment: Experiment, asked: Sequence[str | OwnQuantity]) -> Experiment:
     """Return an experiment that lists the quantities for which a warning about rates may suggest ``same_days``."""
-    if experiment.origin:  # an earlier model version may not replay
+    if not experiment.is_repeatable:
         return experiment
     names = [str(quantity) for quantity in asked if _counted_terms(experiment, quantity)]
     return experiment._replace(same_days_for=names)

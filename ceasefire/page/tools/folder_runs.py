@@ -15,10 +15,10 @@ from analysis.wording.setting_words import describe_settings
 from ceasefire.page.request import MOST_DAYS, CeasefireRequest
 from environment.errors import BadInput
 from experiments.compiled import simulate_many
-from experiments.designs.study import Study, as_run
+from experiments.designs.study import Study
 from experiments.running.plan import CLASSES
 from experiments.uncertainty.parameter_sets import calibrated_digest
-from experiments.versioning.identity import SHORT
+from experiments.versioning.identity import SHORT, is_reproducible
 
 MOST_POINTS = 500
 
@@ -32,13 +32,13 @@ def watchable_cases(results: ExperimentResults, provenance: Mapping[str, Any]) -
     cases = []
     departures = []
     for is_changed, part in _parts(results).items():
-        study = as_run(part.study, provenance)
-        if study is None or part.source.provenance.get(CLASSES):
+        study = part.study
+        if not is_reproducible(provenance) or part.source.provenance.get(CLASSES):
             continue
         ranges = study.ranges()
         for point, values in enumerate(study.rows()[:MOST_POINTS]):
             if point not in ranges and _is_playable(_choice(study, values)):
-                framework, settings = part.study.settings_at(values)
+                framework, settings = study.settings_at(values)
                 own = {key: x for key, x in settings.items() if results.study.settings.get(key) != x}
                 label = [capital(framework_title(framework)), describe_settings(own)]
                 cases.append({"point": point, "changed": is_changed, "label": ": ".join(filter(None, label))})
@@ -72,7 +72,7 @@ def replay_request(
         rows = rows[rows["ending"] != "survived"]
     if not len(rows):
         return {"words": "This case has no stored run with that ending."}
-    row, study = rows.iloc[0], as_run(part.study, provenance) or part.study
+    row, study = rows.iloc[0], part.study
     choice = _choice(study, study.rows()[point])
     choice |= {"seed": str(row["seed"]), "replication": str(row["replication"])}
     choice["fixed_parameters"] = part.basis == FIXED

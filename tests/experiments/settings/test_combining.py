@@ -299,11 +299,11 @@ def test_a_folder_of_an_earlier_release_is_replayed_under_its_own_version(monkey
         archive.extractall(filter="data")
     monkeypatch.undo()
     assert "model_version=10" in ceasefire.Results(folder).typical("failure", point=0).command
-    with pytest.raises(BadInput, match=r"a new folder.*model_version=10"):
-        ceasefire.sweep(folder / "study.toml", out=folder, resume=True, workers=1)
-    advised = ceasefire.Study.load(folder / "study.toml").replace(settings={"model_version": 10})
+    with pytest.raises(BadInput, match=r"model_version: got 11; allowed: 10, as in"):
+        ceasefire.sweep(folder / "study.toml", out=folder, resume=True, workers=1, model_version=11)
+    study = ceasefire.Study.load(folder / "study.toml")
     stored = json.loads((folder / "provenance.json").read_bytes())["scenarios"]
-    assert [group.recipe.digest for group in design_of(advised).groups] == [each["digest"] for each in stored]
+    assert [group.recipe.digest for group in design_of(study).groups] == [each["digest"] for each in stored]
 
 
 @pytest.mark.slow

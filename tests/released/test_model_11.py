@@ -1,0 +1,270 @@
+"""The setting ``model_version=11`` reproduces release 1.2.0, and that release's folders keep their rules.
+
+Release 1.2.0 gave every expected value here, and wrote ``model-11/``. The folders in ``folders.tar.xz`` have Europe's
+lead, a short term or a small coalition, whose rules version 12 corrects. ``checksums.json`` lists the shards that the
+release wrote for ``europe`` with 16 runs, and for ``talks`` with 22.
+"""
+
+import hashlib
+import json
+import shlex
+import shutil
+import tarfile
+from pathlib import Path
+
+import pytest
+
+import ceasefire
+from analysis.documents.report.replay import replay_commands
+from analysis.storage.results_folder import open_unchecked
+from ceasefire.page.tools.folder_runs import replay_request
+from experiments.designs.sampling import draw
+from experiments.designs.study import load_study, override, stored_study
+from experiments.designs.study_commands import sweep_again
+from experiments.settings.scenario import resolve
+from experiments.storage.folder import read_provenance
+from experiments.storage.stated_version import stated_version
+from experiments.sweep import default_folder, design_of
+from experiments.talks import shipped
+from experiments.talks.run_cache import cache_name
+from experiments.talks.setting import resolve_talks
+from experiments.talks.worth import PackageValues
+from experiments.uncertainty.parameter_sets import replication_scenario
+from experiments.versioning import probe
+from experiments.versioning.identity import SEMANTICS
+from tests.support import command_line
+from tests.support.command_line import printed
+from tests.support.small_sweep import run_here
+
+FOLDER = Path(__file__).parent / "model-11"
+CHECKSUMS = json.loads((FOLDER / "checksums.json").read_text("utf-8"))
+ELEVEN = {"model_version": 11}
+DRAWN = [
+    ("baseline", {}, "8017dd4a40d6d4a2"),
+    ("minsk", {}, "9a3191cdac414020"),
+    ("baseline", {"violator": "hardly"}, "2aedcca5cc3196fa"),
+    ("baseline", {"payoff.beside_attack": 0.5}, "935f6a21ff7a9f43"),
+]
+DESIGNS = {"reliability": "a0e8a2c7db8a64f0", "term": "b3c020b38bceac5f", "two-sided": "e0d680c070815d70"}
+SMALL = {"workers": 1, "figures": False, "progress": False}
+EUROPE = {"framework": "multi-tier-europe", "incentive": "high", "days": 40, **SMALL}
+TERM = {"entry.term_days": 20}
+IN_PARTS = shlex.split(
+    "sweep --vary reliability=0.2,0.8 --set incentive=high --set coalition_members=UK,France --days 40 --runs 8 "
+    "--out parts"
+)
+
+
+@pytest.fixture
+def folders(tmp_path, monkeypatch, unrendered):
+    """Unpack the release's folders into the working directory, and run sweeps in this process."""
+    with tarfile.open(FOLDER / "folders.tar.xz") as archive:
+        archive.extractall(tmp_path, filter="data")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+
+
+def checksums(name):
+    shards = (path for path in Path(name).rglob("*.parquet") if path.parent.name in ("runs", "baselines"))
+    return {
+        path.relative_to(name).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest() for path in shards
+    }
+
+
+def short_digest(text):
+    return hashlib.sha256(text.encode()).hexdigest()[:16]
+
+
+def interrupt(name, shards):
+    """Leave a folder as a sweep does that is killed after some shards."""
+    folder = Path(name)
+    lines = (folder / "ledger").read_bytes().splitlines(keepends=True)
+    kept = 2 + shards
+    (folder / "ledger").write_bytes(b"".join(lines[:kept]))
+    for line in lines[kept:]:
+        (folder / json.loads(line)["name"]).unlink(missing_ok=True)
+
+
+def test_scenarios_and_talks_have_the_digests_of_release_1_2_0():
+    assert resolve(settings=ELEVEN).digest()[:16] == "5b81fa98b85a93fd"
+    assert resolve_talks(settings=ELEVEN).digest()[:16] == "1083dd73c3cec433"
+
+
+@pytest.mark.parametrize(("name", "settings", "digest"), DRAWN)
+def test_a_run_has_its_parameter_set(name, settings, digest):
+    scenario = resolve(scenario=name, settings=settings | ELEVEN)
+    assert replication_scenario(scenario, 3, 9).digest()[:16] == digest
+
+
+@pytest.mark.slow
+def test_the_probe_has_its_digest():
+    assert probe.outcomes_digest(probe.probe_outcomes(11), 11) == "0cf9fe7b5aabfbf8"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", DESIGNS)
+def test_a_built_in_study_has_its_scenarios_and_baselines(name):
+    design = design_of(override(load_study(name), "test", settings=ELEVEN, violators=()))
+    groups = [(group.arm, group.point, group.recipe.digest) for group in design.groups]
+    assert short_digest(repr(groups)) == DESIGNS[name]
+
+
+@pytest.mark.slow
+def test_the_study_of_all_assumptions_has_its_points():
+    study = override(load_study("all-assumptions"), "test", settings=ELEVEN)
+    assert draw(study.sample, 11).digest()[:16] == "88ac4f8b4b2a932d"
+
+
+@pytest.mark.usefixtures("folders")
+def test_a_stored_study_selects_the_version_of_its_folder_but_a_copy_does_not(capsys):
+    assert stored_study(Path("europe")).model_version() == 11
+    assert load_study("europe/study.toml").model_version() == 11
+    assert "was run with model version 11" in capsys.readouterr().err
+    assert load_study(shutil.copy("europe/study.toml", ".")).model_version() is None
+
+
+@pytest.mark.usefixtures("folders")
+def test_a_folder_without_provenance_has_the_version_of_its_parts_or_shards():
+    Path("europe/provenance.json").write_bytes(b"{")
+    assert [stated_version(Path(name)) for name in ("europe", "parts", "absent")] == [11, 11, None]
+
+
+def test_a_built_in_study_is_repeated_by_name_although_its_reference_lines_have_changed():
+    marks = [{"value": 0.5, "label": "all alliances honoured"}]
+    study = load_study("reliability")
+    study = override(study, "test", settings=ELEVEN, seed=1, figure={**dict(study.figure), "marks": marks})
+    assert sweep_again(study) == "ceasefire sweep reliability --seed 1 --set model_version=11"
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+@pytest.mark.parametrize("settings", [{}, ELEVEN])
+def test_an_unfinished_folder_resumes_to_the_bytes_of_the_release(settings):
+    whole = checksums("europe")
+    interrupt("europe", shards=2)
+    assert len(checksums("europe")) < len(whole)
+    results = ceasefire.compare(runs=8, out="europe", resume=True, **EUROPE, **settings)
+    assert checksums("europe") == whole
+    assert "Made by model version 11" in " ".join(repr(results).split())
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_a_what_if_extends_to_the_bytes_of_the_release_and_keeps_its_warning():
+    for runs in (12, 16):  # the second call finds a folder that this release has rewritten
+        results = ceasefire.compare(runs=runs, changes=TERM, out="europe", resume=True, **EUROPE)
+    assert checksums("europe") == CHECKSUMS["europe"]
+    assert not Path("europe/quarantine").exists()
+    for answer in (results, ceasefire.load("europe")):
+        text = " ".join(repr(answer).split())
+        assert "expires after 20 days instead of 50 years?" in text
+        assert "Warning:" in text and "Ukraine's own action" in text
+        assert "--set model_version=11 --change entry.term_days=20" in text
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_a_job_array_is_finished_under_the_version_of_its_first_part():
+    printed(*IN_PARTS, "--part", "2/2")
+    printed(*IN_PARTS, "--resume")
+    joined = ceasefire.load("parts")
+    assert joined.study.model_version() == 11
+    assert joined.runs["violence"].sum() == pytest.approx(11.1768748067)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_a_folder_that_was_interrupted_before_its_first_shard_keeps_its_version():
+    whole = ceasefire.Results("europe").runs
+    interrupt("europe", shards=0)
+    assert ceasefire.compare(runs=8, out="europe", resume=True, **EUROPE).runs.equals(whole)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_the_current_version_is_refused_in_the_folder_and_gives_other_runs_in_a_new_one():
+    before = checksums("europe")
+    words = "sweep", "europe/study.toml", "--set", f"model_version={SEMANTICS}"
+    refused = command_line.ceasefire(*words, "--out", "europe", "--resume")
+    assert refused.exit_code == 2 and "11, as in europe" in refused.stderr
+    assert checksums("europe") == before
+    stored = ceasefire.Results("europe/changed").runs["violence"]
+    repeated = ceasefire.sweep("europe/changed/study.toml", "repeated", **SMALL)
+    current = ceasefire.sweep("europe/changed/study.toml", "new", model_version=SEMANTICS, **SMALL)
+    assert read_provenance(Path("new"))["semantics"] == SEMANTICS
+    assert repeated.runs["violence"].equals(stored)
+    assert not current.runs["violence"].equals(stored)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_default_folders_of_two_versions_share_no_runs_and_are_resumed_apart(capsys):
+    first, second, third = (Path(f"results/compare-seed1{suffix}") for suffix in ("", "-2", "-3"))
+    shutil.copytree("europe", first)
+    study = load_study(shutil.copy("europe/study.toml", "mine.toml"))
+    assert default_folder(study, resume=True) == first
+    for settings in ({}, ELEVEN):
+        ceasefire.sweep(study, settings=settings, **SMALL)
+    assert "copied" not in capsys.readouterr().err
+    assert [stated_version(folder) for folder in (first, second, third)] == [11, SEMANTICS, 11]
+    assert default_folder(study, resume=True) == second
+    assert default_folder(override(study, "test", settings=ELEVEN), resume=True) == third
+    ceasefire.sweep(study, settings=ELEVEN, **SMALL)
+    assert f"from {third}" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_a_resumed_what_if_does_not_inherit_the_version_of_the_one_that_it_replaces():
+    ceasefire.compare(runs=4, changes=TERM | ELEVEN, out="new", **EUROPE)
+    ceasefire.compare(runs=4, changes=TERM, out="new", resume=True, **EUROPE)
+    assert stated_version(Path("new/changed")) == SEMANTICS
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_a_folder_replays_its_runs_under_its_own_rules():
+    results, stored = ceasefire.Results("incentive"), open_unchecked(Path("incentive"))
+    assert len(results.events("violation", workers=1)) == 3701
+    request = replay_request(results, stored.provenance, {"point": 0})
+    assert request["settings"]["model_version"] == 11
+    commands = replay_commands(stored)
+    assert len(commands.runs) == 3
+    assert all("--set model_version=11" in command for command in commands.runs.values())
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("folders")
+def test_a_folder_gives_the_restraint_that_the_release_estimated():
+    assert ceasefire.Results("incentive").restraint(runs=4).share.value == pytest.approx(0.97969887791)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_why_runs_the_cases_that_the_release_ran():
+    why = ceasefire.load("incentive").why("major_attacks", runs=4, workers=1, progress=False)
+    runs = ceasefire.load(why.folder).runs
+    assert short_digest(" ".join(sorted(set(runs["scenario"])))) == "6586fe41d3d95098"
+    assert runs["violence"].sum() == pytest.approx(193.00312222621)
+    assert "Made by model version 11" in " ".join(repr(why).split())
+
+
+@pytest.mark.slow
+def test_package_values_of_two_versions_are_never_mixed():
+    settings = [resolve_talks(settings=version) for version in ({"model_version": 10}, ELEVEN, {})]
+    ten, eleven, current = (
+        PackageValues(each, None, shipped.lookup(each.model_version)) for each in settings
+    )
+    assert (ten.origin, eleven.origin) == ("simulated", "precomputed")
+    code = current.codes[0]
+    assert len({cache_name(1, 8, True, worth.scenario(code)) for worth in (ten, eleven, current)}) == 3
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("folders")
+def test_talks_extend_to_the_bytes_of_the_release():
+    settings = {"talks.meetings": 1, "talks.truces": 1}
+    grid, question = {"reliability": [0.1, 0.9]}, {"quantity": "agreed", "days": 365}
+    results = ceasefire.sweep(grid, "talks", settings, runs=22, resume=True, **question, **SMALL)
+    assert checksums("talks") == CHECKSUMS["talks"]
+    assert "Made by model version 11" in " ".join(repr(results).split())
