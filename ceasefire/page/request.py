@@ -41,6 +41,7 @@ from experiments.uncertainty.parameter_sets import (
     over_sets,
     replication_scenario,
 )
+from experiments.versioning.earlier_versions import KEY as MODEL_VERSION
 
 BASELINE = "baseline"
 MOST_DAYS = 3653.0
@@ -128,6 +129,11 @@ class CeasefireRequest:
     def fitted(self) -> dict[str, float]:
         """The calibrated values of parameter set number `version`, or an empty dict if the request names no set."""
         return {} if self.version is None else conditional_draws(self.undrawn)[self.version]
+
+    @property
+    def model_setting(self) -> dict[str, Value]:
+        """The setting that selects a version of the model, or an empty dict if the request has none."""
+        return {key: value for key, value in self.settings.items() if key == MODEL_VERSION}
 
     @property
     def draws(self) -> bool:

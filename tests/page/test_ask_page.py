@@ -20,7 +20,7 @@ from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
 NO_SERVER = "cannot simulate"
-RELEASED = {  # address: the section that it opens, and words there on a server and in an export
+RELEASED = {  # address: the section that it opens, and words there on a server and in an export (None: refused)
     "seat=usa": ("seat", "Decision 1", "Decision 1"),
     "seat=usa&v=3&game=1-0": ("seat", "Decision 1", NO_SERVER),
     "seat=usa&v=3&game=1-0&choices=force": ("seat", "You are the United States", NO_SERVER),
@@ -44,8 +44,8 @@ RELEASED = {  # address: the section that it opens, and words there on a server 
     'design={"steps":2}': ("design", "Step 2: hours", "Step 2: hours"),
     "talks=3": ("talks", "--replication 3", "--replication 3"),
     "q=minsk": ("ask", "As in Donbas", "As in Donbas"),
-    "run=1-5&model=10&hour=720": ("stage", "model version 10 (seed 1, replication 5,", "replication 5,"),
-    'run=1-357&model=10&cease-fire={"fixed_parameters":true}': ("stage", "357, fixed parameters", NO_SERVER),
+    "run=1-5&model=10&hour=720": ("stage", "model version 10 (seed 1, replication 5,", None),
+    'run=1-357&model=10&cease-fire={"fixed_parameters":true}': ("stage", "357, fixed parameters", None),
     "part=results": ("folders", "no results folder", NO_SERVER),
     "q=kept&at=questions": ("ask", "reliability of 90%", "reliability of 90%"),
 }
@@ -96,10 +96,12 @@ def test_the_addresses_of_releases_0_5_and_0_6_still_work(context, request, wher
     for address, (section, on_server, in_export) in RELEASED.items():
         page.goto("about:blank")
         open_page(page, f"{getattr(home, 'address', home)}#{address}")
+        if where == "exported" and in_export is None:
+            assert NO_SERVER in page.inner_text("#notice"), address
+            continue
         page.locator(f"#{section}", has_text=on_server if where == "served" else in_export).wait_for()
         assert page.locator(f"#{section}").bounding_box()["y"] < page.viewport_size["height"], address
-        is_partial = address in PARTLY_SHOWN or (where == "exported" and "model=10" in address)
-        assert bool(page.inner_text("#notice")) == is_partial, address
+        assert bool(page.inner_text("#notice")) == (address in PARTLY_SHOWN), address
         assert page.locator("#design-steps h3:visible").count() == (2 if section == "design" else 0)
     assert not page.locator("nav a[href='#folders']").count()  # the menu offers only folders that exist
 

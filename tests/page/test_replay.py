@@ -89,7 +89,7 @@ def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exporte
     page.locator("#hour").press("ArrowRight")
     other = open_page(context.new_page(), page.url)
     assert other.inner_text("#which") == page.inner_text("#which")
-    unstored = open_page(context.new_page(), f"{exported}#run=9-9")
+    unstored = open_page(context.new_page(), f"{exported}#run=9-9&model={SEMANTICS}")
     assert "ceasefire app" in unstored.inner_text("#which") and unstored.inner_text("#what")
 
 

@@ -2,7 +2,7 @@
 
 import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, differing, storedAnswer } from "./assumptions.js";
 import { decode, encode } from "./design.js";
-import { all, files, json, optional } from "./dom.js";
+import { all, files, json, optional, sent } from "./dom.js";
 import { specs } from "./settings.js";
 
 export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null, fixed_parameters: false };
@@ -15,12 +15,36 @@ const [MODEL, UNVERSIONED, MODELS] = [document.documentElement.dataset.model, "9
 const RANGE = /^-?[\d.e-]+\.\.-?[\d.e-]+$/;
 /** The quantities that a target of release 0.6 names as its goal, and the bound that each stands for. */
 const FORMER_GOALS = { survival: "at_least", contribution: "at_least", war_risk: "at_most" };
-const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "", folder: "", about: "" };
+const PLAIN = { ...DEFAULTS, day: 365, square: null, q: "plan", quantity: SURVIVAL, part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "", folder: "", about: "", tool_model: "" };
 
 /** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
 const changes = (choice) => Object.fromEntries(Object.entries(one(choice)).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(USUAL[key])));
 export const isUsual = (choice) => !Object.keys(changes(choice)).length;
+
+/** Return the settings, and a sentence, for the earlier model version that the plan designer and the talks keep from a link. */
+export const toolSettings = (view) => (view.tool_model ? { model_version: Number(view.tool_model) } : {});
+export const toolNote = (view) => (view.tool_model ? `The runs use model version ${view.tool_model}, as the link does.` : "");
+/** Return an export's message about a link that was made with another `version` of the model. */
+export const needsServer = (version) => `This link was made with ${version}, which this copy of the web app cannot simulate. `
+  + "Run “ceasefire app”, and add the part of the link from “#” to its address.";
+
+/** Put the question, plan or negotiation of a link under the earlier model version that it names. Return notes on the rest. */
+function keepModel(view, model) {
+  if (view.at === "ask" || view.own) {
+    const own = one(view.own ?? storedAnswer(view).asked);
+    own.settings.model_version ??= Number(model);
+    Object.assign(view, { q: "own", own });
+  }
+  if (["design", "talks"].includes(view.at) || view.design || view.talks !== null) view.tool_model ||= model;
+  const isPublished = ARTICLE.includes(view.at) || view.part === "briefing";
+  return isPublished ? [`This link was made with model version ${model}. The published results here are those of version ${MODEL}.`] : [];
+}
+
+/** Return an earlier model version that any part of a view uses, if there is one. */
+function earlierModel({ settings, own, tool_model: ofTools }) {
+  return [settings.model_version, own?.settings.model_version, ofTools].find((model) => MODELS.includes(String(model)));
+}
 
 /** Return the section at which a link opens if it has no `at`. */
 function section(given) {
@@ -56,7 +80,10 @@ function former({ tab, a, b, hours }) {
   return new URLSearchParams({ "cease-fire": text(both ? b : a), run: `${seed}-${replication}`, model: MODEL, part, ...(hours ? { hour: hours } : {}), ...(both ? { beside: text(a) } : {}) });
 }
 
-/** Return the view of a URL fragment, the names of the values that had to be corrected, and notes on what is left out. */
+/**
+ * Return the view of a URL fragment, the names of the values that had to be corrected, and notes on what is left out.
+ * In an export, a link of an earlier model version `isRefused`, and gets the opening view.
+ */
 export async function read(address) {
   let given = new URLSearchParams(address);
   const mended = new Set();
@@ -130,6 +157,7 @@ export async function read(address) {
     ...Object.fromEntries(["seat", "v", "game", "choices", "orders"].map((key) => [key, given.get(key) ?? ""])), // seat.js checks them
     folder: given.get("folder") ?? "",
     about: given.get("about") ?? "",
+    tool_model: among("tool_model", given.get("tool_model"), MODELS, ""),
     design: kept("design", given.get("design"), encode(decode(given.get("design")))),
     talks: given.get("talks") ? Math.floor(within("talks", given.get("talks"), 0, 2 ** 32 - 1, 0)) : null,
     own: await choice("own"),
@@ -137,10 +165,7 @@ export async function read(address) {
     at: among("at", given.get("at")?.replace("questions", "ask"), SECTIONS, section(given)),
   };
   const model = among("model", given.get("model"), [MODEL, ...MODELS], UNVERSIONED);
-  if (given.has("run") && model !== MODEL) {
-    if (files) mended.add("model version"); // an export has only the current version's runs
-    else view.settings = { model_version: Number(model), ...view.settings };
-  }
+  if (given.has("run") && model !== MODEL) view.settings = { model_version: Number(model), ...view.settings };
   if (view.part === "talks") Object.assign(view, { part: "", at: "talks", talks: given.has("run") ? Number(view.replication) : 0 }); // links of release 0.3
   if (view.part === "compare") Object.assign(view, { part: "", at: "ask", own: one(watched) }); // links of release 0.5
   if (view.part === "results") Object.assign(view, { part: "", at: "folders" });
@@ -160,6 +185,10 @@ export async function read(address) {
     if (view.day !== PLAIN.day) notes.push("This link asks about another period than one year. On a server, “More” can simulate it.");
     if (view.square !== null) notes.push("Single squares can be followed only with the default assumptions.");
     Object.assign(view, { at: "ask", part: "", day: PLAIN.day, square: null });
+  }
+  if (given.get("model") === model && model !== MODEL) notes.push(...keepModel(view, model));
+  if (files && earlierModel(view) && address !== sent?.address) { // a downloaded page has the answers for its own view
+    return { ...await read(""), notes: [`${needsServer(`model version ${earlierModel(view)}`)} This is the main page instead.`], isRefused: true };
   }
   return { view, mended: [...mended], notes };
 }

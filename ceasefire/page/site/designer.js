@@ -1,5 +1,6 @@
 // The plan designer: sentences with drop-downs, and a comparison of the result with the reported plan.
 
+import { toolNote, toolSettings } from "./address.js";
 import { assumptions, assumptionsText, plainFramework, plainSetting } from "./assumptions.js";
 import { MEASURES, PLAN, TIERS, changed, decode, encode, field, form, same, toml } from "./design.js";
 import { $, all, api, files, latest, make, save, shape, waiting } from "./dom.js";
@@ -34,7 +35,10 @@ export function designer(view, { remember, watch }) {
   let plan = PLAN;
   const updates = []; // each function brings one element up to date, so that keyboard focus is never lost
   const withPlan = () => ({ ...view, response: "plan" }); // a design is always compared with the plan
-  const request = () => ({ ...assumptions(withPlan()), text: toml(plan) });
+  function request() {
+    const assumed = assumptions(withPlan());
+    return { ...assumed, settings: { ...assumed.settings, ...toolSettings(view) }, text: toml(plan) };
+  }
 
   function use(next) {
     plan = next;
@@ -97,10 +101,10 @@ export function designer(view, { remember, watch }) {
   /** Update the form. The last comparison is shown only while it matches the plan and the assumptions. */
   function draw() {
     for (const update of updates) update();
-    const { framework, settings } = assumptions(withPlan());
+    const { framework, settings } = request();
     $("#design-command").textContent = ["ceasefire compare", FILE, plainFramework(framework), ...Object.entries(settings).map((pair) => `--set ${plainSetting(pair).join("=")}`)].join(" ");
     const current = latest.design?.question === JSON.stringify(request());
-    $("#design-result").replaceChildren(...(current ? result(latest.design.answer, assumptionsText(withPlan())) : []));
+    $("#design-result").replaceChildren(...(current ? result(latest.design.answer, `${assumptionsText(withPlan())} ${toolNote(view)}`.trim()) : []));
     const status = latest.design && !current && !files ? "Your plan or your assumptions have changed. Compare again to see the effect." : "";
     Object.assign($("#design-status"), { className: "", textContent: status });
     return status;

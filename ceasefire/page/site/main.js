@@ -107,7 +107,7 @@ $("#guess input").onkeydown = ({ key }) => { if (key === "Enter") $("#reveal").c
 
 /** Show the view of an address. A new link scrolls to its section; for Back and Forward the browser restores the position. */
 async function begin(address, isNew) {
-  const { view: found, mended, notes } = await read(address);
+  const { view: found, mended, notes, isRefused } = await read(address);
   Object.assign(view, found);
   reveal(view.at);
   question.show();
@@ -122,7 +122,7 @@ async function begin(address, isNew) {
   talks.show();
   if (view.at === "folders") ownResults.show();
   await Promise.all([player.show(), game.show()]);
-  remember("replace");
+  if (!isRefused) remember("replace"); // the visitor still needs a refused link
   if (view.part === "sure") $("#sure").scrollIntoView();
   else if (view.at === "analysts") tools.show(view.part || "settings");
 }

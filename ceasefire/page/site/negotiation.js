@@ -1,5 +1,6 @@
 // One simulated negotiation: its outcome, a chart of each side's demand and of what the proposals are worth to it, and the agreed terms.
 
+import { toolNote, toolSettings } from "./address.js";
 import { $, api, embedded, link, make, save, shape, table, waiting } from "./dom.js";
 import { downloads } from "./download.js";
 
@@ -61,13 +62,13 @@ function figure(found) {
     make("p", { className: "note" }, key), downloads("negotiation", () => ({ title: finding, note, charts, rows }))];
 }
 
-function outcome(found, command) {
+function outcome(found, command, versionNote) {
   const { title, answer, notes, terms, usual, lines } = found;
   return [
     make("h3", { className: "finding" }, title),
     make("div", { className: "beside" }, make("div", {}, ...[...answer.slice(0, 2), usual].map((text) => make("p", {}, text))), make("figure", {}, ...figure(found))),
     terms.length ? make("details", {}, make("summary", {}, "The agreed terms"), table(["Issue", "Who conceded", "Agreed"], terms)) : "",
-    make("p", { className: "note" }, `This is one ${precomputed ? "precomputed" : "simulated"} negotiation, and others end differently. ${[...answer.slice(2), ...notes].join(" ")} `,
+    make("p", { className: "note" }, `This is one ${precomputed ? "precomputed" : "simulated"} negotiation, and others end differently. ${[...answer.slice(2), ...notes, versionNote].join(" ")} `,
       link("Download the transcript", () => save("negotiation.txt", lines.join("\n"))), " or run ", make("code", {}, command))];
 }
 
@@ -77,9 +78,10 @@ export function negotiation(view, { remember }) {
     if (view.talks === null) return $("#negotiation").replaceChildren();
     const { talks, seed, scenario } = precomputed ? { talks: view.talks, seed: "1", scenario: "baseline" } : view;
     return waiting($("#talks [role=status]"), async (signal) => {
-      const found = precomputed?.[talks] ?? await api("talks", { scenario, seed, replication: String(talks) }, signal);
-      const command = `ceasefire talks --seed ${seed} --replication ${talks}${scenario === "baseline" ? "" : ` --scenario ${scenario}`}`;
-      if (talks === view.talks) $("#negotiation").replaceChildren(...outcome(found, command));
+      const found = precomputed?.[talks] ?? await api("talks", { scenario, seed, replication: String(talks), settings: toolSettings(view) }, signal);
+      const options = [scenario !== "baseline" && `--scenario ${scenario}`, view.tool_model && `--set model_version=${view.tool_model}`];
+      const command = [`ceasefire talks --seed ${seed} --replication ${talks}`, ...options.filter(Boolean)].join(" ");
+      if (talks === view.talks) $("#negotiation").replaceChildren(...outcome(found, command, toolNote(view)));
     });
   }
   $("#negotiate").onclick = () => {

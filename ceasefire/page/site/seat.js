@@ -1,7 +1,7 @@
 // "Take a seat": choose a party, make its decisions and read the debrief. The address holds the seat, the game's version,
 // every choice and every standing order.
 
-import { isUsual } from "./address.js";
+import { isUsual, needsServer } from "./address.js";
 import { assumptions } from "./assumptions.js";
 import { $, all, api, files, json, link, make } from "./dom.js";
 import { capital, lanes } from "./lanes.js";
@@ -84,7 +84,8 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
 export function seat(view, { remember }) {
   let [turn, assumed, queue] = [0, "", Promise.resolve()];
   const choices = () => view.choices.split(".").filter(Boolean);
-  const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && stored.versions.includes(Number(view.v))
+  const hasCurrentModel = () => stored.versions.includes(Number(view.v));
+  const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && hasCurrentModel()
     && !view.orders && (files || isUsual(assumptions(view)));
   /** Return the standing orders that apply up to a decision, as pairs of the decision after which each was given and the order. */
   const orders = (last = Infinity) => view.orders.split(".").filter(Boolean).map((each) => each.split("-")).filter(([after]) => !(after > last));
@@ -112,6 +113,7 @@ export function seat(view, { remember }) {
     if (!view.v && (view.game || view.choices)) Object.assign(view, UNVERSIONED, view.game && { game: view.game });
     view.v ||= FRESH.v;
     view.game ||= FIRST_GAME;
+    if (files && !hasCurrentModel()) throw new Error(needsServer("another version of the model"));
     if (!isStored()) return api("seat", request(choices(), { finish }));
     if (!Object.hasOwn(stored.screens, view.choices)) throw new Error("These choices are not possible in this cease-fire.");
     return stored.screens[view.choices];
@@ -136,6 +138,7 @@ export function seat(view, { remember }) {
     $("#seat-assumptions").textContent = [
       screen?.game === FIRST_GAME ? PICKED : screen?.picked,
       files ? "This game is precomputed with the default assumptions; yours do not change it." : "This game uses the six controls in Ask, and restarts if you change them. “Out, not replaced” and settings under “More” do not apply.",
+      screen && !hasCurrentModel() && "It continues under the earlier version of the model with which it began.",
       absent && "Under your assumptions the United States takes no part.",
     ].filter(Boolean).join(" ");
   }

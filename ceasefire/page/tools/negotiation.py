@@ -31,7 +31,7 @@ USUAL_CASE = "0.41;firm"
 
 
 def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict[str, Any]:
-    """Simulate the negotiation that ``ceasefire talks`` gives for a request's scenario, seed and replication.
+    """Simulate the negotiation that ``ceasefire talks`` gives for a request's model, scenario, seed and replication.
 
     Parameters
     ----------
@@ -49,7 +49,7 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
         ``lines`` is the full text report.
     """
     request = CeasefireRequest.parse(data)
-    setting = resolve_talks(PLAN, request.scenario, {}, None)
+    setting = resolve_talks(PLAN, request.scenario, request.model_setting, None)
     worth = prepare(setting, progress)
     negotiation = course(setting, request.seed, request.replication, "compiled")
     demands = Demands.of(setting.space, negotiation)

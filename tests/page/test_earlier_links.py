@@ -1,0 +1,87 @@
+"""A link that names an earlier model version keeps it on a server, and gets one message in an export."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from urllib.parse import quote
+
+import pytest
+
+from ceasefire.page.document import single_file, stored
+from ceasefire.page.tools.setting_list import settings
+from experiments.versioning.identity import SEMANTICS
+from tests.support.browsers import hosted, open_page, visit
+
+RELEASED = Path(__file__).parents[1] / "released"
+ANSWERS = json.loads((RELEASED / "stored-1.2.0" / "links.json").read_text("utf-8"))
+EUROPE = quote('{"framework":"multi-tier-europe"}')
+SHORT = quote('{"settings":{"scenario.days":10}}')
+VARY = quote('{"setting":"reliability","values":[0.2,0.8]}')
+WATCHED = "run=1-5&model=11"
+"""Release 1.2.0 added this to any link once the visitor had moved the replay."""
+
+
+def test_a_replay_keeps_its_version_and_a_new_one_names_the_current_version(context, served):
+    replication, days = next((k, run[1]) for k, run in enumerate(ANSWERS["replays"]) if run[0] != "survived")
+    page = open_page(context.new_page(), f"{served.address}#run=1-{replication}&model=11&cease-fire={EUROPE}")
+    for shown in (page, open_page(context.new_page(), page.url)):
+        assert shown.inner_text("#stage-title").endswith(f"on day {int(days)}")
+        assert "model version 11" in shown.inner_text("#which") and not shown.inner_text("#notice")
+    page.get_by_role("button", name="Use my assumptions").click()
+    page.wait_for_selector("#which:has-text('With the plan')")
+    assert f"model={SEMANTICS}" in page.url and "model_version" not in page.url
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("question", ["q=europe", f"q=own&own={SHORT}&vary={VARY}"], ids=["preset", "varied"])
+def test_a_question_is_simulated_under_its_version_instead_of_being_looked_up(context, served, question):
+    page = context.new_page()
+    with page.expect_request("**/api/ask") as asked:
+        open_page(page, f"{served.address}#{question}&{WATCHED}&at=ask")
+    assert asked.value.post_data_json["settings"]["model_version"] == 11
+    assert not page.locator("#ask-finding").is_visible() and "model_version%22%3A11" in page.url
+    page.wait_for_selector("#more-answer:has-text('model version 11')")
+
+
+@pytest.mark.slow
+def test_a_negotiation_and_a_designed_plan_keep_their_version(context, served):
+    page = open_page(context.new_page(), f"{served.address}#talks=3&{WATCHED}&at=talks")
+    page.wait_for_selector("#negotiation code:has-text('--replication 3 --set model_version=11')")
+    assert "use model version 11" in page.inner_text("#negotiation") and "tool_model=11" in page.url
+    design = quote('{"steps":2}')
+    page = open_page(context.new_page(), f"{served.address}#design={design}&{WATCHED}&at=design")
+    page = open_page(context.new_page(), page.url)
+    assert page.text_content("#design-command").endswith("--set model_version=11")
+
+
+def test_the_article_says_that_it_has_the_current_version(context, served):
+    page = open_page(context.new_page(), f"{served.address}#{WATCHED}&at=survival")
+    assert f"those of version {SEMANTICS}" in page.inner_text("#notice")
+    assert visit(page, "ask").locator("#ask-finding").is_visible()
+
+
+def test_the_exercise_links_of_release_0_6_0_show_their_games(context, served):
+    lines = (RELEASED / "stored-0.6.0" / "links.txt").read_text("utf-8").splitlines()[:2]
+    finished, unfinished = (served.address + line.split()[1] for line in lines)
+    shown = open_page(context.new_page(), unfinished).text_content("#screen")
+    assert "Day 1031" in shown and "model version 11" in shown and "are precomputed" in shown
+    assert "expects more force than before" in open_page(context.new_page(), finished).text_content("#screen")
+    page = open_page(context.new_page(), f"{served.address}exercise.html#results={quote(finished, safe='')}")
+    cells = page.locator("#plotted tbody td").all_inner_texts()
+    assert (cells[2].split()[0], cells[4].split()[0], cells[-1]) == ("70%", "39", "Lasts")
+    assert "Seed 8 of model version 11" in page.inner_text("#plotted")
+
+
+def test_an_export_gives_one_message_and_keeps_the_link(context, tmp_path):
+    (tmp_path / "index.html").write_text(single_file(stored() | {"settings": settings()}), "utf-8")
+    rewritten = quote('{"settings":{"model_version":11}}')
+    links = [WATCHED, f"q=europe&{WATCHED}&at=ask", "talks=3&tool_model=11", f"q=own&own={rewritten}"]
+    with hosted(tmp_path) as address:
+        for link in links:
+            page = open_page(context.new_page(), f"{address}#{link}")
+            notice = page.inner_text("#notice")
+            assert notice.startswith("This link was made with model version 11") and "ceasefire app" in notice
+            assert page.url.endswith(link) and page.locator("#answer").is_visible()
+        page = open_page(context.new_page(), f"{address}#seat=usa&v=3&game=1-0")
+        assert "another version of the model" in page.inner_text("#seat-status")
