@@ -577,6 +577,7 @@ EFFECTS = {
     "semantics-9": [0.415, 0.513, 0.542],
     "semantics-10": [0.241, 0.656, 0.672],
     "semantics-11": [0.241, 0.656, 0.672],
+    "semantics-12": [0.241, 0.656, 0.672],
 }
 """Effects on violence at reliability 0, .5 and 1, as the version that made each folder printed them."""
 
