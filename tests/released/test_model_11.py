@@ -15,12 +15,16 @@ from pathlib import Path
 import pytest
 
 import ceasefire
+from analysis.answers.caveats import study_caveats
+from analysis.answers.without_effect import study_notes
 from analysis.documents.report.replay import replay_commands
 from analysis.storage.results_folder import open_unchecked
+from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, UNCAPPED_FORCE
 from ceasefire.page.tools.folder_runs import replay_request
 from experiments.designs.sampling import draw
-from experiments.designs.study import load_study, override, stored_study
+from experiments.designs.study import load_study, override, parse_study, stored_study
 from experiments.designs.study_commands import sweep_again
+from experiments.designs.toml_text import study_toml
 from experiments.settings.scenario import resolve
 from experiments.storage.folder import read_provenance
 from experiments.storage.stated_version import stated_version
@@ -127,6 +131,24 @@ def test_a_stored_study_selects_the_version_of_its_folder_but_a_copy_does_not(ca
 def test_a_folder_without_provenance_has_the_version_of_its_parts_or_shards():
     Path("europe/provenance.json").write_bytes(b"{")
     assert [stated_version(Path(name)) for name in ("europe", "parts", "absent")] == [11, 11, None]
+
+
+@pytest.mark.parametrize(
+    ("settings", "warning"),
+    [
+        ({"framework.tier_2.called": ["EST"]}, FEW_STATES),
+        ({"entry.term_days": 30}, EARLY_EXPIRY),
+        ({"framework.entry.condition": "signature", "entry.signature_day": 180}, EARLY_EXPIRY),
+        ({"doctrine.broken_penalty": 0.5}, UNCAPPED_FORCE),
+    ],
+)
+def test_only_a_folder_of_version_11_warns_about_the_old_rules(settings, warning, tmp_path):
+    study = parse_study({"parameters": {"reliability": [0.5]}, "settings": settings}, "test")
+    (tmp_path / "study.toml").write_text(study_toml(study), "utf-8")
+    for version in (11, SEMANTICS):
+        (tmp_path / "provenance.json").write_text(json.dumps({"semantics": version}), "utf-8")
+        stored = stored_study(tmp_path)
+        assert (warning in [*study_caveats(stored), *study_notes(stored)]) == (version == 11)
 
 
 def test_a_built_in_study_is_repeated_by_name_although_its_reference_lines_have_changed():
