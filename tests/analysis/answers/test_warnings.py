@@ -90,6 +90,12 @@ def test_the_resolved_scenario_decides(settings, expected):
     assert by_default == [note for note in expected if note not in (FEW_STATES, EARLY_EXPIRY)]
 
 
+def test_a_comparison_with_europes_framework_says_how_its_response_is_measured():
+    assert study_warnings(comparison(("plan", "multi-tier-europe"), {})) == [COALITION_AS_MEASURE]
+    whole_alliance = {"framework.tier_3.called": "europe,usa", "state.USA.takes_part": 0}
+    assert COALITION_AS_MEASURE not in study_warnings(comparison(("multi-tier-europe",), whole_alliance))
+
+
 def test_a_framework_without_tiers_has_no_term_to_warn_of():
     assert scenario_warnings(resolve("observe-only", settings=UNCORRECTED | {TERM: 30})) == []
 
@@ -178,7 +184,7 @@ def test_the_remedy_for_an_early_expiry_leaves_ukraine_acting(tmp_path, monkeypa
     monkeypatch.chdir(tmp_path)
 
     def late_tiers(settings):
-        results = ceasefire.compare(settings=settings, **SMALL | {"days": 120})
+        results = ceasefire.compare(settings=settings, figures=False, **SMALL | {"days": 120})
         return len(results.events("tier_opened", baselines=False, workers=1).query("day > 11"))
 
     assert late_tiers({TERM: 10, "model_version": 11}) == 0

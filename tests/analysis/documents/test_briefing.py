@@ -490,6 +490,13 @@ def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[
     return printed["texts"][0], cells
 
 
+@pytest.mark.parametrize(("framework", "has_europe"), [("multi-tier", True), ("ad-hoc", False)])
+def test_the_variants_say_how_europes_response_is_measured(framework, has_europe):
+    rows = {("holds", "marginally", AGREED): row_of(0.5, 0.4, 0.6)}
+    measured = Selection(annex_studies(framework, {}, 100, 1)["variants"], rows)
+    assert ("the coalition's own strength" in " ".join(annex_table("variants", measured).texts)) == has_europe
+
+
 def test_changes_show_their_sign_and_unknown_ones_a_dash():
     held = {"without tier 1": (0.05, 0.02, 0.08), "without tier 2": (-0.1, -0.2, -0.05)}
     _, cells = printed_annex(held | {"without tier 3": NO_INTERVAL}, {})
