@@ -33,6 +33,7 @@ from ceasefire.publishing.paper.archive import write_paper
 from ceasefire.publishing.paper.claims import refuse_unsupported
 from ceasefire.publishing.paper.committed import CommittedEstimates
 from ceasefire.publishing.paper.plan import STUDIES, PaperResults, load_plan
+from ceasefire.publishing.paper.treaty_figures import charts_of
 from ceasefire.publishing.paper.working_paper import Paper, build_paper, build_parts
 from environment.errors import BadInput, CeasefireError
 from environment.support.extras import how_to_install
@@ -218,6 +219,7 @@ def _subfolder(page: Path) -> str:
 def _page_files(paper: Paper, estimates: CommittedEstimates, command: str, page: Path) -> dict[str, bytes]:
     """Return the findings page and every file that goes with it, by path relative to the page's folder."""
     figures = study_figures(paper.studies)
+    figures |= {chart.name: chart.picture(paper.numbers) for chart in charts_of(paper.numbers)}
     files = {f"{name}.png": data for name, data in figures.items()} | downloads(paper, estimates)
     files |= {PAPER: paper.files[PAPER]} if PAPER in paper.files else {}
     paths = {name: name if name in (FIGURE, PAPER) else f"{_subfolder(page)}/{name}" for name in files}

@@ -9,12 +9,12 @@ incursion, the limit on how much earlier breaches rally the partners, and the va
 *The usual intervals cover only the calibrated parameters.* Their ends are estimated from four runs per parameter set and can be off by several points (@tab-who-earns). Major attacks fall in nearly all parameter sets, although their interval in @fig-parts reaches zero. If Russia may or may not sign in bad faith, the lower end for survival is about
 five points too high, so we give none for that case. The means have simulation error too. #claim("quote-sample")
 
-*Ukraine's role is narrow.* Its strength does not deter a renunciation, except in @sec-arming. It cannot provoke Russia into a new war or drag its partners into one, and its restraint under a guarantee is assumed. The model therefore says nothing about
+*Ukraine's role is narrow.* Its strength does not deter a renunciation, except in @sec-arming and one case of @sec-treaty. It cannot provoke Russia into a new war or drag its partners into one, and its restraint under a guarantee is assumed. The model therefore says nothing about
 moral hazard or entrapment @snyder1984. Ukraine hardly ever renounces a cease-fire, even under daily strikes, so one can last in name only.
 
-*Reputation and foresight are weak.* Whether partners responded to one attack hardly changes later survival. After a broken promise, Russia expects what it would without any promise, which is more force if only support was promised.
+*Reputation and foresight are weak.* Whether partners responded to one attack hardly changes later survival.
 An attack that the cease-fire survives even improves its outlook, partly because it wears down Russia's army. When Russia weighs a major attack, it does not count the help that would follow a collapse. Nobody tests a commitment in order to learn about it, and partners cannot free-ride.
 
-*Much is left out:* casualties, nuclear escalation, the economy, public opinion and winter. A response's effect depends on the share of the requested strength that arrives, so the model cannot say how many troops are needed.
+*Much is left out:* casualties, nuclear escalation, the economy, public opinion and winter. A force's effect is assumed to be proportional to its size, so the model cannot say how many troops are needed.
 Only states that respond can be drawn into war, so both baselines have no risk of direct war by assumption. The model's subject is a war in which people die. It is not for predicting what a government will do, for military planning, or for arguing that a
 commitment is safe.

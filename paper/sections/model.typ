@@ -63,7 +63,7 @@ parameters then keep their values. No finding relies on the low incentive. Withi
 At each review, Russia compares a new war with the peace. It renounces the cease-fire with probability $Q_t$, where
 $ "logit" Q_t = lambda [ (1 - delta) thin w thin rho_t - (D_t - F_t) - Omega_t ], quad D_t = sum_n b_(n t) thin K_n . $ <eq-renounce>
 The value of war $w$ is a hidden trait, drawn uniformly in each run from an assumed range (#prange("abrogation.war_value")). The army's readiness $rho_t$ falls with fighting and recovers with rest. Ukraine's strength denies Russia the
-share $delta$ of that value, which is zero except in @sec-arming. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, including
+share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, including
 the risk of direct war. $F_t$ is the cost that Russia avoids by acting before the force is fully deployed @powell2006. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations, and grows as the cease-fire consolidates. The precision $lambda$ is assumed.
 
 If Russia signs in _bad faith_, under pressure or to gain a pause @werner2005, then $Omega_t$ is zero. _Good faith_ means only that the peace has a value, which a new war may still exceed.
@@ -87,7 +87,7 @@ conditional and disengaged. Conditional backing lasts only while Ukraine is in g
 
 A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: our one precedent, NATO's response to Russian drones over Poland @devdiscourse2025, suggests #sourced("precedent") in all.
 
-Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of the requested strength arrives within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
+Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of a tier's full strength arrives within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war. For a small coalition, #ppct("beliefs.enough_of_few") of its own strength suffices.
 The shorter wait is the time from the third tier's call to a collapse. It also governs the second tier, for which the same reasoning would give twice as long.
 Russia first expects each tier at its deadline and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It updates both beliefs as responses arrive or fail to.
 

@@ -322,7 +322,7 @@ def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_t
         [page.extract_text() for page in pypdf.PdfReader(folder / "docs" / "paper.pdf").pages]
         for folder in (clone, ROOT)
     )
-    assert ours == theirs and 6 < len(ours) <= 13, STORED
+    assert ours == theirs and 6 < len(ours) <= 14, STORED
 
 
 def edit(file: Path, old: str, new: str) -> None:

@@ -21,6 +21,7 @@ from analysis.formats.table_files import csv_text
 from ceasefire.publishing.paper.committed_study import CommittedStudy
 from ceasefire.publishing.paper.plan import (
     CONTRIBUTION_DRIVERS,
+    PRESSURE,
     SECOND_TALKS,
     VARIED_ASSUMPTIONS,
     PaperResults,
@@ -87,6 +88,7 @@ class CommittedEstimates(PaperResults):
             *VARIED_ASSUMPTIONS,
             CONTRIBUTION_DRIVERS,
             SECOND_TALKS,
+            PRESSURE,
         )
         return self.home / f"{name}.csv" if is_named_after_step else super().file(name)
 

@@ -30,6 +30,7 @@ RESULTS = "results/paper"
 VALIDATION, SIGNS, TALKS = "validation", "signs", "commitment"
 DRIVERS, ALL_ASSUMPTIONS, LEARNING = "drivers", "all-assumptions", "learning"
 SECOND_TALKS = "talks-second-seed"
+PRESSURE = "pressure"
 CONTRIBUTION_DRIVERS = "contribution-drivers"
 VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-motives")
 """The studies that vary all assumptions, or all but one or two."""
@@ -38,6 +39,7 @@ OTHERS = (
     SIGNS,
     TALKS,
     SECOND_TALKS,
+    PRESSURE,
     DRIVERS,
     CONTRIBUTION_DRIVERS,
     *VARIED_ASSUMPTIONS,
@@ -74,9 +76,12 @@ class PaperQuestion(_Strict):
         If given, `quantity` is an event, of which only the matching ones are counted.
     as_share
         Whether to divide that count by the number of all such events.
+    across
+        A factor that `where` leaves open. The question then has an answer for each quantity and level, and for the
+        change from the first level.
     """
 
-    quantity: str
+    quantity: str | list[str]
     what: str
     digits: int = 2
     conditions: dict[str, Any] = {}
@@ -85,6 +90,7 @@ class PaperQuestion(_Strict):
     by: str = ""
     same_days: bool = False
     where: dict[str, Any] | None = None
+    across: str = ""
 
     @property
     def arguments(self) -> str:

@@ -12,12 +12,17 @@ import pandas as pd
 
 from analysis.answers.asking.question import Asked
 from analysis.answers.experiment_results import ExperimentResults
+from analysis.answers.quantity_results import QuantityResults
+from analysis.estimation.estimates import Estimate
 from analysis.estimation.event_counts import count
 from analysis.formats.named_numbers import NamedEstimate, name_of, number
 from analysis.formats.table_files import csv_text
 from analysis.opening import open_result
 from ceasefire.publishing.paper.plan import PaperQuestion, PaperResults
 from experiments.storage.folder import store_file
+
+CHANGE = "change"
+"""Ends the name of a paired change from a factor's first level. Its interval allows for the number of changes."""
 
 
 def answers_file(step: str) -> str:
@@ -45,15 +50,30 @@ def answers_csv(results: PaperResults, step: str, workers: int | None = 1) -> by
     rows = []
     for name, question in results.plan.questions_of(step).items():
         options = question.model_dump(include={"baseline", "by", "same_days", "where"})
-        for row in swept.about(_quantity(question), workers=workers, **options).estimate_rows():
-            place = {"question": name, "part": row.factors[question.by] if question.by else ""}
-            rows.append(place | row.estimate.as_row() | {"arguments": question.arguments})
+        answer = swept.about(_quantity(question), workers=workers, **options)
+        for part, estimate in _parts(question, answer):
+            place = {"question": name, "part": part}
+            rows.append(place | estimate.as_row() | {"arguments": question.arguments})
     return csv_text(pd.DataFrame(rows)).encode()
 
 
-def _quantity(question: PaperQuestion) -> Asked:
+def _parts(question: PaperQuestion, answer: QuantityResults) -> Iterator[tuple[object, Estimate]]:
+    """Yield each estimate of an answer with the part of its name that follows the question's."""
+    if not question.across:
+        for row in answer.estimate_rows():
+            yield row.factors[question.by] if question.by else "", row.estimate
+        return
+    for row in answer.estimate_rows():
+        yield name_of(row.quantity, row.factors[question.across]), row.estimate
+    for effect in answer.main_effects().to_dict("records"):
+        change = Estimate(effect["change"], effect["low"], effect["high"], effect["mc_error"])
+        yield name_of(effect["quantity"], effect["end"], CHANGE), change
+
+
+def _quantity(question: PaperQuestion) -> Asked | list[str]:
     if not question.conditions:
         return question.quantity
+    assert isinstance(question.quantity, str)
     matching = count(question.quantity, **question.conditions)
     return matching / count(question.quantity) if question.as_share else matching
 
@@ -71,13 +91,14 @@ def answer_numbers(results: PaperResults, step: str) -> Iterator[NamedEstimate]:
     rows = pd.read_csv(io.BytesIO(answers_csv(results, step)), dtype={"part": str})
     for row in rows.to_dict("records"):
         name, question = row["question"], questions[row["question"]]
+        factor = question.by or question.across
         yield number(
-            name_of(name, row["part"]) if question.by else name,
+            name_of(name, row["part"]) if factor else name,
             row["estimate"],
             low=row["low"],
             high=row["high"],
             digits=question.digits,
-            what=f"{question.what}, {question.by} {row['part']}" if question.by else question.what,
+            what=f"{question.what}, {factor} {row['part']}" if factor else question.what,
             source=f"{answers_file(step)}: question={name}",
             replay=(results.at_default().command(step),),
         )

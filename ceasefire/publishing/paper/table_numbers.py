@@ -27,6 +27,7 @@ from ceasefire.publishing.paper.plan import (
     CONTRIBUTION_DRIVERS,
     DRIVERS,
     LEARNING,
+    PRESSURE,
     SECOND_TALKS,
     SIGNS,
     TALKS,
@@ -34,7 +35,7 @@ from ceasefire.publishing.paper.plan import (
     PaperResults,
     study_file,
 )
-from ceasefire.publishing.paper.questions import answer_numbers
+from ceasefire.publishing.paper.questions import CHANGE, answer_numbers
 from ceasefire.publishing.paper.wording import DIGITS, WORDING
 from environment.engine.sources import ROOT
 from environment.frameworks.framework import load
@@ -56,6 +57,7 @@ def other_numbers(results: PaperResults) -> Iterator[NamedEstimate]:
         SIGNS: _signs,
         TALKS: lambda folder: _talks(publishable_talks(results)),
         SECOND_TALKS: lambda folder: _second_seed(results),
+        PRESSURE: lambda folder: _pressure(results),
         DRIVERS: lambda folder: _drivers(stored_drivers(results)),
         CONTRIBUTION_DRIVERS: lambda folder: _contribution_drivers(results),
         ALL_ASSUMPTIONS: lambda folder: _all_assumptions(results.file(ALL_ASSUMPTIONS)),
@@ -164,6 +166,15 @@ def _talks(rates: pd.DataFrame) -> Iterator[NamedEstimate]:
         )
     pairs = Naming(TALKS).design({"pairs": int(rows["runs"].min())}, "courses")["pairs"]
     yield replace(pairs, former=(f"{TALKS}.runs",))
+
+
+def _pressure(results: PaperResults) -> Iterator[NamedEstimate]:
+    """Yield the number of talks in each case of the study on pressure, and the widest margin of any share."""
+    talks = int(pd.read_csv(results.file(PRESSURE))["runs"].min())
+    yield Naming(PRESSURE).design({"pairs": talks}, "courses")["pairs"]
+    shares = [each for each in answer_numbers(results, PRESSURE) if not each.name.endswith(CHANGE)]
+    margin = max(max(share.high - share.value, share.value - share.low) for share in shares)
+    yield number(f"{PRESSURE}.margin", margin, what="widest Monte Carlo margin of a share of the talks")
 
 
 def _drivers(drivers: Drivers) -> Iterator[NamedEstimate]:

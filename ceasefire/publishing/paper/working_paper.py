@@ -38,6 +38,7 @@ from ceasefire.publishing.paper.model_inputs import SOURCED, coalition, framewor
 from ceasefire.publishing.paper.paper_numbers import paper_numbers
 from ceasefire.publishing.paper.plan import OTHERS, SOURCES, PaperResults, with_wording_of
 from ceasefire.publishing.paper.selections import pairs_of, runs_of
+from ceasefire.publishing.paper.treaty_figures import charts_of
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, nearest
 from environment.parameters import VIOLATORS
@@ -117,6 +118,8 @@ def build_paper(results: PaperResults, sources: Path = SOURCES, draft: bool = Fa
     tables |= {"claims": claims_table(verdicts, numbers), "studies": _studies(results, studies)}
     tables["notes"] = _supplement_notes(verdicts, numbers)
     figures = draw_figures(studies, results)
+    for chart in charts_of(numbers):
+        figures |= chart.paper_files(numbers)
     text = {
         path.relative_to(sources).as_posix(): path.read_bytes() for path in sorted(sources.rglob("*.typ"))
     }
