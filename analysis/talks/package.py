@@ -76,7 +76,7 @@ class PackageResults(Result):
 
     file_stem = "package"
     limits = (
-        "The parties' stakes and red lines are judgement, not evidence of what any government would sign. "
+        "The parties' stakes and red lines are assumptions, not evidence of what any government would sign. "
         f"{USUAL_LIMITS}"
     )
 
@@ -157,7 +157,7 @@ class PackageResults(Result):
         method = [
             f"The verdicts use each side's most likely stakes and {self.package_values} package values. "
             "The chance of signing is the share of "
-            f"{self._draws} draws from their ranges, which are judgement (± is the 95% Monte Carlo margin)."
+            f"{self._draws} draws from their ranges, which are assumed (± is the 95% Monte Carlo margin)."
         ]
         if FLEXIBLE_RUSSIA in self.verdicts:
             method.append("Russia is assumed to be firm; a flexible Russia crosses its red lines at a price.")
@@ -171,7 +171,7 @@ class PackageResults(Result):
         else:
             key = f"Survival and the risk of direct war are rough: {runs} runs are too few for an interval."
             method.append(key)
-        brief = f"Stakes and red lines are judgement. ±: 95% Monte Carlo margin. {key}"
+        brief = f"Stakes and red lines are assumed. ±: 95% Monte Carlo margin. {key}"
         if FLEXIBLE_RUSSIA in self.verdicts:
             brief += " A flexible Russia crosses red lines at a price."
         return [f"{package} {self.changed}" if self.changed else package, Note(" ".join(method), brief=brief)]
