@@ -95,7 +95,7 @@ OTHER_RESULTS = {
     "effect,,b.two,0.1,0,0.2,0.15,0.05,0.3,2,0.3,3.2\neffect,,a.one,0.5,0.4,0.6,0.7,0.6,0.8,1,0.3,3.2\n",
 }
 """Invented CSV results of validation, talks and sensitivity analysis, which would be slow to simulate."""
-OTHER_RESULTS["talks-second-seed"] = OTHER_RESULTS["commitment"]
+OTHER_RESULTS |= dict.fromkeys(("talks-second-seed", "pressure"), OTHER_RESULTS["commitment"])
 OTHER_RESULTS["contribution-drivers"] = (SOURCES.parent / "docs/findings/contribution-drivers.csv").read_text(
     "utf-8"
 )
@@ -135,7 +135,7 @@ def home(tmp_path_factory):
     for name, text in OTHER_RESULTS.items():
         (folder / name).mkdir()
         (folder / name / plan.other_results[name].file).write_text(text, encoding="utf-8")
-    for name in VARIED_ASSUMPTIONS:
+    for name in (*VARIED_ASSUMPTIONS, "pressure"):
         shutil.copy(SOURCES.parent / "docs/findings" / answers_file(name), folder / name)
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
     endings = (
@@ -190,7 +190,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     assert 7 <= len(shown) <= 14, "shorter is better"
     assert len(set(shown)) == len(shown), "no page is empty twice"
     figures = {name for name in built.files if name.startswith("figures/")}
-    assert len(figures) == 4 * 3
+    assert len(figures) == 6 * 3
     assert {name.rpartition(".")[2] for name in figures} == {"svg", "png", "pdf"}
     for table in ("validation", "validation.others", "signs", "commitment", "drivers", "earlier"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 1
@@ -625,7 +625,12 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
 
 
 FINDINGS = {finding["name"]: finding for finding in PAGE["findings"]}
-SMALL_STUDIES = {"whole": VARIED_ASSUMPTIONS, "talks": ["commitment"], "drivers": ["contribution-drivers"]}
+SMALL_STUDIES = {
+    "whole": VARIED_ASSUMPTIONS,
+    "talks": ["commitment"],
+    "pressure": ["pressure"],
+    "drivers": ["contribution-drivers"],
+}
 """The findings whose results are invented in `home`, each with the studies that a test simulates instead."""
 
 
@@ -665,11 +670,10 @@ def small_sweep(results, stored):
     if study.sample:
         smaller = {"sample": study.sample.model_copy(update={"size": 4}), "days": 90.0}
     else:
-        settings = {"talks.on_the_table": "line sanctions", "talks.hypotheses": 8, "worth.runs": 8}
-        smaller = {
-            "settings": study.settings | settings,
-            "parameters": study.parameters | {"reliability": (0.0, 0.41, 1.0)},
-        }
+        settings = {"talks.on_the_table": "line army", "talks.hypotheses": 8, "worth.runs": 8}
+        smaller = {"settings": study.settings | settings}
+        if "reliability" in study.parameters:
+            smaller["parameters"] = study.parameters | {"reliability": (0.0, 0.41, 1.0)}
     swept = ceasefire.sweep(
         study.model_copy(update=smaller),
         results.folder(stored),

@@ -48,11 +48,11 @@ TERMS = (
     Term("if a new war would hit it", "treaty.versus.holds.line-in-war", is_variant=True),
     Term("and if it is there from the first day", "treaty.line-in-place", is_variant=True),
     Term("an army of 600,000 instead of 800,000", "treaty.versus.holds.army"),
-    Term("if numbers decide a new war", "treaty.versus.holds.army-decides-war", is_variant=True),
+    Term("if numbers decide a war (exponent 1)", "treaty.versus.holds.army-decides-war", is_variant=True),
     Term("only the US, Britain and France", "treaty.versus.holds.few"),
     Term("if Russia heeds only their full strength", "treaty.versus.holds.few-ignored", is_variant=True),
     Term("a signature on day 180", "treaty.versus.holds.late"),
-    Term("if the sides do not look ahead", "treaty.late-no-foresight", is_variant=True),
+    Term("if Russia does not look ahead", "treaty.late-no-foresight", is_variant=True),
 )
 YEARS = (5, 15, 50)
 SPEEDS = {"fast": ("partners arrive\nin 18 hours", Colour.PLAN.value), "slow": ("in a week", PURPLE)}
@@ -67,7 +67,7 @@ ISSUES = {
         "The rest of Donetsk oblast",
         {"withdrawal": "ceded", "zone": "demilitarised", "current": "kept"},
     ),
-    "army": ("Ukraine's army", {"600": "600,000", "800": "800,000", "uncapped": "no cap"}),
+    "army": ("The cap on Ukraine's army", {"600": "600,000", "800": "800,000", "uncapped": "no cap"}),
 }
 """The title of each charted issue, and the labels of its options from the best for Russia to the best for Ukraine."""
 
@@ -97,7 +97,7 @@ def _plot_changes(axes: Axes, numbers: Numbers) -> Iterator[str]:
     for label, term in zip(axes.get_yticklabels(), TERMS, strict=True):
         if term.is_variant:
             label.set(color=GREY, style="italic")
-    axes.margins(x=0.17)
+    axes.margins(x=0.23)
     axes.set(title="After one year", xlabel="change in the cease-fire's survival, points")
     axes.set_ylim(len(TERMS) - 0.4, -0.6)
     axes.tick_params(axis="y", length=0)
