@@ -42,7 +42,7 @@ def test_each_term_is_plotted_in_its_own_row_and_each_term_of_years_at_its_tick(
     labels = [label.get_text() for label in first_year.get_yticklabels()]
     shown = {labels[text.xy[1]]: text.get_text() for text in first_year.texts}
     assert shown["51% reliability instead of 41%"] == "−5.5"
-    assert shown["a signature on day 180"] == "+4.5"
+    assert shown["a guarantee signed on day 180"] == "+4.5"
     assert [label.get_text() for label in twenty_years.get_xticklabels()] == ["5", "15", "50"]
     fast, slow = (line.get_ydata() for line in twenty_years.lines)
     assert [*fast, *slow] == pytest.approx([0.205, 0.215, 0.25, 0.105, 0.115, 0.15])

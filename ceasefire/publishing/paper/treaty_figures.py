@@ -50,8 +50,8 @@ TERMS = (
     Term("an army of 600,000 instead of 800,000", "treaty.versus.holds.army"),
     Term("if numbers decide a war (exponent 1)", "treaty.versus.holds.army-decides-war", is_variant=True),
     Term("only the US, Britain and France", "treaty.versus.holds.few"),
-    Term("if Russia heeds only their full strength", "treaty.versus.holds.few-ignored", is_variant=True),
-    Term("a signature on day 180", "treaty.versus.holds.late"),
+    Term("if only their whole force deters", "treaty.versus.holds.few-ignored", is_variant=True),
+    Term("a guarantee signed on day 180", "treaty.versus.holds.late"),
     Term("if Russia does not look ahead", "treaty.late-no-foresight", is_variant=True),
 )
 YEARS = (5, 15, 50)
@@ -90,15 +90,23 @@ def _plot_changes(axes: Axes, numbers: Numbers) -> Iterator[str]:
         axes.hlines(row, low, high, color=Colour.PLAN, lw=1)
         axes.plot(value, row, "o", color=Colour.PLAN, mfc=face, ms=4.5)
         text = typeset(value, 1, signed=True)
-        end, offset, side = (high, 3, "left") if value > 0 else (low, -3, "right")
-        axes.annotate(text, (end, row), (offset, 0), textcoords="offset points", ha=side, va="center", size=8)
+        axes.annotate(
+            text,
+            (1, row),
+            (28, 0),
+            axes.get_yaxis_transform(),
+            "offset points",
+            ha="right",
+            va="center",
+            size=8,
+        )
         yield f"{term.label}: {text} points"
     axes.set_yticks(range(len(TERMS)), [term.label for term in TERMS], size=8)
     for label, term in zip(axes.get_yticklabels(), TERMS, strict=True):
         if term.is_variant:
             label.set(color=GREY, style="italic")
-    axes.margins(x=0.23)
-    axes.set(title="After one year", xlabel="change in the cease-fire's survival, points")
+    axes.grid(axis="y", lw=0.3)
+    axes.set(title="The cease-fire's one-year survival", xlabel="change, percentage points")
     axes.set_ylim(len(TERMS) - 0.4, -0.6)
     axes.tick_params(axis="y", length=0)
     axes.spines["left"].set_visible(False)
@@ -115,9 +123,7 @@ def _plot_years(axes: Axes, numbers: Numbers) -> Iterator[str]:
         ends.append((places[-1], values[-1], label, colour))
         yield f"twenty-year survival with {speed} partners: {values[0]:.0%} to {values[-1]:.0%}"
     axes.set_xticks(places, [*map(str, YEARS)])
-    axes.set(
-        title="After twenty years", xlabel="term of the guarantee, years", ylabel="cease-fire's survival"
-    )
+    axes.set(title="Twenty-year survival", xlabel="guarantee's term, years")
     axes.set_ylim(bottom=0)
     in_percent(axes.yaxis)
     label_ends(axes, ends)
@@ -207,7 +213,8 @@ class CitedChart(NamedTuple):
         return as_markdown(TEXTS["charts"][self.name][part], numbers)
 
     def _draw(self, figure: Figure, numbers: Numbers) -> str:
-        panels = figure.subplots(1, 2, width_ratios=self.widths, sharey=self.shares_rows)
+        spacing = {"wspace": 0.05}
+        panels = figure.subplots(1, 2, width_ratios=self.widths, sharey=self.shares_rows, gridspec_kw=spacing)
         return "; ".join(self.plot([*panels], numbers))
 
 
