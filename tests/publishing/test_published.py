@@ -38,6 +38,16 @@ from tests.support.stored_sweeps import rendering_nothing
 PUBLISHED = CommittedEstimates(load_plan(), committed.FOLDER)
 STORED = "run `ceasefire findings --stored --out docs/findings.md --readme README.md`"
 
+CORRECTING_RELEASE = "1.3.0"
+EUROPE = "Europe's last tier is measured against the whole coalition, and no longer against the states that it asks"
+CORRECTED = {
+    "backing.lasts.without": EUROPE,
+    "backing.without": EUROPE,
+    "united-states.posterior.holds.without": EUROPE,
+    "united-states.posterior.war.without": EUROPE,
+}
+"""The cited values of earlier releases that model version 12 corrects, each with its reason."""
+
 
 @pytest.fixture(scope="module")
 def paper():
@@ -102,7 +112,8 @@ def test_released_numbers_tables_downloads_and_anchors_still_exist(paper, releas
     released, now = published_by(release), published_now(PUBLISHED, paper)
     for kind in ("numbers", "tables", "anchors"):
         assert {*released[kind]} <= {*now[kind]}, kind
-    assert {name: now["cited"][name] for name in released["cited"]} == pytest.approx(released["cited"])
+    changed = {name for name, then in released["cited"].items() if now["cited"][name] != pytest.approx(then)}
+    assert changed == (CORRECTED.keys() & released["cited"].keys() if release < CORRECTING_RELEASE else set())
     assert [name for name in released["files"] if not (ROOT / "docs" / name).is_file()] == []
     assert len({*now["anchors"]}) == len(now["anchors"])
 
