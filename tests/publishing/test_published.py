@@ -12,6 +12,7 @@ from pathlib import Path
 import pandas as pd
 import pytest
 from matplotlib.figure import Figure
+from packaging.version import Version
 
 from ceasefire.api.sweeps import sweep
 from ceasefire.commands import findings, regeneration
@@ -38,7 +39,7 @@ from tests.support.stored_sweeps import rendering_nothing
 PUBLISHED = CommittedEstimates(load_plan(), committed.FOLDER)
 STORED = "run `ceasefire findings --stored --out docs/findings.md --readme README.md`"
 
-CORRECTING_RELEASE = "1.3.0"
+CORRECTING_RELEASE = Version("1.3.0")
 EUROPE = "Europe's last tier is measured against the whole coalition, and no longer against the states that it asks"
 CORRECTED = {
     "backing.lasts.without": EUROPE,
@@ -113,7 +114,8 @@ def test_released_numbers_tables_downloads_and_anchors_still_exist(paper, releas
     for kind in ("numbers", "tables", "anchors"):
         assert {*released[kind]} <= {*now[kind]}, kind
     changed = {name for name, then in released["cited"].items() if now["cited"][name] != pytest.approx(then)}
-    assert changed == (CORRECTED.keys() & released["cited"].keys() if release < CORRECTING_RELEASE else set())
+    is_corrected = Version(release) < CORRECTING_RELEASE
+    assert changed == (CORRECTED.keys() if is_corrected else set())
     assert [name for name in released["files"] if not (ROOT / "docs" / name).is_file()] == []
     assert len({*now["anchors"]}) == len(now["anchors"])
 
