@@ -41,7 +41,13 @@ STORED = "run `ceasefire findings --stored --out docs/findings.md --readme READM
 
 CORRECTING_RELEASE = Version("1.3.0")
 EUROPE = "Europe's last tier is measured against the whole coalition, and no longer against the states that it asks"
+BLUFF = "a broken promise can no longer raise the response that Russia expects"
 CORRECTED = {
+    "bluff.doubted": BLUFF,
+    "bluff.gain": BLUFF,
+    "bluff.lasts.bluff": BLUFF,
+    "bluff.shortfall": BLUFF,
+    "bluff.whole-risk.bluff": BLUFF,
     "backing.lasts.without": EUROPE,
     "backing.without": EUROPE,
     "united-states.posterior.holds.without": EUROPE,
