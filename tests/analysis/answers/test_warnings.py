@@ -32,12 +32,11 @@ from tests.support.corrections import UNCORRECTED
 
 CALLED, TERM = "framework.tier_2.called", "entry.term_days"
 SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
-TRAPS = {
-    "two years": ({TERM: 730}, POSTPONED_WAR),
+EARLIER_TRAPS = {
     "one state, earlier rule": ({CALLED: "EST", "response.by_strength": 0}, FEW_STATES),
     "30 days, earlier rule": ({TERM: 30, "entry.partners_only": 0}, EARLY_EXPIRY),
 }
-each_trap = pytest.mark.parametrize(("settings", "warning"), TRAPS.values(), ids=[*TRAPS])
+TRAPS = {"two years": ({TERM: 730}, POSTPONED_WAR), **EARLIER_TRAPS}
 SMALLEST = "EST,LVA,IRL,LUX,NZL,ALB,SVN,HRV,ISL,MNE,CYP,MLT,DNK,LTU,PRT,BGR,AUT,NOR,SWE"
 PLAN_FILE = (DATA / "frameworks" / "multi-tier.toml").read_text("utf-8").replace('"multi-tier"', '"mine"')
 ESTONIAN_PLAN = PLAN_FILE.replace('called = { value = ["coalition"]', 'called = { value = ["EST"]')
@@ -130,7 +129,7 @@ def test_explain_prints_the_warnings_of_its_settings(query, expected):
     assert [warning for warning in warnings if has(warning, text)] == expected
 
 
-@each_trap
+@pytest.mark.parametrize(("settings", "warning"), TRAPS.values(), ids=[*TRAPS])
 def test_a_single_run_warns(settings, warning):
     assert has(warning, ceasefire.run(settings=settings, days=40))
     asked = CeasefireRequest.parse({"settings": settings | {"scenario.days": 40}})
@@ -138,8 +137,7 @@ def test_a_single_run_warns(settings, warning):
 
 
 @pytest.mark.slow
-@pytest.mark.slow_cases(2)
-@each_trap
+@pytest.mark.parametrize(("settings", "warning"), EARLIER_TRAPS.values(), ids=[*EARLIER_TRAPS])
 def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unrendered, monkeypatch):
     folder = str(tmp_path / "typed")
     changes = [f"--change={key}={value}" for key, value in settings.items()]
@@ -160,6 +158,17 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
         pass
     assert reply["answer"]["notes"][0] == warning
     assert has(warning, answers.quick_answer(question)["text"])
+
+
+@pytest.mark.slow
+def test_a_what_if_about_a_distant_expiry_first_says_that_its_period_is_too_short(tmp_path, unrendered):
+    fresh = ceasefire.compare(changes={TERM: 730}, out=tmp_path / "out", **SMALL)
+    for result in (fresh, ceasefire.load(tmp_path / "out"), fresh.about("cost")):
+        first_note = result.answer().notes[0]
+        assert "too short to tell a term of 2 years from one of 50 years" in first_note.brief
+        assert "--days 2555" in first_note.command  # the term and five more years
+        assert chart_has(first_note, result.plot())
+        assert POSTPONED_WAR not in result.answer().notes
 
 
 @pytest.mark.slow
