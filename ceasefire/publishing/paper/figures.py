@@ -85,6 +85,18 @@ def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[
     return {name: content for each in files for name, content in each.items()}
 
 
+def titled_picture(
+    name: str, title: str, caption: str, height: float, draw: Callable[[Figure], Seen]
+) -> bytes:
+    """Return a figure for the findings page as a PNG, with a title and a caption. Its height is in inches."""
+    with house_style():
+        figure = Figure(figsize=(8.0, height), layout="constrained")
+        seen = "; ".join(draw(figure))
+        caption_below(figure, f"{caption} {NOT_A_FORECAST}")
+        files = rendered(figure, name, headline(figure, title), seen, ["png"])
+        return files[f"{name}.png"]
+
+
 def deterrence_picture(stored: Results, mechanisms: Results | None = None) -> bytes:
     """Return the figure of the fall in major attacks as a PNG, with its finding as the title."""
     hours = MAIN_CASE["arrival_hours"]
@@ -98,13 +110,11 @@ def deterrence_picture(stored: Results, mechanisms: Results | None = None) -> by
     caption = (
         f"The curves assume that Russia disregards forces that take over {defaults()['beliefs.waits_hours']:g} hours, "
         "and that its incentive to attack varies only as calibrated. Attacks are per year in force. Bands show "
-        f"only simulation error (95%, {stored.study.runs:,} runs). {NOT_A_FORECAST}"
+        f"only simulation error (95%, {stored.study.runs:,} runs)."
     )
-    with house_style():
-        figure = Figure(figsize=(8.0, 4.4), layout="constrained")
-        seen = "; ".join(_deterrence([figure.subplots()], stored, mechanisms))
-        caption_below(figure, caption)
-        return rendered(figure, "deterrence", headline(figure, title), seen, ["png"])["deterrence.png"]
+    return titled_picture(
+        "deterrence", title, caption, 4.4, lambda figure: _deterrence([figure.subplots()], stored, mechanisms)
+    )
 
 
 def _change_in_attacks(stored: Results, **settings: float) -> Estimate:
@@ -167,13 +177,14 @@ def parts_picture(stored: Results) -> bytes:
     caption = (
         f"Changes from Ukraine alone: means of {stored.study.runs:,} runs, with 90% intervals over "
         "parameter sets. Lines with caps are 95% Monte Carlo intervals, where a change is too small for a 90% "
-        f"interval. {NOT_A_FORECAST}"
+        "interval."
     )
-    with house_style():
-        figure = Figure(figsize=(8.0, 3.2), layout="constrained")
-        seen = "; ".join(_parts([*figure.subplots(1, len(EFFECTS), sharey=True)], stored))
-        caption_below(figure, caption)
-        return rendered(figure, "parts", headline(figure, title), seen, ["png"])["parts.png"]
+
+    def draw(figure: Figure) -> Seen:
+        panels = figure.subplots(1, len(EFFECTS), sharey=True)
+        return _parts([*panels], stored)
+
+    return titled_picture("parts", title, caption, 3.2, draw)
 
 
 def _by_part(stored: Results, key: str) -> list[Estimate]:

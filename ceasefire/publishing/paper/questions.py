@@ -13,6 +13,7 @@ import pandas as pd
 from analysis.answers.asking.question import Asked
 from analysis.answers.experiment_results import ExperimentResults
 from analysis.answers.quantity_results import QuantityResults
+from analysis.answers.result import Result
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.event_counts import count
 from analysis.formats.named_numbers import NamedEstimate, name_of, number
@@ -57,12 +58,13 @@ def answers_csv(results: PaperResults, step: str, workers: int | None = 1) -> by
     return csv_text(pd.DataFrame(rows)).encode()
 
 
-def _parts(question: PaperQuestion, answer: QuantityResults) -> Iterator[tuple[object, Estimate]]:
+def _parts(question: PaperQuestion, answer: Result) -> Iterator[tuple[object, Estimate]]:
     """Yield each estimate of an answer with the part of its name that follows the question's."""
     if not question.across:
         for row in answer.estimate_rows():
             yield row.factors[question.by] if question.by else "", row.estimate
         return
+    assert isinstance(answer, QuantityResults)
     for row in answer.estimate_rows():
         yield name_of(row.quantity, row.factors[question.across]), row.estimate
     for effect in answer.main_effects().to_dict("records"):

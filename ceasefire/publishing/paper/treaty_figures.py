@@ -9,18 +9,11 @@ import numpy as np
 from matplotlib.figure import Figure
 
 from analysis.figures.colours import BLACK, COMPROMISE, GREY, PURPLE, Colour
-from analysis.figures.frame import (
-    NOT_A_FORECAST,
-    caption_below,
-    headline,
-    house_style,
-    in_percent,
-    label_ends,
-    rendered,
-)
+from analysis.figures.frame import house_style, in_percent, label_ends, rendered
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
 from analysis.talks.terms_chart import LEAST_LABELLED, NO_DEAL_COLOUR
 from ceasefire.publishing.paper.claims import as_markdown, studies_of
+from ceasefire.publishing.paper.figures import titled_picture
 from ceasefire.publishing.paper.finding_tables import TEXTS
 from ceasefire.publishing.paper.plan import PRESSURE
 from environment.support.formatting import typeset
@@ -197,25 +190,23 @@ class CitedChart(NamedTuple):
         """Return the plain chart's SVG, PNG and PDF files by name."""
         with house_style():
             figure = Figure(figsize=(7.0, self.height), layout="constrained")
-            seen = self._draw(figure, numbers)
+            seen = "; ".join(self._draw(figure, numbers))
             return rendered(figure, self.name, self._text("title", numbers), seen)
 
     def picture(self, numbers: Numbers) -> bytes:
         """Return the chart with its title and caption as a PNG file."""
-        with house_style():
-            figure = Figure(figsize=(8.0, self.height + 1.3), layout="constrained")
-            seen = self._draw(figure, numbers)
-            caption_below(figure, f"{self._text('caption', numbers)} {NOT_A_FORECAST}")
-            title = headline(figure, self._text("title", numbers))
-            return rendered(figure, self.name, title, seen, ["png"])[f"{self.name}.png"]
+        title = self._text("title", numbers)
+        caption = self._text("caption", numbers)
+        height = self.height + 1.3
+        return titled_picture(self.name, title, caption, height, lambda figure: self._draw(figure, numbers))
 
     def _text(self, part: str, numbers: Numbers) -> str:
         return as_markdown(TEXTS["charts"][self.name][part], numbers)
 
-    def _draw(self, figure: Figure, numbers: Numbers) -> str:
+    def _draw(self, figure: Figure, numbers: Numbers) -> Iterator[str]:
         spacing = {"wspace": 0.05}
         panels = figure.subplots(1, 2, width_ratios=self.widths, sharey=self.shares_rows, gridspec_kw=spacing)
-        return "; ".join(self.plot([*panels], numbers))
+        return self.plot([*panels], numbers)
 
 
 CHARTS = (
