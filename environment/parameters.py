@@ -75,7 +75,7 @@ class Spec:
             return f"a text: {self.unit}"
         kind = "whole number" if isinstance(self.value, int) else "number"
         extra = "" if self.unset is None else f", or {self.unset:g}: not set"
-        return f"a {kind} from {self.min:g} to {self.max:g} ({self.unit}){extra}"
+        return f"a {kind} from {self.min:.10g} to {self.max:.10g} ({self.unit}){extra}"
 
     def sentence(self) -> str:
         """Return a multi-line description of the parameter: its value, unit, meaning, range, status and source."""
@@ -85,7 +85,7 @@ class Spec:
             f"  allowed: {self.allowed}",
         ]
         if self.low is not None and self.high is not None and self.low < self.high:
-            lines.append(f"  range of the evidence: {self.low:g} to {self.high:g}")
+            lines.append(f"  range of the evidence: {self.low:.10g} to {self.high:.10g}")
         return "\n".join([*lines, f"  {self.status}; source: {self.source}"])
 
 

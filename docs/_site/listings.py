@@ -91,7 +91,9 @@ def described(groups: Mapping[str, Mapping[str, Spec]]) -> Iterator[str]:
     for group, specs in groups.items():
         yield f"## {group}"
         for key, spec in specs.items():
-            plausible = "" if spec.low == spec.high else f" Plausible range: {spec.low:g} to {spec.high:g}."
+            plausible = (
+                "" if spec.low == spec.high else f" Plausible range: {spec.low:.10g} to {spec.high:.10g}."
+            )
             details = f"Allowed: {spec.allowed}.{plausible} Source: {spec.source.rstrip('.')}."
             yield (
                 f"`{key} = {spec.value!r}` ({spec.status})\\\n"
