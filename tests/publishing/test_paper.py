@@ -540,6 +540,8 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "page/headline.png",
         "page/deterrence.png",
         "page/parts.png",
+        "page/treaty.png",
+        "page/pressure.png",
         "reliability.png",
         "page/states.png",
         "page/levers.png",

@@ -58,6 +58,8 @@ POSTERIOR = "posterior"
 RIVALS, ARMING = "rivals", "arming"
 WITH_POSTERIOR = {"frameworks": "", "doubts": "", UNITED_STATES: "us-"}
 """The studies for which all posterior means are computed, each with the prefix of its cases in release 0.3.0."""
+FORMER_ROLES = ("agreed", "without", "never", "disengaged", "unreliable", "committed")
+"""The roles of the United States whose posterior means also have their names of that release."""
 
 type Recorder = Callable[..., NamedEstimate]
 """`analysis.formats.named_numbers.number` with study, seed, runs and command filled in."""
@@ -300,7 +302,7 @@ def _posterior_means(stored: Results, record: Recorder, violator: str) -> Iterat
         rows = {key: _posterior_row(table, key, point) for key in WORDING[POSTERIOR] if key in LIKELY_ROWS}
         if name == UNITED_STATES:
             rows["more"] = table.between(HOLDS, point, point_at(stored, {"role": "agreed"}, name))
-        was_released = case in WORDING[name] if name == UNITED_STATES else not further
+        was_released = case in FORMER_ROLES if name == UNITED_STATES else not further
         for key, row in rows.items():
             former = name_of(LIKELY, key, "-".join([f"{WITH_POSTERIOR[name]}{case}", *further]))
             yield record(
