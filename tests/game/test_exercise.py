@@ -123,7 +123,7 @@ def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
 
 
 @pytest.mark.long
-def test_the_export_is_complete_without_simulating_and_below_three_megabytes(stored, monkeypatch):
+def test_the_export_is_complete_without_simulating_and_below_half_a_megabyte_per_seed(stored, monkeypatch):
     for name in ("measures", "failures", "guarantee_rounds", "order_effects.Replays", "_first_game"):
         monkeypatch.setattr(f"ceasefire.game.exercise.facts.{name}", None)
     export = precomputed.exported()
@@ -136,7 +136,8 @@ def test_the_export_is_complete_without_simulating_and_below_three_megabytes(sto
 
     for path in random.Random(1).sample([*export["parts"]], 40):
         assert unpacked(export["parts"][path]) == stored.part(path)
-    assert len(json.dumps(export, ensure_ascii=False, separators=(",", ":")).encode()) < 3e6
+    size = len(json.dumps(export, ensure_ascii=False, separators=(",", ":")).encode())
+    assert size < 0.5e6 * len(export["stakes"])
 
 
 @pytest.mark.parametrize(
