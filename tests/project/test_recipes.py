@@ -88,7 +88,7 @@ def changed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def with_parameter(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a copy with only a parameter added, because that must keep the digests that other recipes change."""
     folder = tree(tmp_path_factory.mktemp("tree"))
