@@ -90,6 +90,7 @@ EXPECTED = (
     "tests/environment/test_protocol.py",
     "tests/environment/test_term.py",
     "tests/environment/test_complying_side.py",
+    "tests/environment/test_force_on_line.py::test_a_renunciation_hits_the_deployed_part_of_the_force",
     "tests/agents/test_memory.py",
     "tests/agents/test_doctrine.py::test_russia_learns_from_a_bluff_and_from_a_promise_kept",
     "tests/agents/test_late_help.py::test_forces_that_are_on_their_way_at_a_collapse_join_the_war",
@@ -144,7 +145,7 @@ def test_every_event_handler_runs_in_a_test_with_hand_written_expectations(proto
         "no:cacheprovider",
         *EXPECTED,
         "-k",
-        f"{protocol} or lapse or stance or complying or bluff or on_their_way",
+        f"{protocol} or lapse or stance or complying or bluff or on_their_way or deployed_part",
     )
     unreached = json.loads(run_plainly("-m", "tests.support.functions_reached", *words))
     exempt = ("environment.rules.", "environment.loop.read_status")

@@ -82,7 +82,9 @@ def test_an_edited_comment_resumes_to_the_same_bytes_and_an_edited_decision_is_r
     first, second = json.loads((out / "provenance.json").read_text("utf-8"))["sources"]
     assert first["loop"] != second["loop"]
 
-    edited.write_text(edited.read_text("utf-8").replace("choose(self, 6, seen.u)", "1"), "utf-8")
+    code, decision = edited.read_text("utf-8"), "choose(self, ATTACK + 1, seen.u)"
+    assert decision in code
+    edited.write_text(code.replace(decision, "1"), "utf-8")
     for engine in ("compiled", "mesa"):
         refused = finish([*resume, "--engine", engine], plain)
         assert refused.returncode == 2 and "digest of the compiled loop" in refused.stderr, refused.stderr
