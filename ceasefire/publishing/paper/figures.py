@@ -85,6 +85,14 @@ def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[
     return {name: content for each in files for name, content in each.items()}
 
 
+def plain_files(name: str, title: str, height: float, draw: Callable[[Figure], Seen]) -> dict[str, bytes]:
+    """Return a figure for the paper as SVG, PNG and PDF files by name. Its height is in inches."""
+    with house_style():
+        figure = Figure(figsize=(7.0, height), layout="constrained")
+        seen = "; ".join(draw(figure))
+        return rendered(figure, name, title, seen)
+
+
 def titled_picture(
     name: str, title: str, caption: str, height: float, draw: Callable[[Figure], Seen]
 ) -> bytes:
@@ -310,22 +318,23 @@ class PaperFigure:
 
     def render(self, data: Results | pd.DataFrame, *further: Results | None) -> dict[str, bytes]:
         """Draw the figure and return its SVG, PNG and PDF files by name."""
-        with house_style():
-            figure = Figure(figsize=(7.0, self.height), layout="constrained")
-            grid: list[Any] = list(figure.subplots(1, self.panels, squeeze=False, sharey=self.same_y).flat)
-            seen = "; ".join(self.draw(grid, data, *further))
-            layout: dict[str, Any] = {"frameon": False, "columnspacing": 1.2, "handlelength": 2.0}
-            if self.one_legend:
-                lines, labels = grid[0].get_legend_handles_labels()
-                figure.legend(
-                    lines, labels, loc="outside upper center", ncols=3 if len(labels) > 4 else 4, **layout
-                )
-            else:
-                for axes in (each for each in grid if each.get_legend_handles_labels()[0]):
-                    axes.legend(loc="lower center", bbox_to_anchor=(0.5, 1.0), ncols=2, **layout)
-            if self.below:
-                figure.supxlabel(self.below, fontsize=9)
-            return rendered(figure, self.name, self.title, seen)
+        return plain_files(
+            self.name, self.title, self.height, lambda figure: self._draw(figure, data, *further)
+        )
+
+    def _draw(self, figure: Figure, data: Results | pd.DataFrame, *further: Results | None) -> Seen:
+        grid: list[Any] = list(figure.subplots(1, self.panels, squeeze=False, sharey=self.same_y).flat)
+        yield from self.draw(grid, data, *further)
+        layout: dict[str, Any] = {"frameon": False, "columnspacing": 1.2, "handlelength": 2.0}
+        if self.one_legend:
+            lines, labels = grid[0].get_legend_handles_labels()
+            columns = 3 if len(labels) > 4 else 4
+            figure.legend(lines, labels, loc="outside upper center", ncols=columns, **layout)
+        else:
+            for axes in (each for each in grid if each.get_legend_handles_labels()[0]):
+                axes.legend(loc="lower center", bbox_to_anchor=(0.5, 1.0), ncols=2, **layout)
+        if self.below:
+            figure.supxlabel(self.below, fontsize=9)
 
 
 FIGURES = (

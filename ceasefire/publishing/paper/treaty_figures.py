@@ -6,20 +6,20 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
-from matplotlib.figure import Figure
 
 from analysis.figures.colours import BLACK, COMPROMISE, GREY, PURPLE, Colour
-from analysis.figures.frame import house_style, in_percent, label_ends, rendered
+from analysis.figures.frame import in_percent, label_ends
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
 from analysis.talks.terms_chart import LEAST_LABELLED, NO_DEAL_COLOUR
 from ceasefire.publishing.paper.claims import as_markdown, studies_of
-from ceasefire.publishing.paper.figures import titled_picture
+from ceasefire.publishing.paper.figures import plain_files, titled_picture
 from ceasefire.publishing.paper.finding_tables import TEXTS
 from ceasefire.publishing.paper.plan import PRESSURE
 from environment.support.formatting import typeset
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+    from matplotlib.figure import Figure
 
 type Numbers = Mapping[str, NamedEstimate]
 
@@ -188,10 +188,8 @@ class CitedChart(NamedTuple):
 
     def paper_files(self, numbers: Numbers) -> dict[str, bytes]:
         """Return the plain chart's SVG, PNG and PDF files by name."""
-        with house_style():
-            figure = Figure(figsize=(7.0, self.height), layout="constrained")
-            seen = "; ".join(self._draw(figure, numbers))
-            return rendered(figure, self.name, self._text("title", numbers), seen)
+        title = self._text("title", numbers)
+        return plain_files(self.name, title, self.height, lambda figure: self._draw(figure, numbers))
 
     def picture(self, numbers: Numbers) -> bytes:
         """Return the chart with its title and caption as a PNG file."""
