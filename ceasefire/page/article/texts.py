@@ -23,7 +23,8 @@ VARIANTS = {
 MEANING = {
     "us": "The United States never takes part, nobody replaces it, and Russia knows it. "
     "Without its sensors, monitoring is weaker in all three cases.",
-    "europe": "Without the United States: it stays out, and European states take over the last tier.",
+    "europe": "Without the United States: it stays out, and European states take over the last tier. "
+    "That tier is measured against Europe’s own strength, which favours Europe.",
     "unaided": "The partners respond to violations, but would hardly ever join an open war, and Russia knows it.",
     "small": "Harassing fire and shelling gain Russia twice as much and cost it half as much.",
     "minsk": "As in Donbas before 2022: a shorter front, poor monitoring at night, and a truce that wears off.",
