@@ -432,7 +432,7 @@ def test_the_command_prints_a_report_and_writes_reproducible_files(tmp_path):
         assert words in told_of[0].output
     names = sorted(path.relative_to(tmp_path / "one").as_posix() for path in (tmp_path / "one").rglob("*.*"))
     assert names == [
-        "best.toml", "changes.csv", "changes.dta", "changes.xlsx", "design.json",
+        ".ceasefire-exported", "best.toml", "changes.csv", "changes.dta", "changes.xlsx", "design.json",
         "figures/front.pdf", "figures/front.png", "figures/front.svg", "front.csv", "front.dta", "front.xlsx",
     ]  # fmt: skip
     for name in names:
