@@ -134,7 +134,6 @@ def test_only_the_european_framework_is_called_without_the_united_states(stored:
     ]
     assert answers["europe"]["asked"] == {"framework": "multi-tier-europe"}
     assert "European states take over" in answers["europe"]["text"]
-    assert "measured against Europe’s own strength" in answers["europe"]["text"]
     assert "nobody replaces it" in answers["us"]["text"]
 
 

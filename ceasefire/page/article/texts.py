@@ -23,8 +23,7 @@ VARIANTS = {
 MEANING = {
     "us": "The United States never takes part, nobody replaces it, and Russia knows it. "
     "Without its sensors, monitoring is weaker in all three cases.",
-    "europe": "Without the United States: it stays out, and European states take over the last tier. "
-    "That tier is measured against Europe’s own strength, which favours Europe.",
+    "europe": "Without the United States: it stays out, and European states take over the last tier.",
     "unaided": "The partners respond to violations, but would hardly ever join an open war, and Russia knows it.",
     "small": "Harassing fire and shelling gain Russia twice as much and cost it half as much.",
     "minsk": "As in Donbas before 2022: a shorter front, poor monitoring at night, and a truce that wears off.",
