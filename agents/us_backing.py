@@ -7,7 +7,7 @@ from functools import cache
 from environment import parameters
 from environment.engine.compiled_scenario import World
 from environment.engine.compiler.kernel import compiled
-from environment.engine.record_types import MemberRecord, Parameters
+from environment.engine.record_types import MemberRecord
 from environment.parties import Call
 
 DISENGAGED, CONDITIONAL, COMMITTED = 0, 1, 2
@@ -49,17 +49,3 @@ def is_disengaged_us(member: MemberRecord, call: Call) -> bool:
 def reference_backing() -> float:
     """Return the level of US backing that has no effect on states' decisions: the default for a conditional stance."""
     return float(parameters.schema()["us.conditional_backing"].value)
-
-
-def initial_backing(p: Parameters, us_backs: bool) -> float:
-    """Return the level of US backing at the start of a run, from 0 to 1."""
-    if not us_backs:
-        return 0.0
-    at_start = {"disengaged": 0.0, "conditional": p.us_conditional_backing, "committed": 1.0}
-    return float(at_start[p.us_initial_stance])
-
-
-def initial_stance_effect(p: Parameters) -> float:
-    """Return the effect of the initial US stance on the log-odds that the US responds; 0 if it is conditional."""
-    at_start = {"disengaged": -1.0, "conditional": 0.0, "committed": 1.0}
-    return float(at_start[p.us_initial_stance] * p.us_stance_effect)

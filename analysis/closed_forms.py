@@ -25,15 +25,15 @@ from scipy.optimize import brentq
 from scipy.special import ndtr
 
 from agents.leadership import Leadership
-from agents.reasoning.beliefs import OWN, Beliefs
-from agents.reasoning.choice import by_gravity, promptness
+from agents.reasoning.belief_view import Beliefs
+from agents.reasoning.beliefs import OWN
 from agents.reasoning.ladder import due_on_clock
 from agents.reasoning.reliability import full_probabilities
 from analysis.wording.labels import RELIABILITY, varies_reliability
 from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.mesa_support.assignments import Assignments
 from environment.parameters import patched
-from environment.parties import CAME, COMING, WILL_NOT, Situation
+from environment.parties import AT_START, CAME, COMING, WILL_NOT, Situation
 from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import delivery_probabilities, live_run
@@ -116,18 +116,19 @@ def advantage_of_persisting(russia: Any, sector: int, value: float) -> float:
         stop, persist, _ = russia.review_values(situation)
         return float(persist - stop)
 
-    belief = russia.beliefs.expected(last_tier, 0.0, 1.0, True)  # at hour 0, fully deployed and in force
-    hours_late = opening_hour + russia.expected_delay(last_tier, 0.0) - hours
-    response_chance = by_gravity(belief, float(russia.record["graver"][last_tier, EXPANDED]))
-    response_chance *= promptness(hours_late, russia.world.p.beliefs_delay_discount)
-    cost = russia.cost(last_tier)
-    kind = russia.record["kinds"][0]
-    war_risk = float(kind["plan"]["risk"][last_tier, EXPANDED])
-    war_value = float(kind["war"])
-    with_response = (1.0 - war_risk) * max(0.0, advantage_after(CAME)) + war_risk * war_value - cost
+    response_chance = russia.expects(
+        last_tier, hours=0.0, ramp=1.0, in_force=True, stance=AT_START, level=EXPANDED
+    )
+    advantage_if_present = advantage_after(CAME)
     # This term is not floored at 0. The result has the same sign either way, and the root search can still find where
     # the advantage turns positive if no response is expected.
     without_response = advantage_after(WILL_NOT)
+
+    # The plan that has just been solved holds the effects of a response that is yet to come.
+    kind = russia.record["kinds"][0]
+    cost = float(kind["plan"]["cost"][last_tier])
+    war_risk = float(kind["plan"]["risk"][last_tier, EXPANDED])
+    with_response = (1.0 - war_risk) * max(0.0, advantage_if_present) + war_risk * float(kind["war"]) - cost
     return float(response_chance * with_response + (1.0 - response_chance) * without_response)
 
 

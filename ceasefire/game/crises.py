@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from agents.reasoning.doctrine import expected_answer
+from agents.reasoning.belief_view import expected_answer
 from ceasefire.game.core import SEARCHED, Game
 from ceasefire.game.orders import is_crisis
 from ceasefire.game.seated_run import SeatedRun
@@ -106,7 +106,7 @@ def situation(game: Game) -> dict[str, Any]:
         ending = [outcomes["ending"], outcomes["abrogated_by"] or "", bool(outcomes["war_after"])]
         return found | {"day": int(outcomes["days_survived"]), "ending": ending}
     call = asked[-1]
-    responds, fights = expected_answer(run.leaders[RUSSIA], call.seen["tier"], True, call.time / HOUR)
+    responds, fights = _expected_of_attack(run, call, call.time)
     hours_left = None if call.hours_left is None else round(call.hours_left)
     odds = [round(float(chance), 3) for chance in (call.seen["risk"], responds, responds * fights)]
     return found | {
@@ -124,8 +124,14 @@ def _belief_after(game: Game, call: Question) -> Belief:
     time = min(call.time + LEARNING_DAYS * DAY, latest)
     run = SeatedRun(course.run.scenario, game.seed, game.replication, game.seats)
     run.advance(lambda question: course.tape.get(question.place), until=time + 1)
-    responds, fights = expected_answer(run.leaders[RUSSIA], call.seen["tier"], True, time / HOUR)
+    responds, fights = _expected_of_attack(run, call, time)
     return Belief(round(responds, 2), round(fights, 2))
+
+
+def _expected_of_attack(run: SeatedRun, call: Question, time: int) -> tuple[float, float]:
+    """Return Russia's probability that a call's tier answers a major attack, and the share that it expects to fight."""
+    *_, stance = run.look()
+    return expected_answer(run.leaders[RUSSIA], call.seen["tier"], True, time / HOUR, stance)
 
 
 def _earlier_tiers(rows: Any, call: Question) -> EarlierTiers:

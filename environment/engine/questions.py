@@ -35,6 +35,7 @@ from environment.state import (
     FREE,
     SEEN,
     WAITING,
+    acts_apart,
     backing_at_risk,
     case_slot,
     days_left,
@@ -55,12 +56,13 @@ def _observation_dtype(contract: type) -> np.dtype[np.void]:
     return np.dtype([(k, kinds[t]) if t in kinds else (k, "i8", (MAX_TIERS,)) for k, t in fields], align=True)
 
 
+CALL = _observation_dtype(Call)
 QUESTION: tuple[tuple[Any, ...], ...] = (
     ("own", "i8", (4,)),  # who is asked in Python: Russia, Ukraine, the states, third parties
     ("situation", _observation_dtype(Situation), (1,)),
     ("outlook", _observation_dtype(Outlook), (1,)),
     ("reply", _observation_dtype(Reply), (1,)),
-    ("call", _observation_dtype(Call), (1,)),
+    ("call", CALL, (1,)),
 )
 
 
@@ -197,6 +199,8 @@ def share_sent_to_fight(world: WorldRecord, state: StateRecord, case: int, k: in
     """Return the share of the weight sent at a tier that was sent to fight. Some state must have responded."""
     sent, fighting = 0.0, 0.0
     for i in range(len(world.weight)):
+        if acts_apart(world, k, i):
+            continue
         sent += world.weight[i] * (state.sent[case, k, i] != DECLINE)
         fighting += world.weight[i] * (state.sent[case, k, i] == FORCE)
     return fighting / sent

@@ -13,8 +13,8 @@ A Russian breach takes this path while the plan is in force (``environment/data/
 
 5. The tier's states are asked in turn (`commitments.ask_states`). Each declines, gives support or uses force
    (`agents.coalition`), but if a lead state declines, the others are not asked.
-6. Responses arrive after a delay, and may halt the violation (`responses.on_arrival`). Russia learns from them, and
-   stops, continues or escalates (`violations.on_review`).
+6. Responses arrive after a delay, and may halt the violation (`responses.on_arrival`, `effects`). Russia learns from
+   them, and stops, continues or escalates (`violations.on_review`).
 7. The case closes after a quiet period (`cases.on_quiet`). The cease-fire ends instead if a major attack lasts too
    long, an exchange of fire becomes a direct war, or a side renounces it (`endings`, `aftermath`).
 

@@ -45,6 +45,7 @@ class Measure(Table):
     war_weight: Annotated[Ranged, Leaf("ratio", high=10.0)]
     engages: Annotated[RangedLevel, Leaf("level", int, 1, 5)]
     deployed: Annotated[Sourced[bool], YES_NO]
+    sized_with_us: Annotated[Sourced[bool], YES_NO] = YES_NO.default(False)
 
 
 @functools.cache

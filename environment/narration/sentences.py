@@ -156,11 +156,21 @@ def _tripwire_hit(e: EventRecord) -> str:
     return f"{force} exchanges fire with Russian forces {_result_of_exchange(e)}"
 
 
+def _failed(e: EventRecord) -> str:
+    if not e["strength"]:
+        return f"no force has arrived at tier {e['tier']}, and none is expected now"
+    strength = f"{format_points(e['strength'])}% of the requested strength"
+    return f"the wait for tier {e['tier']} is over: {strength} has arrived, which is less than a substantial force"
+
+
 def _war_answered(e: EventRecord) -> str:
-    comes = "responds" if e["comes"] == "yes" else "is offered, which is not enough"
+    response = f"{format_points(e['strength'])}% of the requested strength responds"
+    if not e["strength"]:
+        response = "no help arrives"
+    elif e["comes"] != "yes":
+        response += ", which is less than a substantial force"
     war = ", and it becomes direct war" if e["war"] == "yes" else ""
-    strength = f"{format_points(e['strength'])}% of the requested strength {comes}"
-    return f"{e['actor']} has returned to war, and tier {e['tier']} is activated: {strength}{war}"
+    return f"{e['actor']} has returned to war, and tier {e['tier']} is activated: {response}{war}"
 
 
 DESCRIPTIONS: dict[str, Callable[[EventRecord], str]] = {
@@ -198,9 +208,7 @@ DESCRIPTIONS: dict[str, Callable[[EventRecord], str]] = {
     "tier_delivered": _delivered,
     "deadline_missed": _missed,
     "deadline_cancelled": lambda e: f"the deadline of tier {e['tier']} is cancelled",
-    "response_failed": lambda e: (
-        f"no substantial force has arrived at tier {e['tier']}, and none is expected now"
-    ),
+    "response_failed": _failed,
     "review": _review,
     "reply": _reply,
     "case_closed": lambda e: f"case {e['case']} closes after a quiet period",

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from agents.reasoning.choice import trust_after
+from agents.reasoning.reliability import expected_deliveries
 from environment.log import STANCES
 from environment.outcomes import Outcome
 from environment.rules.draws import DAY
@@ -32,6 +34,7 @@ class Memory:
     tiers: tuple[int, ...] = ()  # numbers of those tiers
     code: int = -1  # package code of that guarantee
     began: str = ""  # initial US stance under that guarantee, which affects the delivery probabilities
+    forecasts: tuple[float, ...] = ()  # mean shares of their full strength; none in model versions 9 to 12
 
     def fade(self, now: int) -> None:
         """Decay the remembered counts up to time `now`, in milliseconds."""
@@ -72,15 +75,23 @@ class Memory:
         if partners:
             odds = delivery_probabilities(scenario)[0]
             self.promised = tuple(float(odds.full[k]) for k in partners)
+            deliveries = expected_deliveries(scenario.world) if any(odds.forecasts) else ()
+            self.forecasts = tuple(deliveries[k] for k in partners if deliveries)
             self.tiers, self.code = tuple(k + 1 for k in partners), code
             self.began = str(scenario.values["us.initial_stance"])
 
     def believed(self) -> float:
-        """Return the believed probability of delivery, averaged over the partners' tiers (R45)."""
+        """Return how much the sides now expect of the partners' tiers, on average from 0 to 1 (R21, R45)."""
         total = 0.0
-        for tier, odds in zip(self.tiers, self.promised, strict=True):
-            kept, failed = (
-                self.counts.get(f"{AGAINST_RUSSIA}{what}.tier_{tier}", 0.0) for what in ("kept", "failed")
-            )
-            total += believed_delivery(self.strength, odds, kept, failed)
+        for place in range(len(self.tiers)):
+            total += self._believed(place)
         return total / len(self.tiers) if self.tiers else 0.0
+
+    def _believed(self, place: int) -> float:
+        """Return a tier's forecast times its trust, as in a cease-fire, or else its believed delivery probability."""
+        tier, chance = self.tiers[place], self.promised[place]
+        kept = self.counts.get(f"{AGAINST_RUSSIA}kept.tier_{tier}", 0.0)
+        failed = self.counts.get(f"{AGAINST_RUSSIA}failed.tier_{tier}", 0.0)
+        if not self.forecasts:
+            return believed_delivery(self.strength, chance, kept, failed)
+        return self.forecasts[place] * trust_after(1.0, self.strength, kept, chance * (kept + failed))

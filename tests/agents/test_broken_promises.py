@@ -3,8 +3,8 @@
 import numpy as np
 import pytest
 
+from agents.reasoning.belief_view import expected_answer
 from agents.reasoning.choice import lost_after
-from agents.reasoning.doctrine import expected_answer
 from ceasefire.game.core import Game
 from environment.parties import Outlook
 from experiments import compiled

@@ -8,7 +8,7 @@ from random import Random
 import numpy as np
 import pytest
 
-from agents.reasoning.doctrine import expected_answer
+from agents.reasoning.belief_view import expected_answer
 from environment.parties import Outlook, Situation
 from experiments.compose import compose
 from experiments.settings.scenario import resolve

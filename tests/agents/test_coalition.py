@@ -16,8 +16,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy import special, stats
 
-from agents.reasoning.reliability import by_one_draw, promise, tier_probabilities
+from agents.reasoning.reliability import by_one_draw, tier_probabilities
 from agents.reasoning.strength import reaches, strength_distribution, strength_in_step
+from agents.reasoning.versions_9_to_12.probabilities import promise
 from environment.data import tables
 from environment.engine.compiled_scenario import RUSSIA
 from environment.log import FIRST_STATE, Event

@@ -3,8 +3,8 @@
 import numpy as np
 import pytest
 
+from agents.reasoning.belief_view import expected_answer
 from agents.reasoning.choice import share_after
-from agents.reasoning.doctrine import expected_answer
 from agents.reasoning.reliability import tier_probabilities
 from ceasefire.game.core import Game
 from environment.data import tables

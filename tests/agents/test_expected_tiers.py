@@ -12,7 +12,7 @@ import pytest
 from scipy import stats
 
 from agents.reasoning.ladder import ATTACK, EXPANDED
-from agents.reasoning.reliability import lacks_lead
+from agents.reasoning.versions_9_to_12.probabilities import lacks_lead
 from environment.engine.compiled_scenario import RUSSIA
 from environment.frameworks import framework as frameworks
 from environment.parameters import level_names

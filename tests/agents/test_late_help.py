@@ -3,8 +3,9 @@
 import pytest
 from scipy import stats
 
-from agents.reasoning.choice import belief_if_waited, belief_mean
+from agents.reasoning.choice import belief_mean
 from agents.reasoning.reliability import tier_probabilities
+from agents.reasoning.versions_9_to_12.expectations import belief_if_waited
 from environment.log import Event
 from environment.parties import Outlook
 from experiments import compiled

@@ -8,7 +8,8 @@ import numpy as np
 import pytest
 
 from agents.reasoning.choice import patience, window
-from agents.reasoning.reliability import STANCES, tier_probabilities
+from agents.reasoning.reliability import tier_probabilities
+from environment.log import STANCES
 from experiments.compiled import simulate_many
 from experiments.compose import compose
 from experiments.settings.scenario import resolve

@@ -2,9 +2,9 @@
 
 import pytest
 
-from agents.reasoning.expected_response import fighting_shares
 from agents.reasoning.ladder import ATTACK
 from agents.reasoning.reliability import full_probabilities, tier_probabilities
+from agents.reasoning.versions_9_to_12.probabilities import fighting_shares
 from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.narration.choice_words import reason_phrases

@@ -30,7 +30,17 @@ from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, 
 
 MEMBERS = 4
 """Configurations that share a scenario."""
-GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS, OPTIONS, MENDED = 1, 2, 38, 39, 40, 41, 42, 43
+GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS, OPTIONS, MENDED, FORECASTS = (
+    1,
+    2,
+    38,
+    39,
+    40,
+    41,
+    42,
+    43,
+    44,
+)
 """What an address is for."""
 OF_POLICY = ("doctrine.", "conduct.", "scale.")
 """Key prefixes of the settings that only some scenarios get, because a doctrine overrides the states' own rule."""
@@ -38,8 +48,10 @@ LATER = tuple(key for key in later_parameters(10) if key in schema())
 """The parameters of rules that came after model version 10. They have dice of their own."""
 OF_SETS = tuple(key for key in LATER if key.startswith("sets."))
 """Those of them that concern the parameter sets. Other scenarios get them than get the rest."""
-SWITCHED_OFF = tuple(key for key in later_parameters(11) if key in schema())
-"""Those of them that were added to the frozen model version 11. A third group of scenarios gets them."""
+OF_FORECASTS = ("response.by_measure", "verification.updates_cases")
+"""The switches of the rules that follow model version 12. A fourth group of scenarios gets them."""
+SWITCHED_OFF = tuple(key for key in later_parameters(11) if key in schema() and key not in OF_FORECASTS)
+"""The others that were added to the frozen model version 11. A third group of scenarios gets them."""
 FIRST_WITH_LATER = 230
 """The first scenario that can have later rules. Earlier ones have stored fingerprints or expose planted faults."""
 
@@ -241,6 +253,9 @@ def _group(index: int) -> _Group:
         own = Dice(OPTIONS, index)
         settings |= {key: _later_setting(own, key) for key in SWITCHED_OFF}
         settings |= _provoked_switch(index) | (FLEETING if FLEETING.items() <= settings.items() else {})
+    if index >= FIRST_WITH_LATER and index % 4 == 2:
+        later = _with_forecasts(index, shipped_values(framework) if clauses is None else clauses)
+        settings |= later | (FLEETING if FLEETING.items() <= settings.items() else {})
     return _Group(framework, clauses, scenario, settings, days, profiles)
 
 
@@ -270,10 +285,20 @@ def _provoked_switch(index: int) -> dict[str, Any]:
     return {switch: dice.pick([0, 1]) if is_on_by_default else 1} | provoking
 
 
+def _with_forecasts(index: int, clauses: Mapping[str, Any]) -> dict[str, Any]:
+    """Return settings that mostly switch the forecasts on, half of the time with the later rules that they meet."""
+    dice = Dice(FORECASTS, index)
+    switches = {key: dice.pick([0, 1, 1, 1]) for key in OF_FORECASTS}
+    others = _later_rules(index, clauses) if dice.chance(0.5) else _provoked_switch(index)
+    return others | switches
+
+
 def _later_rules(index: int, clauses: Mapping[str, Any]) -> dict[str, Any]:
     """Return settings of the later rules, lowest levels for some tiers, and often a promise that is broken."""
     dice = Dice(LATER_RULES, index)
-    found = {key: _later_setting(dice, key) for key in LATER if key not in (*OF_SETS, *SWITCHED_OFF)}
+    found = {
+        key: _later_setting(dice, key) for key in LATER if key not in (*OF_SETS, *SWITCHED_OFF, *OF_FORECASTS)
+    }
     for tier in frameworks.TIER_KEYS:
         if f"{tier}.trigger" in clauses and dice.chance(0.8 if tier == "tier_4" else 0.5):
             found[f"framework.{tier}.lowest_level"] = dice.whole(MILDEST, MAJOR_ATTACK)

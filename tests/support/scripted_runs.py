@@ -11,8 +11,8 @@ from environment.engine.agenda import EventKind
 from environment.engine.compiled_scenario import RUSSIA
 from environment.engine.compiler.kernel import entry_point
 from environment.events.commitments import past_breaches as common_record
+from environment.events.effects import denial
 from environment.events.monitoring import on_false_alarm
-from environment.events.responses import denial
 from environment.events.violations import BY_SCRIPT, end_violation, escalate, start_violation
 from environment.frameworks import framework as frameworks
 from environment.log import Event, Row, lines, record

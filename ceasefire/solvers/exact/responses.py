@@ -7,7 +7,8 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.reasoning.reliability import by_one_draw, decided, foreseen_risk
+from agents.reasoning.reliability import by_one_draw, decided
+from agents.reasoning.versions_9_to_12.probabilities import foreseen_risk
 from environment.engine.compiled_scenario import AUTOMATIC, LEAD, RUSSIA, World
 from environment.parties import Call, Responder
 from environment.rules.slow import backing

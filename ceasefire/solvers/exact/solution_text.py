@@ -161,6 +161,7 @@ SWITCHES = {
     "response.fights": "every coalition state that responds uses force",
     "response.fights_no_troops": "states whose pledges rule out troops also use force",
     "response.fights_usa": "the United States uses force whenever it responds",
+    "response.by_measure": "as in model version 12, a tier's measures share one strength",
     "response.asks_again": "each tier is asked only once per case",
     "us.leads_disengaged": "a disengaged United States is reluctant to lead, but may do so",
     "verification.continues": "inquiries into incursions and major attacks can fail",

@@ -15,7 +15,7 @@ from pydantic import ValidationError
 
 from agents.reasoning.decision_rules import decision_rules
 from agents.reasoning.decision_tables import tabulate
-from agents.reasoning.expected_response import expected_defence, fighting_shares
+from agents.reasoning.expected_response import expected_defence
 from agents.reasoning.ladder import boundaries, plan_end
 from environment.engine.compiled_scenario import RUSSIA, World
 from environment.errors import BadInput
@@ -24,7 +24,7 @@ from environment.parameters import patched
 from environment.rules.incidents import opportunity_value
 from environment.support.toml_files import read_toml
 from experiments.compiled import delivery_probabilities
-from experiments.settings.reduced import refuse_lowest_levels
+from experiments.settings.reduced import EARLIER_RULE, refuse_lowest_levels
 from experiments.settings.scenario import Scenario, refuse_war_denial
 from experiments.settings.what_ifs import refuse_what_ifs
 
@@ -121,6 +121,7 @@ def case_parameters(
     scenario
         The scenario; its framework's tiers, hours, triggers and measures are those of the game. A clock that
         starts at verification is taken to start one mean verification delay after the breach. The force is deployed.
+        The game keeps the rule of model version 12 for a tier's strength, whatever ``response.by_measure`` is.
     stakes
         Supplies the value of the opportunity; by default the built-in values.
     sector
@@ -157,8 +158,8 @@ def case_parameters(
     )
     times, due = _stages(world, table.plan, reviews)
     tiers, n = world.tiers, world.tiers.size
-    idle = 1.0 - fighting_shares(world, RUSSIA)
-    effort = (np.array(tiers.cost[RUSSIA]) - np.array(tiers.force_cost[RUSSIA]) * idle)[:n]
+    idle = 1.0 - np.array(odds.fighting)
+    effort = tiers.cost[RUSSIA, :n] - tiers.force_cost[RUSSIA, :n] * idle
     return CaseParameters(
         levels=levels,
         times=times,
@@ -191,7 +192,7 @@ def case_parameters(
 def _all_respond(scenario: Scenario) -> Scenario:
     """Return the scenario at reliability 1: in the game, the coalition's own move decides whether states respond."""
     refuse_what_ifs(scenario.values, "the game treats the partners as one player")
-    values = patched(scenario.values, {"reliability": 1.0, "reliability.ukraine": 1.0})
+    values = patched(scenario.values, {"reliability": 1.0, "reliability.ukraine": 1.0, **EARLIER_RULE})
     return Scenario(scenario.name, scenario.framework, scenario.settings, values)
 
 

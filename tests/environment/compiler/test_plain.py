@@ -40,6 +40,7 @@ ELSEWHERE = (
     "agents.leadership.Leadership.weighs_",
     "agents.russia.Russia.weighs_war",  # for debriefs: tests/game/test_game_debrief.py
     "agents.ukraine.Ukraine.trusts",
+    "agents.reasoning.belief_view.",  # for users' agents: tests/relations/test_properties.py
     "environment.loop.read_status",
     "environment.events.changes.undo_changes",  # between a batch's runs: tests/experiments/settings/test_what_ifs.py
     "agents.reasoning.adjustment.",  # the learning Russia: tests/solvers/learning/test_learning.py

@@ -1,0 +1,287 @@
+"""What a leadership expects the tiers to deliver now: their forecasts, times its trust (R16, R19, R21, R29, R38).
+
+A forecast (`agents.reasoning.forecast`) gives the chance and the size of a response under each US stance. The effects
+of that response follow from the rules that the simulation applies (`environment.events.effects`). Ukraine's own action
+needs no forecast, since neither its size nor the stance matters.
+
+`level` is a level of violation, `REFERENCE` or `OPEN_WAR`, and `ramp` is the deployed share of the force.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+
+from agents.reasoning.beliefs import (
+    OWN,
+    OWN_UNPROMISED,
+    ROWS,
+    after_broken_promise,
+    belief_row,
+    belief_rows,
+    credit_lost,
+    decay_belief,
+    trust,
+    unpromised_row,
+)
+from agents.reasoning.choice import belief_mean, by_gravity, deliverable
+from agents.reasoning.delivery import OPEN_WAR, REFERENCE, Forecast, Promised
+from agents.reasoning.doctrine import learned_force
+from agents.reasoning.expected_response import idle_denial
+from agents.reasoning.ladder import ATTACK, LANES, fill_danger
+from environment.engine.array_types import Array4
+from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
+from environment.engine.compiler.kernel import compiled
+from environment.engine.record_types import LeaderRecord
+from environment.engine.reuse import reused
+from environment.parties import AT_START, CAME, LESSER, MAJOR, Outlook, Situation
+from environment.rules.tiers import (
+    answered_share,
+    days_of_exchanges,
+    deployed_war_weight,
+    measures_effect,
+    risk_of_joining,
+    war_probability,
+)
+
+type Size = tuple[float, float, float]
+"""The shares of a tier's full strength that arrive and that fight, and the share of Ukraine's local action."""
+
+
+@reused
+def forecast_fields(world: World, side: int, promised: Promised) -> dict[str, Any]:
+    """Return the fields of a leadership's record that hold the forecasts and the sizes of the measures."""
+    tiers = world.tiers
+    table = np.zeros((ROWS, AT_START + 1, MAX_TIERS, OPEN_WAR + 1, len(Forecast._fields)))
+    for about, _, known in belief_rows(side, promised):
+        for k, by_stance in enumerate(known.forecasts):
+            if by_stance:
+                table[about, :, k] = by_stance
+    forecast_tiers = [k for k, by_stance in enumerate(promised[side].forecasts) if by_stance]
+    return {
+        "by_measure": world.p.response_by_measure,
+        "forecast_tiers": sum(1 << k for k in forecast_tiers),  # as a set of `agents.reasoning.ladder`
+        # by row of beliefs, US stance, tier and level; the rows for major attacks are not used
+        **{f"forecast_{name}": table[..., place].copy() for place, name in enumerate(Forecast._fields)},
+        # by tier, as in `environment.engine.compiled_scenario.TierTable`
+        "denial_sizes": tiers.denial_sizes[side],
+        "punishment_sizes": tiers.punishment_sizes[side],
+        "apart_denial": tiers.apart_denial[side],
+        "apart_punishment": tiers.apart_punishment[side],
+        "not_in_attack": idle_denial(world, side),
+        "war_weight_sizes": tiers.war_weight_sizes[side] * float(side == RUSSIA),
+        "per_exchange": world.p.war_per_exchange,
+        "chances": np.zeros(ATTACK + 1),  # working space: the probability that a tier responds to each level
+    }
+
+
+# The chance of a response
+
+
+@compiled
+def has_forecast(leader: LeaderRecord, k: int) -> bool:
+    """Return whether a leadership plans with a forecast of tier `k`."""
+    return leader.forecast_tiers & (1 << k) != 0
+
+
+@compiled
+def forecast_chance(leader: LeaderRecord, k: int, level: int, hours: float, stance: int) -> float:
+    """Return a leadership's probability that the response which is forecast against it comes."""
+    about = belief_row(leader, k, MAJOR if level >= ATTACK else LESSER)
+    promised_chance = leader.forecast_chance[OWN, stance, k, level]
+    as_promised = min(1.0, promised_chance * trust(leader, about, k, hours))
+    if leader.discredit == 0.0:
+        return as_promised
+    unpromised_chance = leader.forecast_chance[OWN_UNPROMISED, stance, k, level]
+    unpromised = min(1.0, unpromised_chance * trust(leader, unpromised_row(about), k, hours))
+    return after_broken_promise(leader, as_promised, unpromised, credit_lost(leader, hours))
+
+
+@compiled
+def partners_chance(leader: LeaderRecord, about: int, k: int, level: int, hours: float, stance: int) -> float:
+    """Return the chance of a forecast response by one row of beliefs, as Ukraine sees it, whom no promise concerns."""
+    return min(1.0, leader.forecast_chance[about, stance, k, level] * trust(leader, about, k, hours))
+
+
+@compiled
+def _fill_chances(
+    leader: LeaderRecord, k: int, mildest_level: int, hours: float, stance: int, in_force: bool
+) -> bool:
+    """Write the probability that tier `k` responds to each level to ``leader.chances``, and return whether it may."""
+    for level in range(ATTACK + 1):
+        leader.chances[level] = 0.0
+    needs_guarantee = leader.by_partners[k] or not leader.always_faces_ukraine
+    if mildest_level > ATTACK or (needs_guarantee and not in_force):
+        return False
+
+    decay_belief(leader, OWN, k, hours)
+    belief = belief_mean(leader.kept[OWN, k], leader.failed[OWN, k])
+    own_chance = deliverable(belief, leader.substantial_chance[OWN, stance, k], leader.promised_full[OWN, k])
+    may_respond = False
+    for level in range(mildest_level, ATTACK + 1):
+        if has_forecast(leader, k):
+            leader.chances[level] = forecast_chance(leader, k, level, hours, stance)
+        else:
+            leader.chances[level] = by_gravity(own_chance, leader.graver[k, level])
+        may_respond = may_respond or leader.chances[level] > 0.0
+    return may_respond
+
+
+@compiled
+def fill_chances(leader: LeaderRecord, seen: Situation, k: int, mildest_level: int) -> bool:
+    """Write the probability that tier `k` responds to each level to ``leader.chances``, and return whether it may."""
+    return _fill_chances(leader, k, mildest_level, seen.hours, seen.stance, seen.in_force)
+
+
+@compiled
+def trust_in_partners(leader: LeaderRecord, about: int, hours: float, stance: int) -> float:
+    """Return how fully a leadership expects Ukraine's partners to answer a breach, averaged over their tiers (R32)."""
+    total = 0.0
+    count = 0
+    for k in range(leader.tiers):
+        if leader.by_partners[k]:
+            strength = leader.forecast_strength[about, stance, k, REFERENCE]
+            chance = partners_chance(leader, about, k, REFERENCE, hours, stance)
+            total += chance * answered_share(strength, leader.substantial[k])
+            count += 1
+    return total / count if count else 0.0
+
+
+# Its size and effects
+
+
+@compiled
+def _entry(leader: LeaderRecord, table: Array4[float], k: int, level: int, stance: int, lost: float) -> float:
+    """Return an entry of a forecast, once the share `lost` of a doctrine's credibility is gone."""
+    as_promised = table[OWN, stance, k, level]
+    if lost == 0.0:
+        return as_promised
+    return after_broken_promise(leader, as_promised, table[OWN_UNPROMISED, stance, k, level], lost)
+
+
+@compiled
+def expected_size(leader: LeaderRecord, k: int, level: int, hours: float, stance: int) -> Size:
+    """Return the strength of the response that is forecast, the part of it that fights, and its local action."""
+    lost = credit_lost(leader, hours)
+    strength = _entry(leader, leader.forecast_strength, k, level, stance, lost)
+    fighting_share = _entry(leader, leader.forecast_fighting, k, level, stance, lost)
+    local = _entry(leader, leader.forecast_local, k, level, stance, lost)
+    if leader.has_doctrine and leader.by_partners[k]:
+        fighting_share = learned_force(leader, MAJOR if level >= ATTACK else LESSER, k, fighting_share, hours)
+    return strength, strength * fighting_share, local
+
+
+@compiled
+def _size_in_case(
+    leader: LeaderRecord, k: int, level: int, hours: float, stance: int, has_come: bool
+) -> Size:
+    """Return `expected_size`, unless a substantial force has come, of which the leadership knows more."""
+    strength, force, local = expected_size(leader, k, level, hours, stance)
+    if not has_come:
+        return strength, force, local
+    fighting_share = force / strength if strength > 0.0 else 0.0
+    if leader.has_doctrine:
+        fighting_share = leader.facing[k]
+    strength = max(strength, leader.substantial[k])
+    return strength, strength * fighting_share, local
+
+
+@compiled
+def perceived_cost(leader: LeaderRecord, k: int, size: Size, ramp: float) -> float:
+    """Return the punishment that a response of some size inflicts, as the leadership's decision rule weighs it."""
+    strength, force, local = size
+    punishment = measures_effect(leader.punishment_sizes[k], strength, force, ramp)
+    return leader.cost_scale * (punishment + leader.apart_punishment[k] * local)
+
+
+@compiled
+def _denial(leader: LeaderRecord, k: int, size: Size, ramp: float) -> float:
+    """Return the hazard of halting that a response of some size adds. It stops growing at the full strength."""
+    strength, force, local = size
+    denial = measures_effect(leader.denial_sizes[k], strength, force, ramp) / max(1.0, strength)
+    return denial + leader.apart_denial[k] * local
+
+
+@compiled
+def _value_tier(leader: LeaderRecord, k: int, lesser: Size, major: Size, ramp: float) -> None:
+    """Set a tier's denial, cost and risk, given the size of its response to a lesser violation and a major attack."""
+    plan = leader.kinds[leader.variant].plan
+    _, lesser_force, _ = lesser
+    _, major_force, major_local = major
+
+    # The plan holds the denial against a lesser violation, and by how much that against a major attack is lower.
+    major_denial = _denial(leader, k, major, ramp) - leader.not_in_attack[k] * major_local
+    leader.denial[k] = _denial(leader, k, lesser, ramp)
+    leader.local[k] = leader.denial[k] - major_denial
+
+    # It holds the cost of a response to a major attack, and by how much that to a lesser violation is higher.
+    major_cost = perceived_cost(leader, k, major, ramp)
+    extra_cost = perceived_cost(leader, k, lesser, ramp) - major_cost
+    leader.punishment[k] = plan.cost[k] = major_cost
+    for lane in range(LANES):
+        plan.extra_cost[k, lane] = extra_cost if lane < ATTACK else 0.0
+
+    for level in range(1, ATTACK + 1):
+        force = min(1.0, major_force if level == ATTACK else lesser_force)
+        weight = deployed_war_weight(leader.war_weight_sizes[k, level], ramp)
+        plan.risk[k, level] = war_probability(leader.per_exchange, weight, force, leader.severity[level])
+
+
+@compiled
+def value_responses(leader: LeaderRecord, seen: Situation) -> None:
+    """Write the effects of each response that is forecast into a leadership's plan (R19)."""
+    traits = leader.kinds[leader.variant]
+    plan = traits.plan
+    for k in range(leader.tiers):
+        if not has_forecast(leader, k):
+            continue
+        has_come = seen.tiers[k] == CAME
+        lesser = _size_in_case(leader, k, REFERENCE, seen.hours, seen.stance, has_come)
+        major = _size_in_case(leader, k, ATTACK, seen.hours, seen.stance, has_come)
+        _value_tier(leader, k, lesser, major, seen.ramp)
+        if seen.level > 0:  # index 0 stands for stopping now, which owes the response to the current level
+            plan.extra_cost[k, 0] = plan.extra_cost[k, seen.level]
+    plan.war = traits.war
+    fill_danger(plan)
+
+
+# The response to open war
+
+
+@compiled
+def war_response_cost(leader: LeaderRecord, hours: float, stance: int, ramp: float) -> float:
+    """Return the expected cost of the response to open war that `environment.events.aftermath` simulates (R29)."""
+    traits = leader.kinds[leader.variant]
+    days = float(days_of_exchanges(traits.plan.tail))
+    expected_cost = leader.tripwire_in_war * ramp
+    for k in range(leader.tiers):
+        if not has_forecast(leader, k):
+            continue
+        size = expected_size(leader, k, OPEN_WAR, hours, stance)
+        _, force, _ = size
+        weight = deployed_war_weight(leader.war_weight_sizes[k, ATTACK], ramp) * min(1.0, force)
+        war_risk = risk_of_joining(leader.per_exchange, weight, 1.0, days)
+        cost = perceived_cost(leader, k, size, ramp) - war_risk * traits.war
+        expected_cost += cost * forecast_chance(leader, k, OPEN_WAR, hours, stance)
+    return expected_cost
+
+
+@compiled
+def renunciation_cost(leader: LeaderRecord, seen: Outlook) -> float:
+    """Return the expected cost of the response if a leadership renounces the cease-fire now (R29).
+
+    Unless the response to a war is simulated, the leadership expects that to an ordinary major attack.
+    """
+    if leader.answered_in_war:
+        return war_response_cost(leader, seen.hours, seen.stance, seen.ramp) if seen.in_force else 0.0
+    traits = leader.kinds[leader.variant]
+    expected_cost = leader.tripwire_in_war * seen.ramp
+    for k in range(leader.tiers):
+        if has_forecast(leader, k):
+            size = expected_size(leader, k, ATTACK, seen.hours, seen.stance)
+            _value_tier(leader, k, size, size, seen.ramp)
+        _fill_chances(leader, k, ATTACK, seen.hours, seen.stance, seen.in_force)
+        cost = leader.punishment[k] - traits.plan.risk[k, ATTACK] * traits.war
+        expected_cost += cost * leader.chances[ATTACK]
+    return expected_cost

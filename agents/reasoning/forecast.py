@@ -1,0 +1,225 @@
+"""Forecast what each tier would deliver, before a run begins (R16).
+
+1. `agents.reasoning.rehearsal` asks the states for their chances of responding and of fighting.
+2. `agents.reasoning.arrivals` turns those into the distribution of the strength that arrives.
+3. A `Forecast` keeps its mean and its spread, so that no threshold hides a small force. The sides plan with it.
+4. The probability of a substantial force says how many such forces are due. The sides learn by comparing with it.
+
+``tests/relations/test_foresight.py`` checks the forecasts against the simulation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from agents.reasoning.arrivals import (
+    Mixture,
+    Responders,
+    arrival_moments,
+    mean_share_if_reached,
+    reaching_chances,
+    strength_mixture,
+    weighted,
+)
+from agents.reasoning.delivery import OPEN_WAR, RAMP_STEPS, REFERENCE, Forecast, Forecasts, TierProbabilities
+from agents.reasoning.ladder import ATTACK, STRIKE
+from agents.reasoning.rehearsal import Branch, Rehearsal
+from environment.engine.compiled_scenario import RUSSIA, World
+from environment.log import STANCES
+from environment.parties import AT_START
+from environment.rules.tiers import EXPANDED
+
+
+def probabilities(world: World, side: int, credibility: float) -> TierProbabilities:
+    """Return what the sides expect of the tiers against one of them, if a doctrine has some credibility."""
+    tiers = _forecasters(world, side, credibility)
+    forecasts = tuple(tier.forecasts() for tier in tiers)
+    sizes = [tier.size_against_attack(by_stance) for tier, by_stance in zip(tiers, forecasts, strict=True)]
+    has_doctrine = world.has_doctrine and side == RUSSIA
+    return _at_level(tiers, REFERENCE)._replace(
+        strength=tuple(size.strength for size in sizes),
+        fighting=tuple(size.fighting for size in sizes),
+        by_level=tuple(tier.substantial_by_level() for tier in tiers),
+        attacks=_at_level(tiers, ATTACK) if has_doctrine else None,
+        forecasts=forecasts,
+    )
+
+
+def full_probabilities(world: World, side: int) -> tuple[float, ...]:
+    """Return each tier's probability of a substantial force in the reference case, under the initial US stance."""
+    tiers = _forecasters(world, side, world.p.doctrine_credibility)
+    return tuple(tier.substantial_chance(REFERENCE, tier.first_stance) for tier in tiers)
+
+
+def expected_deliveries(world: World) -> tuple[float, ...]:
+    """Return the mean share of each tier's full strength that arrives against Russia in the reference case."""
+    tiers = _forecasters(world, RUSSIA, world.p.doctrine_credibility)
+    return tuple(float(tier.moments(REFERENCE, tier.first_stance)[0]) for tier in tiers)
+
+
+def _forecasters(world: World, side: int, credibility: float) -> list[_Forecaster]:
+    rehearsal = Rehearsal(world, side, credibility)
+    return [_Forecaster(rehearsal, tier) for tier in range(world.tiers.size)]
+
+
+def _at_level(tiers: Sequence[_Forecaster], level: int) -> TierProbabilities:
+    """Return the probabilities of a substantial force against one level. They do not depend on deployment."""
+    by_stance = tuple(
+        tuple((tier.substantial_chance(level, stance),) * (RAMP_STEPS + 1) for tier in tiers)
+        for stance in range(AT_START + 1)
+    )
+    full = tuple(steps[-1] for steps in by_stance[AT_START])
+    return TierProbabilities(full, by_stance[AT_START], strength=(), by_stance=by_stance)
+
+
+class _Size(NamedTuple):
+    """A response's share of the full strength, and the share of it that uses force."""
+
+    strength: float
+    fighting: float
+
+
+class _Forecaster:
+    """The forecasts of one tier. A `stance` is an index of `STANCES`, or `AT_START`."""
+
+    def __init__(self, rehearsal: Rehearsal, tier: int) -> None:
+        world = rehearsal.world
+        self._rehearsal = rehearsal
+        self._tier = tier
+        self._world = world
+        self._is_bound = world.binds[rehearsal.side]
+        self._full_weight = world.tiers.weight[rehearsal.side][tier]
+        self._substantial_weight = world.tiers.counts[tier] * self._full_weight
+        self.first_stance = STANCES.index(world.p.us_initial_stance)
+
+        # By state: 1 if it delivers the tier's measures, and 1 if it delivers local action.
+        is_ukraine = np.array(world.tiers.called[rehearsal.side][tier]) == world.ukraine_state
+        self._delivers = 1.0 - is_ukraine * world.tiers.is_ukraine_apart[tier]
+        self._acts_locally = 1.0 * is_ukraine * world.tiers.local[tier]
+
+        self._branches_by_case: dict[tuple[int, int], list[Branch]] = {}
+        self._chances_by_case: dict[tuple[int, int], float] = {}
+
+    def forecasts(self) -> tuple[Forecasts, ...]:
+        """Return the forecasts under each US stance and `AT_START`; none if the tier needs none."""
+        if not (self._is_bound and self._world.tiers.is_forecast[self._tier]):
+            return ()
+        stances = [self._known_stance(stance) for stance in range(AT_START + 1)]
+        by_stance = {stance: self._under_stance(stance) for stance in set(stances)}
+        return tuple(by_stance[stance] for stance in stances)
+
+    def substantial_chance(self, level: int, stance: int) -> float:
+        """Return the probability that a substantial force arrives in time."""
+        case = self._case(level, stance)
+        if case not in self._chances_by_case:
+            mixture, logistics = self._mixture(*case)
+            (self._chances_by_case[case],) = reaching_chances(mixture, logistics, self._substantial_weight)
+        return self._chances_by_case[case]
+
+    def substantial_by_level(self) -> tuple[float, ...]:
+        """Return `substantial_chance` at each level of violation, which only a tier without forecasts needs."""
+        is_needed = self._is_bound and not self._world.tiers.is_forecast[self._tier]
+        levels = range(ATTACK + 1) if is_needed else [REFERENCE] * (ATTACK + 1)
+        return tuple(self.substantial_chance(level, AT_START) for level in levels)
+
+    def size_against_attack(self, forecasts: tuple[Forecasts, ...]) -> _Size:
+        """Return the size of the tier's response to a major attack, under the initial US stance."""
+        if forecasts:
+            forecast = forecasts[AT_START][ATTACK]
+            return _Size(forecast.strength, forecast.fighting)
+        mixture, logistics = self._mixture(REFERENCE, AT_START)
+        strength = mean_share_if_reached(mixture, logistics, self._substantial_weight, self._full_weight)
+        return _Size(strength, self._fighting_share(ATTACK, AT_START))
+
+    def moments(self, level: int, stance: int) -> np.ndarray:
+        """Return the mean and the mean square of the share of the full strength that arrives in time."""
+        in_points = np.zeros(2)
+        for branch in self._branches(level, stance):
+            in_points += branch.probability * arrival_moments(_thinned(branch.responders, self._delivers))
+        return in_points / [self._full_weight, self._full_weight * self._full_weight]
+
+    def _under_stance(self, stance: int) -> Forecasts:
+        """Return the forecasts for every level of violation and an open war."""
+        major = self._forecasts([ATTACK], ATTACK, stance)
+        lesser = major * ATTACK
+        if self._world.tiers.trigger[self._tier] != EXPANDED:
+            lesser = self._forecasts(range(ATTACK), STRIKE, stance)
+        war: Forecasts = (Forecast(),)
+        if self._world.p.response_to_war and self._world.tiers.partners[self._tier]:
+            war = self._forecasts([OPEN_WAR], OPEN_WAR, stance)
+        return (*lesser, *major, *war)
+
+    def _forecasts(self, levels: Sequence[int], typical_level: int, stance: int) -> Forecasts:
+        """Return forecasts that share one size, as the violator's plan requires of the lesser levels.
+
+        The size keeps the spread of the response where that is widest, and the chances keep the mean at every level.
+        Local action, which is at least as likely, raises the chance and dilutes the size.
+        """
+        moments = {level: self.moments(level, stance).tolist() for level in levels}
+        widest = max((square / mean for mean, square in moments.values() if mean > 0.0), default=1.0)
+        local_chances = {level: self._local_chance(level, stance) for level in levels}
+        chances = {level: min(1.0, max(moments[level][0] / widest, local_chances[level])) for level in levels}
+
+        typical_chance = chances[typical_level]
+        if typical_chance == 0.0:
+            return (Forecast(),) * len(levels)
+        strength = moments[typical_level][0] / typical_chance
+        fighting = self._fighting_share(typical_level, stance)
+        local = local_chances[typical_level] / typical_chance
+        return tuple(Forecast(chances[level], strength, fighting, local) for level in levels)
+
+    def _fighting_share(self, level: int, stance: int) -> float:
+        """Return the mean strength that fights, as a share of the mean strength that arrives."""
+        mean_strength = 0.0
+        mean_force = 0.0
+        for probability, responders, force_chances in self._branches(level, stance):
+            deliverers = _thinned(responders, self._delivers)
+            mean_strength += probability * float(arrival_moments(deliverers)[0])
+            if any(force_chances):
+                mean_force += probability * float(arrival_moments(_thinned(deliverers, force_chances))[0])
+        return mean_force / mean_strength if mean_strength > 0.0 else 0.0
+
+    def _local_chance(self, level: int, stance: int) -> float:
+        """Return the probability that Ukraine's local action comes in time. It is no response to an open war."""
+        if level == OPEN_WAR or not self._acts_locally.any():
+            return 0.0
+        mean_weight = 0.0
+        for branch in self._branches(level, stance):
+            ukraine = _thinned(branch.responders, self._acts_locally)._replace(logistics=1.0)
+            mean_weight += branch.probability * float(arrival_moments(ukraine)[0])
+        return mean_weight / self._world.weight[self._world.ukraine_state]
+
+    def _mixture(self, level: int, stance: int) -> tuple[Mixture, float]:
+        """Return the distribution of the strength that arrives in time, and the factor for logistics."""
+        branches = self._branches(level, stance)
+        mixture = []
+        for probability, responders, _ in branches:
+            deliverers = _thinned(responders, self._delivers)
+            mixture += weighted(probability, strength_mixture(deliverers, responders.us_place))
+        return mixture, branches[0].responders.logistics
+
+    def _branches(self, level: int, stance: int) -> list[Branch]:
+        case = self._case(level, stance)
+        if case not in self._branches_by_case:
+            self._branches_by_case[case] = self._rehearsal.branches(self._tier, *case)
+        return self._branches_by_case[case]
+
+    def _case(self, level: int, stance: int) -> tuple[int, int]:
+        """Return the level and the stance under which the tier would be called."""
+        if self._world.tiers.trigger[self._tier] == EXPANDED:
+            level = max(level, ATTACK)
+        return level, self._known_stance(stance)
+
+    def _known_stance(self, stance: int) -> int:
+        """Return the stance that the sides assume, which is the initial one unless they follow its changes."""
+        follows_changes = self._is_bound and self._world.p.beliefs_stance
+        return stance if follows_changes and stance != AT_START else self.first_stance
+
+
+def _thinned(responders: Responders, shares: Sequence[float] | np.ndarray) -> Responders:
+    """Return a tier's states if only some share of each one's arrivals counts. They decide as before."""
+    arrivals = np.multiply(responders.promise.arrivals, shares)
+    return responders._replace(promise=responders.promise._replace(arrivals=tuple(arrivals.tolist())))
