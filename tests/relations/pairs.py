@@ -32,7 +32,24 @@ SUBSTANTIAL_FORCE = Excuse(
 )
 GROWTH = Excuse("an incursion gains value unless partners have arrived", {"opportunities.opening": 0})
 UNBOUND_US = Excuse("does not bind a disengaged United States", {"us.initial_stance": "conditional"})
-EXCUSES = SOLIDARITY, RESTRAINT, MEAN_OVER_TIERS, SUBSTANTIAL_FORCE, GROWTH, UNBOUND_US
+STEPWISE_DEPLOYMENT = Excuse(
+    "A halting rate reads the deployed share again at each arrival",
+    {"framework.deployment.half_life_days": 0},
+)
+PLANNED_DECISIONS = Excuse(
+    "Each due tier adds a decision to the plan, unless it alone falls on a review",
+    {"framework.case.quiet_hours": 1},  # cases and reviews then keep one clock
+)
+EXCUSES = (
+    SOLIDARITY,
+    RESTRAINT,
+    MEAN_OVER_TIERS,
+    SUBSTANTIAL_FORCE,
+    GROWTH,
+    UNBOUND_US,
+    STEPWISE_DEPLOYMENT,
+    PLANNED_DECISIONS,
+)
 
 EMPTY = "support_suspension"
 """A measure that does nothing to Russia, given `WITHOUT_EFFECT`."""

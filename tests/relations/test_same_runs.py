@@ -21,7 +21,9 @@ from tests.relations.pairs import (
     EXCUSES,
     GROWTH,
     MEAN_OVER_TIERS,
+    PLANNED_DECISIONS,
     SOLIDARITY,
+    STEPWISE_DEPLOYMENT,
     SUBSTANTIAL_FORCE,
     UNBOUND_US,
     WITHOUT_EFFECT,
@@ -137,13 +139,20 @@ SAME = {
         with_new_state({"reliability": 0}), SOLIDARITY
     ),
     "an absent US that is asked equals one that is not": absent_us,
-    "Ukraine delivers no measure of its partners": excused(ukraine_among_partners, SOLIDARITY),
+    "Ukraine delivers no measure of its partners": excused(
+        ukraine_among_partners, SOLIDARITY, STEPWISE_DEPLOYMENT
+    ),
     "partners do not deliver local action": with_measure("local_action"),
     "a tier that never opens equals no tier": excused(
         with_new_tier(600, ["coordinated_strikes"]), MEAN_OVER_TIERS
     ),
-    "a tier whose measures do nothing equals no tier": excused(
-        with_new_tier(72, [EMPTY]), MEAN_OVER_TIERS, SUBSTANTIAL_FORCE, GROWTH
+    "a tier whose measures do nothing equals no tier": excused(  # it is due at the review after 120 hours
+        with_new_tier(96, [EMPTY]),
+        MEAN_OVER_TIERS,
+        SUBSTANTIAL_FORCE,
+        GROWTH,
+        STEPWISE_DEPLOYMENT,
+        PLANNED_DECISIONS,
     ),
     "a measure that does nothing changes nothing": with_measure(EMPTY),
     "troops scales the land force": both({"troops": 45_000}, land_force(2)),
