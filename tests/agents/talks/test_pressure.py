@@ -6,6 +6,7 @@ from functools import partial
 import numpy as np
 import pytest
 
+from agents.talks.delegations import USMediator
 from agents.talks.negotiators import Negotiator, View
 from agents.talks.preference_beliefs import Prior
 from environment.talks.model import AGREED
@@ -57,6 +58,28 @@ def test_the_mediator_expects_the_pressure_in_both_sides_gains():
     russia, ukraine = Prior([Fixed(GAINS)], pressures=(0.1, 0.4)).gains(0.0)
     assert np.ravel(russia) == pytest.approx(GAINS[:, 0] + 0.1)
     assert np.ravel(ukraine) == pytest.approx(GAINS[:, 1] + 0.4)
+
+
+@pytest.mark.parametrize("rule", ["final", "start"])
+@pytest.mark.parametrize("case", range(5))
+def test_a_mediator_that_knows_the_stakes_ends_with_a_text_that_passes_if_there_is_one(rule, case):
+    rng = np.random.default_rng(case)
+    threats = rng.uniform(0.2, 0.6, 2)
+    gains = rng.uniform(0.1, 1.0, (20, 2))
+    gains[np.arange(20), np.arange(20) % 2] = -1.0  # no threat makes both sides accept these
+    passing = rng.integers(2, 20)
+    gains[passing] = -0.5 * threats
+    keys = talks_keys(
+        deadline_days=1,
+        rounds=1,
+        consistent_expectations=1,
+        pressure=threats[1],
+        pressure_on_russia=threats[0] / threats[1],
+        pressure_from=rule,
+    )
+    prior = Prior([Fixed(gains)], pressures=threats if rule == "start" else (0.0, 0.0))
+    model = table_of(gains, keys, lambda talks: USMediator(talks, Fixed(gains), prior))
+    assert model.run() == passing
 
 
 def test_an_own_offer_has_no_demand_and_talks_without_a_log_keep_no_replies():
