@@ -13,11 +13,11 @@ from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate, proportion
 from analysis.figures.case_rows import Case
 from analysis.figures.colours import BLACK, Colour
-from analysis.wording.notes import Note
+from analysis.wording.notes import Note, Rank
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS
 from environment.support.formatting import BARE, between, format_percent, format_points, listed
-from environment.talks.packages import issue_of
-from environment.talks.sentences import package_sentence
+from environment.talks.packages import code_of, issue_of, options_of
+from environment.talks.sentences import assumed_effects, package_sentence
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -174,7 +174,10 @@ class PackageResults(Result):
         brief = f"Stakes and red lines are assumed. ±: 95% Monte Carlo margin. {key}"
         if FLEXIBLE_RUSSIA in self.verdicts:
             brief += " A flexible Russia crosses red lines at a price."
-        return [f"{package} {self.changed}" if self.changed else package, Note(" ".join(method), brief=brief)]
+        description = f"{package} {self.changed}" if self.changed else package
+        effects = assumed_effects(options_of(code_of(self.package)))
+        warnings = [Note(sentence, Rank.WARNING) for sentence in effects]
+        return [*warnings, description, Note(" ".join(method), brief=brief)]
 
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield each side's ``acceptance``, and the ``survival`` and ``war_risk`` of the signed package."""
@@ -254,7 +257,7 @@ class PackageResults(Result):
             return {key: None if math.isnan(value) else value for key, value in found.as_row().items()}
 
         return {
-            "answer": " ".join(self.answer().sentences),
+            "answer": self.answer().paragraph,
             "package": dict(self.package),
             "verdicts": {
                 side: each._asdict() | {"acceptance": numbers(self.acceptance[side])}

@@ -26,7 +26,8 @@ from analysis.estimation.quantities import (
 from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
 from environment.support.formatting import listed
-from environment.talks.packages import Space, code_of
+from environment.talks.packages import Space, code_of, issue_of
+from environment.talks.sentences import assumed_effects
 from experiments.designs.study import DEFAULT_SEED
 from experiments.settings.scenario import Scenario
 from experiments.talks import terms
@@ -90,6 +91,8 @@ ISSUES = {
         ),
     ),
 }  # fmt: skip
+ASSUMED_EFFECTS = assumed_effects(option for name in ISSUES for option in issue_of(name).options)
+"""A sentence on the terms of the table that move survival by assumption, if there are any."""
 RESPONSES = ("decline", "support", "force")
 DAYS = 1095
 RUNS = 400

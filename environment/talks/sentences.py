@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from environment.support.formatting import who
-from environment.talks.packages import issue_of, issues, red_lines
+from environment.support.formatting import listed, who
+from environment.talks.packages import Option, issue_of, issues, red_lines
 
 type EventRecord = dict[str, Any]
 
@@ -31,6 +31,23 @@ def package_sentence(package: Mapping[str, str]) -> str:
         if option is not issue.options[0] or issue.name in SAID_ALWAYS:
             parts.append(PREFIXES.get(issue.name, "") + option.label)
     return "; ".join(parts)
+
+
+def assumed_effects(options: Iterable[Option] | None = None) -> list[str]:
+    """Return one sentence on the assumptions through which options move survival, or none if they declare none.
+
+    The default is every option of every issue.
+    """
+    if options is None:
+        options = [option for issue in issues() for option in issue.options]
+    declared = [option for option in options if option.assumption]
+    if not declared:
+        return []
+    largest, *others = sorted(declared, key=lambda option: -abs(option.assumed_points))
+    size = f"alone, about {largest.assumed_points:+d} points of one-year survival in precomputed default runs"
+    clauses = [f"{largest.assumption} ({size})"]
+    clauses += [f"{option.assumption} ({option.assumed_points:+d})" for option in others]
+    return [f"By assumption, {listed(clauses)}."]
 
 
 def _package(e: EventRecord) -> str:

@@ -26,7 +26,10 @@ from experiments.versioning.probe import probe_digest
 
 WORDING = {"title", "question", "quantity", "answer", "figure"}
 """The fields of a study that affect no number."""
-PROSE = {"disputed", "label", "meaning", "note", "reason", "said", "source", "status", "title", "what"}
+PROSE = {
+    "assumed_points", "assumption", "disputed", "label", "meaning", "note", "reason", "said", "source", "status",
+    "title", "what",
+}  # fmt: skip
 """The fields of data files that affect no number."""
 REASONS = {
     "model": "the model version has changed",

@@ -122,6 +122,15 @@ def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
             )
 
 
+def test_a_debrief_names_the_assumed_effects_of_the_terms_on_its_table(stored):
+    seed = precomputed.stakes()[0]
+    regime = next(iter(stored.facts.signable(seed, False))).regime
+    play = stored.facts.finished(Play(seed, 1, regime))
+    note = stored.part(f"2/debrief/flexible/{play.path}")["note"]
+    assert "By assumption, phased sanctions relief" in note
+    assert "settlement" not in note
+
+
 @pytest.mark.long
 def test_the_export_is_complete_without_simulating_and_below_half_a_megabyte_per_seed(stored, monkeypatch):
     for name in ("measures", "failures", "guarantee_rounds", "order_effects.Replays", "_first_game"):

@@ -14,18 +14,19 @@ from ceasefire.game.exercise.story import ORDER_CAVEATS, PROMISES
 from ceasefire.game.guarantees import GUARANTEES, Draft, guarantee_words
 from ceasefire.game.replies import reply_with_guarantee
 from ceasefire.game.talks_game import ROUNDS
-from ceasefire.game.treaties import RESPONSES
+from ceasefire.game.treaties import ASSUMED_EFFECTS, RESPONSES
 from environment.support.formatting import counted, format_points, listed
 
 HEADS = [LABELS[name] for name in SHOWN]
 AVERAGES = {"survival": "Lasts, on average", "war_risk": "Risk of direct war, on average"}
 MOST_PER_GUARANTEE = 6
 """The largest number of signable drafts with one guarantee that a table lists, apart from the player's own."""
-NOTE = (
+LIMITS = (
     "The stakes, and what each term does to the defence, are assumptions. So is a Russia that weighs costs and can be "
     "deterred, and so are partners who keep their promises and arrive within about a day, which is optimistic. "
     "The model counts no casualties."
 )
+NOTE = " ".join([*ASSUMED_EFFECTS, LIMITS])
 
 
 def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debrief:
