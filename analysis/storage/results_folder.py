@@ -23,6 +23,7 @@ from analysis.wording.limits import failure_notes
 from environment.errors import BadInput, CeasefireError, FolderInUse, notice
 from experiments.designs.design import OBSERVE_ONLY, Design
 from experiments.designs.study import Study, stored_study
+from experiments.designs.study_model import NO_BASELINE
 from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE, group_columns
 from experiments.running.progress import say
 from experiments.running.shards import Fixed, read_shard
@@ -355,6 +356,8 @@ def open_results(
     needed = [fault for fault in faults if not is_derived(fault.file) and fault.file not in copies]
     _refuse_damage(folder, faults if strict else needed)
     stored = open_unchecked(folder, _describe_missing(folder, report, partial, runs_alone))
+    if stored.study.comparison == NO_BASELINE:
+        raise folder_error(folder, "the folder of the whole what-if, of which these runs are only a step")
     stored.changed = tuple(fault.file for fault in faults)
     if stored.changed:
         say(f"{folder}: {stored.describe_changed()}")

@@ -127,7 +127,7 @@ def _grid(job: Sweep, execution: Execution, options: Options) -> Path:
     with resumable(folder):
         if changed:
             changes = run_with_changes(
-                job, changed, execution, lambda early: show(early, early.results.failed)
+                job, changed, execution, lambda early: show(early, early.results.failed), options.assumptions
             )
             results = changes.results
         else:

@@ -11,6 +11,7 @@ from typing import Any
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.design import pieces, round_bounds, runs_of_arm, shard_name
 from experiments.designs.study import Study, stored_study
+from experiments.designs.study_model import NO_BASELINE
 from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
@@ -28,6 +29,7 @@ from experiments.storage.layout import (
     SHARD_FOLDERS,
     SUBFOLDERS,
     TABLES,
+    VARIED_FOLDERS,
     is_safe,
     is_shard,
     run_file,
@@ -135,24 +137,30 @@ def _check_further(folder: Path, entries: Mapping[str, LedgerEntry], report: Rep
 
 def has_changes(folder: Path) -> bool:
     """Return whether a results folder also holds the runs of a what-if."""
-    place = folder / CHANGED
+    return is_inner_folder(folder / CHANGED)
+
+
+def is_inner_folder(place: Path) -> bool:
+    """Return whether a path within a results folder is a results folder of its own."""
     return place.is_dir() and not place.is_symlink() and is_ours(place)
 
 
 def inspect_with_changes(folder: Path) -> Report:
     """Check a results folder together with the runs of its what-if, if it has one; see `inspect_folder`."""
     report = inspect_folder(folder)
-    if has_changes(folder):
-        inner = inspect_folder(folder / CHANGED)
+    for name in (CHANGED, *(f"{CHANGED}/{step}" for step in VARIED_FOLDERS)):
+        if not (has_changes(folder) and is_inner_folder(folder / name)):
+            continue
+        inner = inspect_folder(folder / name)
         report.files += inner.files
         report.rows += inner.rows
         report.shards += inner.shards
         report.expected = report.expected and report.expected + (inner.expected or inner.shards)
         report.complete &= inner.complete
-        report.faults += [replace(fault, file=f"{CHANGED}/{fault.file}") for fault in inner.faults]
-        report.unchecked += [f"{CHANGED}/{name}" for name in inner.unchecked]
+        report.faults += [replace(fault, file=f"{name}/{fault.file}") for fault in inner.faults]
+        report.unchecked += [f"{name}/{file}" for file in inner.unchecked]
         if not inner.finished:
-            report.faults.append(Fault(CHANGED, "is incomplete", folder_advice(folder / CHANGED).finish()))
+            report.faults.append(Fault(name, "is incomplete", folder_advice(folder / name).finish()))
     return report
 
 
@@ -243,7 +251,7 @@ def _check_unlisted(
         elif (
             name not in {*FILES, *OWN_ENTRIES}
             and name not in entries
-            and not (name == CHANGED and has_changes(folder))
+            and not (name in (CHANGED, *VARIED_FOLDERS) and is_inner_folder(path))
         ):
             report.unchecked.append(name)
     unknown_design = not designed  # then any shard may be the sweep's own
@@ -268,7 +276,8 @@ def _check_complete(
     if study.precision is not None:
         required = _up_to_last(expected, intact)
     report.expected = len(required)
-    required |= {EFFECT, TALKS} if study.kind == "talks" else {EFFECT}
+    if study.comparison != NO_BASELINE:
+        required |= {EFFECT, TALKS} if study.kind == "talks" else {EFFECT}
     required |= {POINTS_FILE} if study.sample else set()
     report.finished, report.complete = required <= written, required <= intact
 

@@ -52,6 +52,10 @@ They are kept out of ``runs/`` because scripts assume that every arm there, exce
 """
 CHANGED = "changed"
 """Subfolder with the runs of a what-if. It is a results folder of its own."""
+SET_FOLDERS = ("assumption-sets-before", "assumption-sets-after")
+END_FOLDERS = ("assumption-ends-before", "assumption-ends-after")
+VARIED_FOLDERS = (*SET_FOLDERS, *END_FOLDERS)
+"""Subfolders of `CHANGED` that repeat the what-if under other assumptions. They are results folders without tables."""
 SHARD_FOLDERS = (RUNS, BASELINES)
 SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
 

@@ -1,0 +1,146 @@
+"""Estimate how the effect of a change on survival depends on the assumptions.
+
+Sets of all assumptions give the range of the effect and the share of its sign. A few sets have huge effects, so the
+assumptions are ordered by rank correlation. Among over 200, some lead by chance. An assumption therefore counts as
+deciding only if other runs, at both ends of its range, confirm it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from analysis.estimation.between_sets import DRAWS, SEED, intraclass_correlation, posterior_means
+from analysis.estimation.estimates import Estimate, Floats, mean_estimate
+from analysis.estimation.estimators import PERCENTILES
+from analysis.estimation.reported import NORMAL_95, ONE_POINT
+from analysis.estimation.verdicts import is_change
+
+MOST_NAMED = 2
+DECIDING_FRACTION = 0.25
+"""The part of the effect's 90% range that one assumption must span to stand out, unless it reverses the sign."""
+RESAMPLES = 100
+"""The bootstrap samples of the sets that give the error of the share of gains."""
+
+
+class AtEnds(NamedTuple):
+    """The effect of a change at both ends of one assumption's range, and the high end's minus the low end's."""
+
+    key: str
+    at_low: Estimate
+    at_high: Estimate
+    difference: Estimate
+
+    @property
+    def reverses(self) -> bool:
+        """Whether the change is a gain at one end and a loss at the other."""
+        are_changes = is_change(self.at_low) and is_change(self.at_high)
+        return are_changes and self.at_low.value * self.at_high.value < 0
+
+
+def by_influence(points: pd.DataFrame, set_effects: Floats) -> list[str]:
+    """Return the assumptions in the order of their rank correlation with the effect; none if that never varies.
+
+    `points` has a column for each assumption, and `set_effects` the effect in each pair of runs. Both have a row for
+    each set.
+    """
+    means = pd.Series(set_effects.mean(axis=1), index=points.index)
+    if means.nunique() < 2:
+        return []
+    varying_points = points.loc[:, points.nunique() > 1]
+    strengths = varying_points.rank().corrwith(means.rank()).abs()
+    return list(strengths.sort_values(ascending=False, kind="stable").index)
+
+
+@dataclass(frozen=True, eq=False)
+class OverAssumptions:
+    """The effect of a change on survival under other assumptions, as a difference of shares.
+
+    Attributes
+    ----------
+    assumptions : int
+        The number of assumptions that each set draws.
+    set_effects : ndarray
+        (sets, pairs): the effect in each pair of runs.
+    end_effects : mapping
+        For each assumption that was tried, (2, blocks): the mean effect in each block of runs, at its low and its high
+        end. All have the same random numbers, and none has those of the sets.
+    ranges : mapping
+        The two ends of each of these assumptions.
+    """
+
+    assumptions: int
+    set_effects: Floats = field(repr=False)
+    end_effects: Mapping[str, Floats] = field(repr=False)
+    ranges: Mapping[str, tuple[float, ...]]
+
+    @property
+    def sets(self) -> int:
+        """The number of sets of assumptions."""
+        return len(self.set_effects)
+
+    @cached_property
+    def _draws(self) -> Floats:
+        return _true_effects(self.set_effects)
+
+    @cached_property
+    def effect(self) -> Estimate:
+        """The mean effect over the sets, with its 90% range in ``p05`` and ``p95``."""
+        p05, p95 = np.quantile(self._draws, PERCENTILES)
+        mean = mean_estimate(self.set_effects.mean(axis=1))
+        return replace(mean, p05=float(p05), p95=float(p95), runs=self.set_effects.size)
+
+    def share(self, sign: int) -> Estimate:
+        """Estimate the share of the sets in which the change is a gain (`sign` is 1) or a loss (-1)."""
+        value = float(np.mean(sign * self._draws > 0))
+        error = float(np.std([np.mean(sign * draws > 0) for draws in self._resampled_draws], ddof=1))
+        margin = max(NORMAL_95 * error, 3 / self.sets)  # the rule of three, where all sets agree
+        return Estimate(value, value - margin, value + margin, error).within(0, 1)
+
+    @cached_property
+    def _resampled_draws(self) -> list[Floats]:
+        choices = np.random.default_rng(SEED).integers(self.sets, size=(RESAMPLES, self.sets))
+        return [_true_effects(self.set_effects[chosen], least=DRAWS // 4) for chosen in choices]
+
+    def occurs(self, sign: int) -> bool:
+        """Return whether the change is clearly a gain (`sign` is 1) or a loss (-1) in some sets.
+
+        Noise alone gives some sets either sign. So one half of a set's runs selects it, and the other half tests it.
+        """
+        first_half = sign * self.set_effects[:, ::2].mean(axis=1)
+        second_half = sign * self.set_effects[:, 1::2].mean(axis=1)
+        held_out = first_half * (second_half > ONE_POINT) + second_half * (first_half > ONE_POINT)
+        return mean_estimate(held_out).low > 0
+
+    @cached_property
+    def tried(self) -> list[AtEnds]:
+        """The assumptions that were run at their ends, the largest difference first. Its interval is simultaneous."""
+        tried = []
+        for key, (low, high) in self.end_effects.items():
+            difference = mean_estimate(high - low).corrected(len(self.end_effects))
+            tried.append(AtEnds(key, mean_estimate(low), mean_estimate(high), difference))
+        return sorted(tried, key=lambda ends: -abs(ends.difference.value))
+
+    @property
+    def deciding(self) -> list[AtEnds]:
+        """At most two assumptions whose ends clearly differ, by much of the effect's range or in their sign."""
+        least_difference = DECIDING_FRACTION * (self.effect.p95 - self.effect.p05)
+        confirmed = [ends for ends in self.tried if is_change(ends.difference)]
+        deciding = [
+            ends for ends in confirmed if ends.reverses or abs(ends.difference.value) >= least_difference
+        ]
+        return deciding[:MOST_NAMED]
+
+
+def _true_effects(set_effects: Floats, least: int = DRAWS) -> Floats:
+    """Draw the sets' true effects, which vary less than the means of their few runs."""
+    set_count, pairs = set_effects.shape
+    sets = np.repeat(np.arange(set_count), pairs)
+    effects = set_effects.ravel()
+    correlation = intraclass_correlation(sets, effects)
+    return posterior_means(sets, effects[None], correlation, least).ravel()
