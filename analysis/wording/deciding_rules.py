@@ -9,7 +9,7 @@ from analysis.wording.notes import Note, Rank
 from environment.data import tables
 from environment.frameworks.framework import TIER_KEYS
 from environment.support.formatting import listed, who
-from experiments.settings.what_ifs import with_code
+from experiments.settings.what_ifs import US_SIGNATURE, with_code
 
 if TYPE_CHECKING:
     from environment.frameworks.framework import Framework
@@ -28,6 +28,7 @@ US_CONDUCT = (
     "us.returns_per_year",
     "us.stance",
     "us.stance_effect",
+    US_SIGNATURE,
 )
 """The further settings on whether the United States responds or fights."""
 DOMAIN_MEASURES = (

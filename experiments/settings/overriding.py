@@ -10,6 +10,7 @@ from environment.parameters import NO_TIER, PARTNERS
 from experiments.settings.combining import merged
 from experiments.settings.scenario import Scenario
 from experiments.settings.table import SETS
+from experiments.settings.what_ifs import with_code
 
 
 def overriding_keys(key: str, scenario: Scenario) -> list[str]:
@@ -25,6 +26,7 @@ def overriding_keys(key: str, scenario: Scenario) -> list[str]:
     given = merged(scenario.file_settings, scenario.settings)
     if not is_reliability:
         return [*SETS[key]] if key in given and given.keys() >= {*SETS[key]} else []
+    given_codes = set(map(with_code, given))
     winners = []
     for tier, state in asked_states(scenario):
         own, of_tier, of_group = (
@@ -33,7 +35,7 @@ def overriding_keys(key: str, scenario: Scenario) -> list[str]:
             f"reliability.{state.group}",
         )
         is_set = {  # from the narrowest to the broadest
-            own: own in scenario.values,
+            own: own in given_codes,
             of_tier: scenario.values[of_tier] != NO_TIER,
             of_group: of_group in given,
         }

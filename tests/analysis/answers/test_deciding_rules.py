@@ -10,7 +10,7 @@ from environment.engine.what_ifs import STANCE
 from environment.frameworks import framework as frameworks
 from environment.parameters import DATA, schema
 from experiments.designs.study import load_study
-from experiments.settings.what_ifs import PARTNER_RULES
+from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
 US_LEADS = "In tier 3, no state responds or fights unless the lead state, the United States, does."
 BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom")
@@ -55,7 +55,7 @@ def test_a_study_of_all_assumptions_singles_out_no_rule():
 
 def test_the_listed_conduct_of_the_united_states_consists_of_settings():
     clauses = [f"framework.{key}" for key in frameworks.schema()]
-    assert set(US_CONDUCT) <= {*schema(), *clauses, *PARTNER_RULES.values(), STANCE}
+    assert set(US_CONDUCT) <= {*schema(), *clauses, *PARTNER_RULES.values(), *PATTERNS, STANCE}
 
 
 @pytest.mark.slow

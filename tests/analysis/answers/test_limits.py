@@ -13,7 +13,7 @@ from environment.parameters import DATA, schema
 from environment.talks import parameters as of_talks
 from experiments.designs.study import load_study
 from experiments.settings.table import SETS
-from experiments.settings.what_ifs import PARTNER_RULES
+from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_talks_that_compare_terms_say_how_they_value_the_years_after_expiry(name
 
 def test_every_prefix_in_the_table_names_a_setting():
     keys = [*SETS, *schema(), *frameworks.schema(), *(f"rules.{group}" for group in PARTNER_RULES)]
-    keys += of_talks.schema()
+    keys += [*of_talks.schema(), *PATTERNS]
     prefixes = [prefix for limit in limits.LIMITS for prefix in limit.settings]
     assert [prefix for prefix in prefixes if not any(key.startswith(prefix) for key in keys)] == []
 

@@ -1,0 +1,88 @@
+"""Translate a late signature by the United States into scheduled changes of its reliability.
+
+Its reliability is 0 until that day. Its stance stays, and with it its monitoring and its backing of the coalition. Like
+any scheduled change, the signature is not foreseen.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from environment.data import tables
+from environment.engine.what_ifs import RELIABILITY, SCHEDULE, read_what_ifs
+from environment.errors import BadInput
+from environment.frameworks.framework import TIER_KEYS
+from environment.parameters import NO_TIER, Value
+from experiments.settings.what_ifs import BUILT_IN, PARTNER_RULES, SIGNING, US_SIGNATURE
+
+OWN = "state.USA.reliability"
+GROUP = "reliability.usa"
+UNANNOUNCED = f"{SIGNING}_unannounced"
+"""The schedule for a reliability that the sides do not know of. Its name sorts after `SIGNING`, so it acts later."""
+
+
+def with_us_signature(values: Mapping[str, Value]) -> dict[str, Value]:
+    """Return a scenario's values with any `US_SIGNATURE` replaced by the settings that it stands for.
+
+    Raises
+    ------
+    BadInput
+        If scheduled changes cannot express how the United States would otherwise respond.
+    """
+    others = {key: value for key, value in values.items() if key != US_SIGNATURE}
+    day = int(values.get(US_SIGNATURE, 0))
+    if day == 0:
+        return others
+    _refuse_conflicts(others, day)
+    announced, actual = _reliabilities_on(others, day)
+    signature: dict[str, Value] = {OWN: 0.0, f"{SIGNING}.day": day, f"{SIGNING}.{OWN}": announced}
+    if actual != announced:
+        signature |= {f"{UNANNOUNCED}.day": day, f"{UNANNOUNCED}.public": 0, f"{UNANNOUNCED}.{OWN}": actual}
+    return others | _held_back(others, day) | signature
+
+
+def _refuse_conflicts(values: Mapping[str, Value], day: int) -> None:
+    tier_keys = [f"reliability.{tier}" for tier in TIER_KEYS]
+    for key in tier_keys:
+        if values[key] != NO_TIER and OWN not in values:
+            allowed = (
+                f"only 0 beside {key}, because the signature gives the United States one reliability in all tiers; "
+                f"state that one with {OWN}, or set reliability.coalition and {GROUP} instead"
+            )
+            raise BadInput(US_SIGNATURE, day, allowed)
+    if values.get(PARTNER_RULES["usa"], BUILT_IN) != BUILT_IN:
+        allowed = (
+            "only 0 beside your own class for the United States, which decides for itself when to respond"
+        )
+        raise BadInput(US_SIGNATURE, day, allowed)
+    if f"{SIGNING}.day" in values:
+        raise BadInput(US_SIGNATURE, day, f"only 0 beside {SIGNING}, a label that this setting needs")
+
+
+def _reliabilities_on(values: Mapping[str, Value], day: int) -> tuple[Value, Value]:
+    """Return the announced and the actual reliability that the United States would have on a day without any delay."""
+    (usa,) = tables.members(("usa",))
+    announced = actual = values.get(OWN, values[GROUP])
+    for change in read_what_ifs(values).changes:
+        if change.kind == RELIABILITY and usa in change.states and change.day <= day:
+            actual = change.value
+            if change.public:
+                announced = change.value
+    return announced, actual
+
+
+def _held_back(values: Mapping[str, Value], day: int) -> dict[str, Value]:
+    """Return the settings that keep the schedules before a day from giving the United States any reliability."""
+    held_back: dict[str, Value] = {}
+    for key in values:
+        if not key.startswith(SCHEDULE):
+            continue
+        _, name, field = key.split(".", 2)
+        is_earlier = int(values[f"{SCHEDULE}{name}.day"]) < day
+        if is_earlier and field in (OWN, GROUP):
+            held_back[key] = 0.0
+        elif (
+            is_earlier and field == RELIABILITY
+        ):  # the narrower setting wins, and the coalition keeps its change
+            held_back[f"{SCHEDULE}{name}.{OWN}"] = 0.0
+    return held_back
