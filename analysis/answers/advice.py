@@ -9,10 +9,10 @@ from analysis.answers.study_facts import StudyFacts
 from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.reported import Estimate
-from analysis.estimation.runs_needed import deciding_multiple
+from analysis.estimation.runs_needed import POSSIBLY, deciding_multiple
 from analysis.estimation.verdicts import SmallAmount, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure, Selection, vocabulary
-from analysis.wording.notes import Note
+from analysis.wording.notes import SHORT_PERIOD, Note
 from experiments.designs.study_commands import command_in_folder, command_with_runs
 
 SIZES = (200, 400, 1000, 2000, 4000, 10_000, 20_000)
@@ -29,22 +29,34 @@ def advice_notes(
 ) -> list[Note]:
     """Return a note on how to decide a difference, in a list that is empty if it is decided or has no value.
 
+    It is also empty if the period is too short for the question, which more runs would not mend.
     `measure` is the quantity that the answer is about. The default is survival.
     """
     if not difference.is_known or verdict_of(difference, small) is not Verdict.UNDECIDED:
         return []
     facts = experiment.facts
+    if any(Note.of(note).topic == SHORT_PERIOD for note in facts.caveats):
+        return []
     if facts.study.sample:
         return [Note("To decide, repeat the study with a larger sample.", topic=ADVICE)]
     runs = min(len(point.arms[OWN]) for point in facts.table.points.values())
     most_runs = MOST_RUNS[facts.study.kind]
     multiples = [size / runs for size in SIZES if runs < size <= most_runs]
     multiple = deciding_multiple(difference, small.size, multiples)
+    is_forecast = math.isfinite(multiple) and not math.isnan(difference.low)
+    if math.isinf(multiple):
+        multiple = deciding_multiple(difference, small.size, multiples, chance=POSSIBLY)
+    if math.isinf(multiple) and math.isnan(difference.low):  # without an interval, nothing can be ruled out
+        return []
     if math.isinf(multiple):
         text = f"No practical number of runs is likely to decide this: it may take over {max(most_runs, runs):,}."
         return [Note(text, topic=ADVICE)]
     advised_runs = round(multiple * runs)
     forecast = f"About {advised_runs:,} runs instead of {runs:,} would probably decide this."
+    if not is_forecast:
+        forecast = (
+            f"It is not clear how many runs would decide this; try {advised_runs:,} instead of {runs:,}."
+        )
     measure = measure or Measure.named(USUAL_QUANTITY)
     if experiment.is_repeatable and not experiment.asked:
         if command := _command(facts, advised_runs, measure):

@@ -135,8 +135,11 @@ class Cases[Key]:
             return riskiest, safest
         return ()
 
-    def war_clause(self) -> str:
-        """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none."""
+    def war_clause(self, period: str = "") -> str:
+        """Return a clause on a clear difference in the risk of direct war among the tied leaders; empty if none.
+
+        Risks are per year, unless a `period` such as " within five years" is given.
+        """
         if not self.riskiest_and_safest:
             return ""
         riskiest, safest = (self.cases[key] for key in self.riskiest_and_safest)
@@ -145,6 +148,7 @@ class Cases[Key]:
             risk=riskiest.war_risk.value,
             safer=safest.in_sentence,
             other_risk=safest.war_risk.value,
+            period=period,
         )
 
     @property

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from analysis.wording.conditions import PARTNERS_ONLY, lasting_terms
-from analysis.wording.notes import Note, Rank
+from analysis.wording.notes import SHORT_PERIOD, Note, Rank
 from environment.parameters import schema
 from environment.support.formatting import counted
 from experiments.designs.study import Study
@@ -30,21 +31,20 @@ def short_period_notes(
         return []
     shorter, longer = map(_term_words, terms[-2:])
     brief = f"The simulated period is too short to tell a term of {shorter} from one of {longer}."
+    warning = partial(Note, rank=Rank.WARNING, brief=brief, topic=SHORT_PERIOD)
     longest_years = int(float(schema()[DAYS].max) // 365)
     years = min(math.ceil(round(terms[-2] / CALENDAR_YEAR, 2)) + YEARS_AFTER_EXPIRY, longest_years)
     if 365 * years <= terms[-2]:
-        return [
-            Note(f"{brief} No period can be longer than {longest_years} years.", Rank.WARNING, brief=brief)
-        ]
+        return [warning(f"{brief} No period can be longer than {longest_years} years.")]
     settings: dict[str, Any] = {DAYS: 365 * years}
     advice = f"To see the shorter term end, follow the cease-fires for {years} years"
     if not any(scenario.values[PARTNERS_ONLY] for scenario in scenarios):
         settings[PARTNERS_ONLY] = 1
         advice = f"{advice}, and let only the partners' commitment expire"
     if command := _command(study, changes, settings):
-        return [Note(f"{advice}. Run: {command}", Rank.WARNING, brief=brief, command=command)]
+        return [warning(f"{advice}. Run: {command}", command=command)]
     options = " ".join(f"--set {key}={value}" for key, value in settings.items())
-    return [Note(f"{advice}. Repeat the study with {options}.", Rank.WARNING, brief=brief)]
+    return [warning(f"{advice}. Repeat the study with {options}.")]
 
 
 def _term_words(days: float) -> str:

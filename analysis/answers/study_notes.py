@@ -24,6 +24,7 @@ from analysis.wording.labels import (
 from analysis.wording.limits import failure_notes, survival_interval_notes
 from analysis.wording.notes import (
     ADJUSTED,
+    DILUTED_RISK,
     GOOD_FAITH,
     NO_FORECAST,
     RELIABILITY_NOTE,
@@ -33,7 +34,7 @@ from analysis.wording.notes import (
     definitions,
     unit_notes,
 )
-from analysis.wording.phrases import MONTE_CARLO, OVER_SETS, monte_carlo
+from analysis.wording.phrases import MONTE_CARLO, OVER_RANGES, OVER_SETS, monte_carlo
 from environment.support.formatting import (
     BARE,
     between,
@@ -81,18 +82,21 @@ class StudyNotes(StudyFacts):
         if math.isnan(low) or low == high:
             return ""
         ends = between(low, high, digits, BARE, format_points)
+        if named and is_change and self.has_ranges and row.p05 < row.p95:
+            over_ranges = between(row.p05, row.p95, digits, BARE, format_points)
+            return f" ({self.name_of_interval(row, is_change)} {ends}; {OVER_RANGES} {over_ranges})"
         if named:
             return f" ({self.name_of_interval(row, is_change)} {ends})"
         if self.shows_sets and not self.is_over_sets(row, is_change):
             return f" {between(low, high, digits, style=format_points)}"
         return f" ({ends})"
 
-    def yearly_risk(self, row: Estimate, point: int, with_interval: bool = True) -> str:
+    def risk_words(self, row: Estimate, point: int, with_interval: bool = True) -> str:
         """Return a risk of direct war at a design point with its unit or, if it is zero, with the reason."""
         if row.value == 0:
             return "zero by assumption" if self.excludes_combat(point) else "zero in these runs"
         interval = self.brackets(row, digits=1, named=True) if with_interval else ""
-        return f"{format_percent(row.value, 1)} a year{interval}"
+        return f"{format_percent(row.value, 1)}{self.risk_unit}{interval}"
 
     def basis_note(self, marks: str = "Brackets") -> Note:
         """Return a note on the kind and the number of runs, and on what the `marks` of the intervals mean."""
@@ -109,7 +113,7 @@ class StudyNotes(StudyFacts):
                 f"Too few runs for an interval over {self.sets} ({size}); it takes {minimum}.", Rank.STANDING
             )
         sources = f"{set_count} {self.sets}"
-        if self.ranges or any(ends_of(value) for value in self._change.values()):
+        if self.has_ranges:
             sources += " and the given 90% ranges"
         intervals = f"{OVER_SETS}s over {sources} ({size})."
         fewest_runs = min(len(arm) for arm in arms)
@@ -186,7 +190,13 @@ class StudyNotes(StudyFacts):
     @property
     def risk_notes(self) -> list[Note]:
         """The notes for an answer that states the risk of direct war."""
-        return [SCALED_RISKS] if any(point.days < YEAR for point in self.table.points.values()) else []
+        is_short = any(point.days < YEAR for point in self.table.points.values())
+        return [SCALED_RISKS] if is_short and not self.risk_period else []
+
+    @property
+    def yearly_risk_notes(self) -> list[Note]:
+        """The notes for an answer that states this risk per year, whatever its period."""
+        return [DILUTED_RISK] if self.risk_period else self.risk_notes
 
     @property
     def assumptions(self) -> list[Note]:

@@ -22,6 +22,7 @@ from analysis.answers.without_effect import why_unused
 from analysis.answers.words.main_table import MainTable, QuantityColumn
 from analysis.effects.reach import ALWAYS, NEVER, REACHED, TOO_FEW, TWICE, UNCLEAR, Threshold, find_threshold
 from analysis.estimation.estimate_table import OWN, WAR
+from analysis.estimation.quantities import RISKS
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SmallAmount, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure
@@ -75,7 +76,8 @@ class ThresholdAnswer(MainTable):
     def answer(self) -> Answer:
         """Return the answer. Its table gains a column for a quantity that it does not usually show."""
         columns = self.printed_columns
-        is_usual = self.quantity in MAIN and not self.study.baseline
+        is_yearly_mean = self.measure.selection.key == WAR and bool(self.risk_period)
+        is_usual = self.quantity in MAIN and not (self.study.baseline or is_yearly_mean)
         if not is_usual:
             risk_column = columns[-1]
             columns = [self._survival_column]
@@ -90,6 +92,8 @@ class ThresholdAnswer(MainTable):
             for line, row in zip(self.lines, rows, strict=True):
                 row.insert(1, self._quantity_cell(line))
             notes += quantity_notes(self.measure)
+        if is_yearly_mean:
+            notes += self.yearly_risk_notes
         return Answer(
             self.question,
             sentences=self.sentences(),
@@ -103,7 +107,7 @@ class ThresholdAnswer(MainTable):
     @property
     def outcome_columns(self) -> list[QuantityColumn]:
         """The risk of direct war, which alone accompanies survival."""
-        return [QuantityColumn(self.war_head, WAR)]
+        return [QuantityColumn(self.war_head, self.risk_key)]
 
     def _numbers(self) -> Iterator[NumberRow]:
         experiment = Experiment.of(self)
@@ -409,15 +413,15 @@ class ThresholdAnswer(MainTable):
 
     def _at_threshold(self) -> str:
         """Return a sentence on the other side of the trade-off between survival and the risk of direct war."""
-        if self.measure.selection.key in (WAR, "war-by"):
+        if self.measure.selection.key in RISKS:
             survival = self.interpolated(self.table.survival)
             share = format_percent(survival.value) + self.brackets(survival)
             return f"At the threshold, {self.survival_name} is {share}."
-        risk = self.yearly_risk(self.interpolated(WAR), point=0)
+        risk = self.risk_words(self.interpolated(self.risk_key), point=0)
         clause = f"At the threshold, {self.risk_name} is {risk}"
         if self.rival is None:
             return f"{clause}."
-        rival_risk = self.yearly_risk(self.table.get(WAR, self.rival), self.rival)
+        rival_risk = self.risk_words(self.table.get(self.risk_key, self.rival), self.rival)
         return f"{clause}, compared with {rival_risk} {self.at(self.rival)}."
 
     def _qualification(self) -> str:

@@ -17,7 +17,6 @@ from analysis.answers.words.totals import explain_total, format_rate, yearly_rat
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.panel import paired_estimates
-from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import CONFIDENCE, Estimate
 from analysis.estimation.quantities import VIOLENCE
 from analysis.estimation.residuals import NO_RESIDUALS
@@ -71,14 +70,14 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
         wording.first_heading,
         f"{textwrap.fill(outcome_name(name), HEAD_LETTERS)}\n{change_word(name)}",
         textwrap.fill(wording.survival_name, HEAD_LETTERS),
-        "risk of direct war\nper year",
+        wording.war_head,
     ]
     rows = [
         [
             wording.title(TableLine("", point)),
             percent(row["effect"], row["low"], row["high"]),
             _cell(results.table.row(results.table.survival, point), 0),
-            _cell(results.table.get(WAR, point), 1),
+            _cell(results.table.get(wording.risk_key, point), 1),
         ]
         for point, row in zip(map(int, shown.index), shown.to_dict("records"), strict=True)
     ]
@@ -143,7 +142,7 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     if np.isnan(cases.lead(point, rival).low) and not is_change(effect, SMALL_RELATIVE):
         return f"{finding}."  # it says already that the runs cannot tell
     tie = cases.tie(point, rival, f"this effect and the effect {results.wording.at(rival)}")
-    war = cases.war_clause()
+    war = cases.war_clause(results.wording.risk_period)
     return f"{finding}; {tie}, but {war}." if war else f"{finding}; {tie}."
 
 
@@ -151,6 +150,7 @@ def _cases(results: Results, effects: pd.DataFrame, outcome: str) -> Cases[int]:
     """Return the design points, compared by how much they improve an outcome."""
     panel, table = results.panel(outcome), results.table
     falls = paired_estimates(panel, outcome)
+    risk_key = results.wording.risk_key
 
     def difference(first: int, second: int) -> Estimate:
         fall = falls[panel.points.index(first)] - falls[panel.points.index(second)]
@@ -160,12 +160,12 @@ def _cases(results: Results, effects: pd.DataFrame, outcome: str) -> Cases[int]:
         point: Case(
             results.wording.title(TableLine("", point)),
             Estimate(row["effect"], row["low"], row["high"]),
-            table.get(WAR, point),
+            table.get(risk_key, point),
             phrase=results.wording.at(point),
         )
         for point, row in zip(map(int, effects.index), effects.to_dict("records"), strict=True)
     }
-    return Cases(cases, difference, partial(table.between, WAR), small=SMALL_RELATIVE)
+    return Cases(cases, difference, partial(table.between, risk_key), small=SMALL_RELATIVE)
 
 
 def _change(subject: str, improvement: Estimate, outcome: str) -> str:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -49,12 +49,16 @@ def by_influence(points: pd.DataFrame, set_effects: Floats) -> list[str]:
     `points` has a column for each assumption, and `set_effects` the effect in each pair of runs. Both have a row for
     each set.
     """
-    means = pd.Series(set_effects.mean(axis=1), index=points.index)
-    if means.nunique() < 2:
+    if not varies(set_effects):
         return []
-    varying_points = points.loc[:, points.nunique() > 1]
-    strengths = varying_points.rank().corrwith(means.rank()).abs()
-    return list(strengths.sort_values(ascending=False, kind="stable").index)
+    effect_ranks = pd.Series(set_effects.mean(axis=1)).rank()
+    correlations = np.corrcoef(points.rank().T, effect_ranks)[-1, :-1]
+    return list(points.columns[np.argsort(-np.abs(correlations), kind="stable")])
+
+
+def varies(set_effects: Floats) -> bool:
+    """Return whether the mean effect differs between any two sets."""
+    return bool(np.ptp(set_effects.mean(axis=1)))
 
 
 @dataclass(frozen=True, eq=False)
@@ -135,6 +139,30 @@ class OverAssumptions:
             ends for ends in confirmed if ends.reverses or abs(ends.difference.value) >= least_difference
         ]
         return deciding[:MOST_NAMED]
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the findings as data for JSON. Estimates have their 95% Monte Carlo limits."""
+        tried = [
+            {
+                "key": ends.key,
+                "range": list(self.ranges[ends.key]),
+                "deciding": ends in self.deciding,
+                **ends.at_low.columns("at_low"),
+                **ends.at_high.columns("at_high"),
+                **ends.difference.columns("difference"),
+            }
+            for ends in self.tried
+        ]
+        return {
+            "assumptions": self.assumptions,
+            "sets": self.sets,
+            **self.effect.columns("change"),
+            "p05": self.effect.p05,
+            "p95": self.effect.p95,
+            **self.share(1).columns("share_of_gains"),
+            **self.share(-1).columns("share_of_losses"),
+            "tried": tried,
+        }
 
 
 def _true_effects(set_effects: Floats, least: int = DRAWS) -> Floats:

@@ -14,6 +14,8 @@ from analysis.estimation.reported import NORMAL_95, Estimate
 
 PROBABLY = 0.85
 """The chance of a verdict at which a number of runs is said to be probably enough."""
+POSSIBLY = 0.5
+"""The chance of a verdict below which a number of runs is said not to be enough."""
 WITHOUT_INTERVAL = 10
 """The least multiple of the runs that is advised if they give no interval, since their error is then unreliable."""
 ASSUMED_MARGIN = 15
@@ -38,8 +40,10 @@ def chance_of_verdict(difference: Estimate, small: float, multiple: float) -> fl
     return 1 - undecided_rise - undecided_fall
 
 
-def deciding_multiple(difference: Estimate, small: float, multiples: Iterable[float]) -> float:
-    """Return the first of some ascending multiples of the runs that would probably decide a difference, or infinity.
+def deciding_multiple(
+    difference: Estimate, small: float, multiples: Iterable[float], chance: float = PROBABLY
+) -> float:
+    """Return the first of some ascending multiples of the runs that has a `chance` to decide a difference, or infinity.
 
     Examples
     --------
@@ -51,6 +55,6 @@ def deciding_multiple(difference: Estimate, small: float, multiples: Iterable[fl
         margin = max(ASSUMED_MARGIN * small, NORMAL_95 * difference.error)  # the first, if the error is NaN
         difference = Estimate.around(difference.value, margin)
     for multiple in multiples:
-        if chance_of_verdict(difference, small, multiple) >= PROBABLY:
+        if chance_of_verdict(difference, small, multiple) >= chance:
             return multiple
     return math.inf

@@ -40,7 +40,7 @@ class Case:
     estimate
         The level, or the difference, by which it is compared and plotted.
     war_risk
-        Its risk of direct war per year, if known.
+        Its risk of direct war, if known: per year, or within a period of more than a year.
     phrase
         Its name in a sentence, after the quantity: "under the plan". The default is "for" and the label.
     interval

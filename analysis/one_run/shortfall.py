@@ -103,8 +103,7 @@ def _renounced(ceasefire: CeasefireHistory) -> Shortfall:
         return Shortfall(f"{words}, which it had signed only to gain a pause.")
     if not tiers_of_partners:
         return Shortfall(f"{words}, and no partner was bound to respond.", ("plan",))
-    lacked = "too little deterred it from war" if side == "Russia" else "it expected too little from peace"
-    words += f" because {lacked}."
+    words += " because it then preferred war to what it expected from peace."
     called = [
         case
         for case in ceasefire.cases

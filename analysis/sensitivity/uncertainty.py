@@ -221,6 +221,7 @@ class Uncertainty(Result):
             "assumed ranges.",
             "The framework's clauses and the model's rules do not vary.",
             NO_FORECAST,
+            *self._wording.yearly_risk_notes,
             *self._wording.caveats,
         ]
         sentences = [f"In the model, {self._finding()}.", self._harm_sentence(), self._cause_sentence()]

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
 
 from analysis.estimation.estimates import Floats
-from analysis.estimation.over_assumptions import OverAssumptions, by_influence
+from analysis.estimation.over_assumptions import OverAssumptions, by_influence, varies
 from analysis.estimation.residuals import ENDING, RESIDUAL_COLUMNS, adjusted_survival
 from analysis.storage.stored_tables import first_failure
 from environment.errors import RunFailed, notice
@@ -63,9 +62,8 @@ def stored_assumptions(folder: Path, runs: int) -> OverAssumptions | None:
         return None
     if _are_complete(folder, SET_FOLDERS):
         set_effects = paired_effects(folder, SET_FOLDERS)
-        needs_ends = bool(np.ptp(set_effects.mean(axis=1)))
         has_ends = _are_complete(folder, END_FOLDERS)
-        if len(set_effects) == set_count(runs) and has_ends == needs_ends:
+        if len(set_effects) == set_count(runs) and has_ends == varies(set_effects):
             return read_assumptions(folder, set_effects, has_ends)
     notice(
         f"the runs with other assumptions in {folder} are unfinished, damaged or outdated, so they are left out; "

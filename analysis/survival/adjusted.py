@@ -29,13 +29,12 @@ from analysis.estimation.estimates import (
     wilson_interval,
 )
 from analysis.estimation.even_spread import error_factor
-from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, YEAR, Arm, estimate
+from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, WAR_BY, YEAR, Arm, estimate
 from analysis.estimation.residuals import YEAR_RESIDUAL
 
 CAUSES = ("collapse", "abrogation", DIRECT_WAR)
 """The endings of a cease-fire, in the order in which they are shown."""
 ALIVE = "survived"
-WAR_BY = "war-by"
 MOST_GROUPS = 250
 """Maximum number of jackknife groups. If there are more units, neighbouring ones are merged."""
 

@@ -127,12 +127,12 @@ def changes_json(changes: ChangeResults | None) -> dict[str, Any]:
     """Return what ``--change`` or ``--assumptions`` adds to the JSON output."""
     if changes is None:
         return {}
-    return {
-        "changes": [
-            {key: finite(x) if isinstance(x, float) else x for key, x in row.items()}
-            for row in changes.rows()
-        ]
-    }
+    rows = [
+        {key: finite(x) if isinstance(x, float) else x for key, x in row.items()} for row in changes.rows()
+    ]
+    if changes.over_assumptions:
+        return {"changes": rows, "over_assumptions": changes.over_assumptions.to_dict()}
+    return {"changes": rows}
 
 
 def alternatives_text(folder: Path, outcome: str) -> str:

@@ -14,7 +14,15 @@ from typing import Any, NamedTuple
 from environment.errors import BadInput
 from environment.forces import ARMY_EXPONENT
 from environment.parameters import defaults, schema
-from experiments.designs.sampling import ASSUMPTIONS, LARGEST_SEED, ORDERED_FIELDS, Span, read_sample, within
+from experiments.designs.sampling import (
+    ASSUMPTIONS,
+    LARGEST_SEED,
+    ORDERED_FIELDS,
+    Span,
+    read_sample,
+    signed,
+    within,
+)
 from experiments.designs.study import DEFAULT_SEED, Study, parse_study
 from experiments.designs.study_model import NO_BASELINE
 from experiments.settings.plain_names import expanded
@@ -128,7 +136,10 @@ def _study(comparison: Study, step: str, **design: Any) -> Study:
         "comparison": NO_BASELINE,
         "ukraine_alone": False,
     }
-    return parse_study(fields | design, OPTION)
+    study = parse_study(fields | design, OPTION)
+    if study.sample:  # a sweep would add the digest, and then have to check every design point again
+        return study.model_copy(update={"sample": signed(study.sample, study.model_version())})
+    return study
 
 
 def _open_ranges(scenarios: Sequence[Scenario]) -> dict[str, Span]:

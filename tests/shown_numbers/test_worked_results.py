@@ -82,6 +82,26 @@ def test_an_explanation_exports_a_relative_effect_in_per_cent():
     assert table["unit"].tolist() == ["per year", "per year", "%"]
 
 
+def test_an_explanation_from_a_rare_level_keeps_its_relative_change_without_an_interval():
+    effect = MeasuredEffect(Estimate(5.0, 1.0, 9.0), Estimate(4.0), Estimate(-1.0, -1.5, -0.5))
+    texts = dict.fromkeys(["question", "effect_sentence", "other_changes", "settings"], "")
+    explanation = WhyResults(Measure.named("attacks"), False, effect, notes=[], reproduction=None, **texts)
+    rows = {row.quantity: row.estimate for row in explanation.estimate_rows()}
+    assert (rows["change"], rows["relative_change"]) == (effect.effect, Estimate(-0.2))
+    assert answer_table(explanation.answer())["estimate"].tolist() == pytest.approx([5, 4, -1, -20])
+
+
+@pytest.mark.parametrize("count", [2, 4, 9, 10, 12])
+def test_a_gain_in_agreements_has_no_interval_below_ten_talks_and_none_beyond_what_is_possible(count):
+    shared = dict.fromkeys([*MEANS, *SHARES, "point", "baseline"], 0)
+    runs = pd.DataFrame(shared | {"replication": range(count), "status": "done", "agreed_deployment": ""})
+    all_but_one = runs["replication"] > 0
+    guaranteed = runs.assign(arm="full", agreed=all_but_one, accepts_russia_with_response=all_but_one)
+    row = talks_rows(pd.concat([guaranteed, runs.assign(arm="observe-only")]), []).iloc[0]
+    assert np.isnan(row["agreed_more_high"]) if count < 10 else row["agreed_more_high"] <= 1
+    assert row["accepts_russia_with_response_high"] <= 1
+
+
 def test_thirty_agreements_instead_of_ten_in_forty_talks_are_a_gain_of_one_half():
     shared = dict.fromkeys([*MEANS, *SHARES, "point", "baseline"], 0)
     runs = pd.DataFrame(shared | {"replication": range(40), "status": "done", "agreed_deployment": ""})

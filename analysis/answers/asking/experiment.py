@@ -74,7 +74,13 @@ class Experiment(NamedTuple):
             if quantity in cell.table.defined:  # a user's definition takes precedence
                 definition = cell.table.defined[quantity]
                 break
-        measure = replace(measure, quantity=definition, horizons=horizons, same_days=self.same_days)
+        measure = replace(
+            measure,
+            quantity=definition,
+            horizons=horizons,
+            same_days=self.same_days,
+            has_ranges=self.facts.has_ranges,
+        )
         return Factorial(self.layout, measure)
 
     def ranked_by(self, quantity: str, baseline: str = "") -> Experiment:

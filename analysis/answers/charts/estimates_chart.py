@@ -17,12 +17,12 @@ from analysis.figures.case_chart import plot_cases
 from analysis.figures.frame import house_style, rendered
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.notes import ONLY_ERROR
+from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 NAME = "estimates"
-RANKING_HEADS = ("Change,\npoints", "Direct war\nper year", "Cost\nper year")
 BRIEF_NOTES: dict[str, str] = {
     COST_NOTE: "Cost: all responses, in deliveries of military support.",
     ONLY_ERROR: "",
@@ -55,7 +55,7 @@ def plot_estimates(table: MainTable, ax: Axes | None) -> Axes:
             finding=table.finding(),
             axis_label=label,
             notes=notes,
-            heads=RANKING_HEADS,
+            heads=("Change,\npoints", capital(table.war_head), "Cost\nper year"),
             scale="change",
         )
     return UsualAnswer(Experiment.of(table), table).plot(ax)

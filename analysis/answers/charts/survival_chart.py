@@ -16,7 +16,7 @@ from analysis.answers.scheduled_days import ScheduledDay, scheduled_days
 from analysis.answers.study_facts import TableLine
 from analysis.answers.words.main_table import MainTable
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import WAR, YEAR
+from analysis.estimation.quantities import YEAR
 from analysis.figures.axes import axes_or_new
 from analysis.figures.case_chart import label_axis
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
@@ -35,7 +35,6 @@ if TYPE_CHECKING:
 
 STEPS = 120
 LABEL_LETTERS = 36
-MEAN_RISK = "Risks are means per year in force."
 LINE_HEIGHT = 0.16
 """The height of a line of a label, in inches."""
 LEAST_HEIGHT = 3.2
@@ -87,7 +86,7 @@ def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
         *assuming_briefly(answer.settings),
         *answer.framework_definitions,
         answer.basis_note(),
-        MEAN_RISK,
+        *answer.risk_notes,
         *answer.interval_limits,
         *answer.limit_notes,
         *answer.caveats,
@@ -260,7 +259,8 @@ def _label(curve: LabelledCurve) -> str:
 
 def _risk_lines(curve: LabelledCurve) -> list[str]:
     """Return a line on the risk of direct war, in a list that is empty for a baseline."""
-    war = curve.answer.row(curve.line, WAR)
+    war = curve.answer.row(curve.line, curve.answer.risk_key)
     if curve.line.arm or not war.is_known:
         return []
-    return [f"Direct war: {format_percent(war.value, 1)} per year{curve.answer.brackets(war, 1)}"]
+    period = curve.answer.risk_period or " per year"
+    return [f"Direct war: {format_percent(war.value, 1)}{period}{curve.answer.brackets(war, 1)}"]

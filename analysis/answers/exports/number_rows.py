@@ -48,11 +48,14 @@ class NumberRow(NamedTuple):
         """Return the row of a quantity's paired change from the case `start`."""
         unit = POINTS if measure.unit == PERCENT else cls.level(case, measure, estimate).unit
         noun = replace(measure, as_stored=True).noun
+        shown = estimate.monte_carlo
+        if measure.has_ranges:
+            shown = replace(shown, p05=estimate.p05, p95=estimate.p95)
         return cls(
             case=case,
             quantity=f"change in {noun}",
             unit=unit,
-            estimate=estimate.monte_carlo,
+            estimate=shown,
             compared_with=start,
             is_change=True,
         )

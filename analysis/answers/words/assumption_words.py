@@ -11,8 +11,8 @@ from analysis.estimation.reported import ONE_POINT, Estimate
 from analysis.estimation.verdicts import is_change
 from analysis.wording.notes import Note, Rank
 from analysis.wording.phrases import CANNOT_TELL, capital
-from analysis.wording.setting_words import setting_name
-from environment.support.formatting import exact, format_percent, format_points
+from analysis.wording.setting_words import setting_label, setting_name
+from environment.support.formatting import exact, filled, format_percent, format_points
 
 NOUNS = {1: "gain", -1: "loss"}
 SHARE_STEP = 0.05
@@ -21,15 +21,13 @@ RELIABLE_SHARE = 0.9
 """The rounded share from which a sign is said to hold."""
 ENOUGH_SETS = 200
 """With half as many, the leading assumption was often missed."""
+LABEL_LETTERS = 26
 HEADS = (
     "assumption",
-    "range",
-    "change in survival\nat the low end",
-    "change in survival\nat the high end",
+    "key and range",
+    "change at the\nlow end, points",
+    "change at the\nhigh end, points",
     "difference",
-)
-LEAVES_OUT_ASSUMPTIONS = Note(
-    "The interval of the change leaves out the assumptions; add --assumptions to vary them.", Rank.STANDING
 )
 
 
@@ -86,9 +84,12 @@ class AssumptionWords:
             if is_reliable:
                 return "Other assumptions give it a consistent sign"
             return "Other assumptions give it no consistent sign"
+        is_reversed = self._varied.occurs(-self._sign)
+        if is_reliable and is_reversed:
+            return f"This {noun} holds under most other assumptions, but is reversed under a few"
         if is_reliable:
             return f"This {noun} holds under most other assumptions"
-        if self._varied.occurs(-self._sign):
+        if is_reversed:
             return f"This {noun} is reversed under some other assumptions"
         return f"{capital(CANNOT_TELL)} whether this {noun} holds under other assumptions"
 
@@ -110,22 +111,25 @@ class AssumptionWords:
         rows = []
         for ends in self._varied.tried:
             extent = " to ".join(map(exact, self._varied.ranges[ends.key]))
-            rows.append([ends.key, extent, *map(_entry, (ends.at_low, ends.at_high, ends.difference))])
+            label = filled(setting_label(ends.key), LABEL_LETTERS)
+            entries = map(_entry, (ends.at_low, ends.at_high, ends.difference))
+            rows.append([label, f"{ends.key}\nfrom {extent}", *entries])
         return [list(HEADS), *rows] if rows else []
 
     def notes(self) -> list[Note]:
         """Return what was varied, and any warning that the sets are few."""
         varied = self._varied
         method = f"Each set draws {varied.assumptions} assumptions evenly, from ranges not centred on the defaults."
+        method += " The share of sets is rough, and can miss small reversals."
         limits = (
             "The rules, the period and the given settings stay the same, and the model is not calibrated again. "
-            "Simulation noise can widen the range by a few points."
+            "Simulation noise can move the ends of the range by a few points."
         )
         notes = [Note(f"{method} {limits}", Rank.STANDING, brief=method)]
         if varied.tried:
             text = (
-                "The second table has new runs, in points, for the assumptions that led in the sets; others may matter "
-                "too. Its differences have simultaneous intervals."
+                "Only the assumptions that led in the sets were run at their ends, so others may matter too. "
+                "Their differences have simultaneous intervals."
             )
             notes.append(Note(text, Rank.DEFINITION))
         if varied.sets < ENOUGH_SETS:
@@ -162,4 +166,4 @@ def _signed(share: float) -> str:
 
 
 def _entry(estimate: Estimate) -> str:
-    return f"{_signed(estimate.value)} [{_signed(estimate.low)} to {_signed(estimate.high)}]"
+    return f"{_signed(estimate.value)}\n[{_signed(estimate.low)} to {_signed(estimate.high)}]"

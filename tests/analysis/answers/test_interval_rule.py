@@ -78,7 +78,10 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences
         [ends] = re.findall(r"Monte Carlo interval (\S+) to (\S+)\)", " ".join(answer.sentences[:2]))
         digits = len(ends[0].partition(".")[2])
         assert [*map(float, ends)] == [round(100 * end, digits) for end in (expected.low, expected.high)]
-        assert len(answer.sentences) <= 4 and " ".join(answer.notes).count("only simulation error") == 1
+        notes_on_coverage = re.findall(
+            "only simulation error|leave out most assumptions", " ".join(answer.notes)
+        )
+        assert len(answer.sentences) <= 4 and len(notes_on_coverage) == 1
         for sentence in answer.sentences:
             assert len(sentence.split()) <= 37 and len(re.findall(r" to [-\d.]+[)\]]", sentence)) <= 1
 

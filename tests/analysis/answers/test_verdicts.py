@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 
 import numpy as np
 import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.answers.advice import ADVICE
+from analysis.answers.advice import ADVICE, advice_notes
 from analysis.answers.quantity_results import QuantityResults
 from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.estimation.reported import Estimate
@@ -105,6 +106,32 @@ def test_no_command_is_offered_if_no_practical_size_would_decide():
     # The error is sqrt(8000) / 10,000 = 0.9 points, so twice the runs still give a margin of over one point.
     [advice] = advice_of(invented(SCALE, UNCHANGED, (4000, 4000, 0.004), runs=10_000))
     assert advice.startswith("No practical number of runs") and not advice.command
+
+
+def test_a_wide_interval_is_never_called_hopeless():
+    """However wide the interval of 12 talks, the largest practical number is more likely than not to decide."""
+    experiment = talks_like(invented(SCALE, UNCHANGED, UNCHANGED, runs=12))
+    for margin in (0.15, 0.38, 0.6):
+        [advice] = advice_notes(experiment, Estimate.around(0.0, margin), SMALL_SHARE)
+        assert "No practical number" not in advice and "instead of 12" in advice
+
+
+def talks_like(results):
+    """Return an experiment with the smaller limit on runs that talks have."""
+    experiment = results._experiment()
+    study = results.study.model_copy(update={"kind": "talks"})
+    return experiment._replace(facts=replace(experiment.facts, study=study))
+
+
+def test_runs_without_an_interval_forecast_nothing():
+    [advice] = advice_of(invented(SCALE, UNCHANGED, UNCHANGED, runs=8))
+    assert advice.startswith("It is not clear how many runs") and advice.command
+
+
+@pytest.mark.parametrize(("years", "is_advised"), [([5, 50], False), ([1.1, 50], False), ([0.2, 0.5], True)])
+def test_more_runs_are_not_advised_for_a_period_that_is_too_short(years, is_advised):
+    results = invented({"parameters": {"guarantee_years": years}}, UNCHANGED, (6, 2, 0.004), runs=40)
+    assert bool(advice_of(results)) == is_advised
 
 
 def test_the_chance_of_a_verdict_counts_both_a_change_and_a_small_amount():

@@ -1,5 +1,7 @@
 """Answers about the agreed terms and about gains, on invented talks whose numbers can be counted by hand."""
 
+import re
+
 import numpy as np
 import pandas as pd
 import pytest
@@ -11,6 +13,7 @@ from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quanti
 from analysis.talks.agreement import talks_rows
 from analysis.talks.experiment import talks_experiment
 from analysis.talks.terms_results import TermsResults
+from analysis.wording.notes import in_brief
 from experiments.designs.study import parse_study
 from experiments.talks.outcomes import OUTCOMES
 
@@ -162,10 +165,9 @@ def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
 )
 def test_an_answer_about_pressure_names_both_rules_and_the_assumption_once(settings, used, other):
     answer = answer_about(experiment_of([ZONE] * 20, [ZONE] * 50, **settings), "agreed", "").answer()
-    assert (
-        f"Here pressure acts {used}" in answer.paragraph
-        and f"talks.pressure_from={other}" in answer.paragraph
-    )
+    assert f"Here pressure acts {used}" in answer.paragraph
+    assert f"talks.pressure_from={other}" in " ".join(answer.footnotes())
+    assert not re.search(r"[a-z]\.[a-z]", " ".join(in_brief(answer.notes)))  # a chart names no keys
     text = " ".join(answer.text(everything=True).split())
     assert text.count("always believed") == text.count(used) == 1
 
@@ -175,8 +177,9 @@ def test_an_answer_about_something_else_says_nothing_of_pressure():
 
 
 def test_the_table_of_a_few_equal_talks_has_no_interval_of_zero_width():
-    runs = runs_of([ZONE] * 2, size=4)
+    runs = runs_of([ZONE] * 6, size=12)
     runs = runs.assign(**{name: 0.0 for name in OUTCOMES if name not in runs}, agreed_deployment="")
     [row] = talks_rows(runs, ["talks.pressure"]).to_dict("records")
-    assert not [name for name in row if name.endswith("_low") and row[name] == row[f"{name[:-4]}_high"]]
-    assert (row["agreed_more_low"], row["agreed_more_high"]) == (-0.75, 0.75)  # three of four talks
+    [few] = talks_rows(runs[runs["replication"] < 4], ["talks.pressure"]).to_dict("records")
+    assert not [name for name in few if name.endswith("_low") and few[name] == few[f"{name[:-4]}_high"]]
+    assert (row["agreed_more_low"], row["agreed_more_high"]) == (-0.25, 0.25)  # three of twelve talks

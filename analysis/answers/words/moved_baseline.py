@@ -1,0 +1,83 @@
+"""Say that a varied setting also moves Ukraine alone, which an answer about a framework would otherwise hide."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
+
+from analysis.answers.exports.number_rows import NumberRow, effect_rows
+from analysis.answers.words.effect_words import EffectWords
+from analysis.answers.words.statements import sentence
+from analysis.effects.factorial import Effect, Factorial
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.wording import phrases
+
+
+class MovedBaseline(NamedTuple):
+    """A rise or fall of a quantity with Ukraine `alone`."""
+
+    alone: Factorial
+    effect: Effect
+
+    @classmethod
+    def of(cls, factorial: Factorial, varied_keys: Collection[str]) -> MovedBaseline | None:
+        """Return the largest rise or fall with Ukraine alone that a varied setting causes, if any.
+
+        `varied_keys` tell the study's factors from those that only divide a quantity, such as the month.
+        A quantity that is itself about a baseline, or compared with monitoring only, has none.
+        """
+        selection = factorial.measure.selection
+        if selection.arm or selection.baseline == MONITORING_ONLY or factorial.layout.wanted:
+            return None
+        alone = factorial.selecting(key=factorial.measure.quantity.key, baseline="", arm=UKRAINE_ALONE)
+        if len(set(alone.known.values())) < 2:
+            return None
+        factors = factorial.layout.factors
+        setting_keys = {*varied_keys, "case"} - {"framework"}  # "case" is a what-if, or a list of points
+        changes = [
+            effect
+            for effect in alone.listed
+            if effect.is_change and factors[effect.factor].key in setting_keys
+        ]
+        return cls(alone, max(changes, key=Effect.strength)) if changes else None
+
+    @property
+    def sentence(self) -> str:
+        """The sentence with both levels."""
+        effect = self.effect
+        words = EffectWords(self.alone)
+        old = words.level(effect.means[effect.start])
+        new = words.level(effect.means[effect.end], with_unit=True)
+        measure = self.alone.measure
+        noun = f"survival with {UKRAINE_ALONE}" if measure.is_survival else measure.noun
+        claim = f"{noun} {phrases.direction(effect.change)} from {old} to {new}"
+        if self._is_averaged:
+            claim = f"{claim} on average"
+        return sentence(self._case(words), self._course(words), phrases.flagged(claim, [effect.change]))
+
+    @property
+    def _is_averaged(self) -> bool:
+        """Whether a level is a mean over cases that differ. Most other factors leave Ukraine alone as it is."""
+        levels = self.alone.known
+        ends = (self.effect.points[self.effect.start], self.effect.points[self.effect.end])
+        return any(len({levels[place] for place in places}) > 1 for places in ends)
+
+    def _case(self, words: EffectWords) -> str:
+        """Return the words for the levels of other factors, unless the change is the same in all cases."""
+        effect = self.effect
+        same_comparisons = [
+            other
+            for other in self.alone.listed
+            if (other.factor, other.start, other.end) == (effect.factor, effect.start, effect.end)
+        ]
+        is_general = all(other.change.value == effect.change.value for other in same_comparisons)
+        return "" if is_general and len(same_comparisons) > 1 else words.case(effect)
+
+    def _course(self, words: EffectWords) -> str:
+        factor = self.alone.layout.factors[self.effect.factor]
+        is_only_change = factor.has_reference and len(factor.levels) == 2
+        return "with this change" if is_only_change else words.course(self.effect)
+
+    def numbers(self) -> Iterator[NumberRow]:
+        """Yield the change. The levels are among those of the baselines."""
+        yield from effect_rows(self.alone, [self.effect])

@@ -1,0 +1,193 @@
+"""The numbers on how sure a comparison is, on every route, against the formula of the invented runs."""
+
+import io
+import json
+import shutil
+
+import pandas as pd
+import pytest
+
+import ceasefire
+from analysis.documents.stored_answer.answer_table import answer_table
+from analysis.documents.stored_answer.single_file import answer_file
+from ceasefire.commands.sweep_results import changes_json
+from environment.errors import BadInput
+from experiments.designs.study import stored_study
+from experiments.storage.integrity import inspect_with_changes
+from experiments.storage.layout import CHANGED, END_FOLDERS, SET_FOLDERS
+from tests.shown_numbers import invented_runs, reading
+from tests.shown_numbers.invented_runs import LINES, invented_model
+from tests.support.command_line import ceasefire as command
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unrendered")]
+
+OPTIONS = {"workers": 1, "figures": False, "progress": False}
+CAP = {"changes": {"army": "600k"}, "assumptions": True, "runs": 200, "days": 365}
+POINTS = 100 * LINES["survival"][1]
+"""The points of survival for one unit of strength."""
+
+
+@pytest.fixture(scope="module", autouse=True)
+def army_matters():
+    """Let 200,000 soldiers be worth half a unit of strength, and `army_exponent` units more, in every arm."""
+    usual_strength = invented_runs._strength_of
+
+    def strength(scenario):
+        shortfall = (800_000 - scenario.values["army"]) / 200_000
+        return usual_strength(scenario) - shortfall * (0.5 + scenario.values["army_exponent"])
+
+    with invented_model(), pytest.MonkeyPatch.context() as patch:
+        patch.setattr(invented_runs, "_strength_of", strength)
+        yield
+
+
+@pytest.fixture(scope="module")
+def capped(army_matters, tmp_path_factory):
+    return ceasefire.compare(out=tmp_path_factory.mktemp("capped") / "runs", **CAP, **OPTIONS)
+
+
+@pytest.fixture
+def copied(capped, tmp_path):
+    return shutil.copytree(capped.folder, tmp_path / "runs")
+
+
+def row_of(table, words, **case):
+    rows = table[table["quantity"].str.contains(words)]
+    for column, value in case.items():
+        rows = rows[rows[column] == value]
+    assert len(rows) == 1, rows
+    return rows.iloc[0]
+
+
+def test_the_numbers_over_the_assumptions_are_in_every_file(capped):
+    workbook = io.BytesIO(answer_file(capped, ".xlsx"))
+    tables = [
+        pd.read_csv(capped.folder / "answer.csv"),
+        pd.read_excel(workbook, "numbers", engine="calamine"),
+        answer_table(ceasefire.load(capped.folder).answer()),
+    ]
+    for table in tables:
+        spread = row_of(table, "over sets of assumptions")
+        assert spread["unit"] == "percentage points"
+        expected = [-POINTS, -1.45 * POINTS, -0.55 * POINTS]
+        assert [spread["estimate"], spread["low_90"], spread["high_90"]] == pytest.approx(expected, abs=0.5)
+        assert (
+            row_of(table, "with a loss")["estimate"] == 100 and row_of(table, "with a gain")["estimate"] == 0
+        )
+        for end in (0, 1):
+            row = row_of(table, "at one end", assumption="army_exponent", assumed_value=end)
+            assert row["estimate"] == pytest.approx(-(0.5 + end) * POINTS, abs=0.2)
+        gap = row_of(table, "high end minus", deciding=True)
+        assert (gap["assumption"], gap["comparisons"]) == ("army_exponent", 4)
+        assert gap["monte_carlo_low_95"] < -POINTS < gap["monte_carlo_high_95"]
+
+
+def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
+    monkeypatch.setattr("analysis.answers.exports.memo._Page.add_chart", lambda *arguments: None)
+    answer = capped.answer()
+    assert len(answer.sentences) == 4
+    low, high = (f"{100 * end.value:.1f}" for end in capped.over_assumptions.deciding[0][1:3])
+    memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
+    markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
+    for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
+        assert "a loss in nearly all of 40 plausible sets, and lies between about -10 and -4 points" in text
+        assert (
+            f"(army_exponent), going from {low} points at the low end" in text
+            and f"to {high} at the high" in text
+        )
+        assert "survival with Ukraine alone falls from 38% to 34%" in text
+        assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
+    _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
+    assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
+    assert "--assumptions" in memo and capped.command.endswith("--change army=600000 --assumptions")
+
+
+def test_resuming_repairs_the_runs_and_gives_the_same_answer(capped, copied, capsys):
+    next((copied / CHANGED / SET_FOLDERS[1] / "runs").iterdir()).unlink()
+    shutil.rmtree(copied / CHANGED / END_FOLDERS[1])
+    assert SET_FOLDERS[1] in inspect_with_changes(copied).faults[0].file
+    assert ceasefire.load(copied).over_assumptions is None
+    assert "--assumptions --resume" in capsys.readouterr().err
+    resumed = ceasefire.compare(out=copied, resume=True, **CAP, **OPTIONS)
+    data = json.loads(json.dumps(changes_json(resumed), allow_nan=False))
+    assert data["over_assumptions"] == capped.over_assumptions.to_dict()
+    assert (copied / "answer.csv").read_bytes() == (capped.folder / "answer.csv").read_bytes()
+    report = inspect_with_changes(copied)
+    assert report.complete and not (report.faults or report.unchecked)
+
+
+@pytest.mark.long
+def test_more_runs_draw_new_sets_and_keep_the_old_ones_in_quarantine(copied):
+    larger = ceasefire.compare(out=copied, resume=True, **CAP | {"runs": 220}, **OPTIONS)
+    assert larger.over_assumptions.sets == ceasefire.load(copied).over_assumptions.sets == 44
+    assert stored_study(copied / CHANGED / "quarantine" / SET_FOLDERS[0]).sample.size == 40
+
+
+def test_one_step_alone_is_neither_opened_nor_run(copied):
+    step = copied / CHANGED / END_FOLDERS[0]
+    with pytest.raises(BadInput, match="the whole what-if"):
+        ceasefire.load(step)
+    done = command("sweep", str(step / "study.toml"), "--out", str(step), "--resume")
+    assert done.exit_code == 2 and "repeat the what-if" in done.output
+
+
+def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
+    """With 400,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
+    grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
+    results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
+    assert "survival with Ukraine alone falls from 38% to 31%." in results.answer().paragraph
+    assert "with Ukraine alone rises from 8.4" in results.about("major_attacks").answer().paragraph
+    moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
+    assert moved["estimate"] == pytest.approx(-POINTS)
+    unmoved = results.about("survival", where={"army": 400_000})
+    assert "Ukraine alone falls" not in unmoved.answer().paragraph
+
+
+def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):
+    """From a reliability of 20 to 80% to one of 90%, the strength rises by 0.5 to 3.5."""
+    settings = {"reliability": "0.2..0.8"}
+    results = ceasefire.compare(
+        changes={"reliability": 0.9}, settings=settings, out=tmp_path / "runs", runs=400, **OPTIONS
+    )
+    answer = results.answer()
+    row = row_of(answer_table(answer), "^change in one-year survival$")
+    assert (row["low_90"], row["high_90"]) == pytest.approx((0.5 * POINTS, 3.5 * POINTS), abs=1.5)
+    ends = f"{row['low_90']:+.0f} to {row['high_90']:+.0f}"
+    assert f"90% interval with the given ranges {ends}" in answer.paragraph
+    assert answer.rows[-1][1].endswith(f"({ends})")
+
+
+@pytest.mark.parametrize("kind", ["sweep", "what-if", "comparison", "ranking", "threshold"])
+def test_over_several_years_the_risk_of_direct_war_is_printed_for_the_whole_period(
+    kind, tmp_path, monkeypatch
+):
+    """A run's risk is 0.83% for each unit of strength: 5.4% at a reliability of 90%, or 0.27% in each of 20 years."""
+    one_year = invented_runs._ceasefires
+
+    def twenty_years(*arguments):
+        runs = one_year(*arguments)
+        return runs | {"days_survived": 20 * runs["days_survived"]}
+
+    monkeypatch.setattr(invented_runs, "_ceasefires", twenty_years)
+    options = {"out": tmp_path / "runs", "runs": 80, "days": 7300, **OPTIONS}
+    scale = {"parameters": {"reliability": [0.2, 0.9]}}
+    ranking = {
+        "named": {"option": {"usual": {}, "firm": {"reliability": 0.9}}},
+        "figure": {"ranking": "gains"},
+    }
+    studies = {"sweep": scale, "ranking": ranking, "threshold": scale | {"target": {"survival": 0.6}}}
+    if kind in studies:
+        results = ceasefire.sweep(studies[kind], **options)
+    elif kind == "what-if":
+        results = ceasefire.compare(changes={"reliability": 0.9}, **options)
+    else:
+        results = ceasefire.compare("plan", "snapback", reliability=0.9, **options)
+    answer = results.answer()
+    [column] = [number for number, head in enumerate(answer.heads) if "direct war" in head]
+    assert answer.heads[column].endswith("within 20 years")
+    assert any(row[column].startswith("5.4%") for row in answer.rows)
+    assert "% a year" not in answer.paragraph
+    levels = answer_table(answer).query("compared_with == ''").groupby("quantity")["estimate"].max()
+    assert levels["risk of direct war within 7,300 days"] == pytest.approx(5.395)
+    assert levels["yearly risk of direct war"] == pytest.approx(5.395 / 20)
+    assert "years after a cease-fire has ended" in " ".join(results.about("war_risk").answer().notes)
