@@ -312,3 +312,28 @@ def test_the_numbers_select_the_lessons(by_promise, by_conduct, bluff, more, gua
     assert lessons.guarantee_lesson(facts, draft, [draft]).title.endswith(guarantee)
     treaty = lessons.treaty_lesson(facts, draft, [draft, draft.with_term("guarantee", "force")])
     assert treaty.title.startswith("A more durable") == (by_promise + by_conduct > 0)
+
+
+@pytest.mark.slow
+def test_the_treaty_lesson_names_the_safest_treaty_that_lasts_about_as_often():
+    facts, titles = Facts(precomputed.stored_facts()), set()
+
+    def level(draft, name):
+        return facts.measures(draft.regime)[name].value
+
+    for seed in precomputed.stakes():
+        signable = facts.signable(seed, False)
+        for own in signable:
+            title, text = lessons.treaty_lesson(facts, own, signable)
+            titles.add(title)
+            similar = [
+                x for x in signable if x != own and level(x, "survival") >= level(own, "survival") - 0.03
+            ]
+            named = [x for x in signable if f": {x.words}." in text]
+            assert set(named) <= set(similar) and bool(named) == bool(similar)
+            least_risk = min((level(x, "war_risk") for x in similar), default=1.0)
+            if level(own, "war_risk") - least_risk >= 0.01:
+                assert min(level(x, "war_risk") for x in named) <= least_risk + 0.001
+            elif least_risk >= level(own, "war_risk"):
+                assert "safer" not in title
+    assert len(titles) > 1

@@ -96,8 +96,8 @@ def test_a_play_ends_with_the_debrief_of_the_library(
         f"&ceasefire={CEASEFIRE}&" in page.url
         and page.inner_text("#screen h1") == debrief["sections"][0]["title"]
     )
-    assert bottom_of(page, ".again .main") <= 800 and not page.locator(".lessons").is_visible()
-    for summary in page.locator(".fold > summary").all():
+    assert bottom_of(page, ".again .main") <= 800 and page.locator(".lessons").is_visible()
+    for summary in page.locator(".fold > summary").all()[1:]:  # the lessons are open
         summary.press("Enter")
     check_accessibility(page)
     _, first, *further = debrief["sections"][0]["text"]

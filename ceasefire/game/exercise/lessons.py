@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection
 from typing import NamedTuple
 
-from analysis.estimation.verdicts import SMALL_SHARE, Verdict, is_change, verdict_of
+from analysis.estimation.reported import Estimate
+from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE, Verdict, is_change, verdict_of
 from analysis.wording import phrases
 from ceasefire.game.exercise.comparisons import change_words, is_rise, level_words, points_words, survival_of
 from ceasefire.game.exercise.facts import Facts, Play
@@ -13,11 +15,13 @@ from ceasefire.game.exercise.figures import cell
 from ceasefire.game.exercise.story import PROMISES
 from ceasefire.game.guarantees import GUARANTEES, Draft
 from ceasefire.game.treaties import RESPONSES, Regime
-from environment.support.formatting import listed
+from environment.support.formatting import format_points, listed
 
 DOES = dict(zip(RESPONSES, ("stay out", "send support", "use force"), strict=True))
 DID = dict(zip(RESPONSES, ("stayed out", "sent support", "used force"), strict=True))
 GUARANTEE_NAMES = {"force": "force", "support": "support", "decline": "no guarantee"}
+SIMILAR_SURVIVAL = 0.03
+"""The most by which a treaty's survival may fall short of another's if it lasts "about as often"."""
 
 
 class Lesson(NamedTuple):
@@ -138,9 +142,36 @@ def guarantee_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) ->
     return Lesson(title, f"{text} {remark}")
 
 
+def safest_alternative(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Draft | None:
+    """Return the other signable draft with the lowest risk of direct war among those that last about as often or more.
+
+    Of drafts whose risks are displayed alike, it is the most durable. Return None if all others last less often.
+    """
+    least_survival = survival_of(facts, draft.regime) - SIMILAR_SURVIVAL
+    similar = [
+        each for each in signable if each != draft and survival_of(facts, each.regime) >= least_survival
+    ]
+
+    def rank(other: Draft) -> tuple[float, float]:
+        risk = facts.measures(other.regime)["war_risk"].value
+        return round(risk, 3), -survival_of(facts, other.regime)
+
+    return min(similar, key=rank, default=None)
+
+
+def _is_safer(facts: Facts, other: Draft, draft: Draft) -> bool:
+    """Return whether another draft's risk of direct war is clearly lower. Only unpaired margins are stored for this."""
+    own_risk, other_risk = (facts.measures(each.regime)["war_risk"] for each in (draft, other))
+    margin = math.hypot(own_risk.margin, other_risk.margin)
+    return is_rise(Estimate.around(own_risk.value - other_risk.value, margin), SMALL_RISK)
+
+
 def treaty_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Lesson:
-    """Compare the player's treaty with the most durable that could be signed or, if it is as good, with the least."""
-    ranked = sorted(signable, key=lambda each: survival_of(facts, each.regime))
+    """Compare the player's treaty with any clearly more durable one, and with the `safest_alternative`."""
+    if len(signable) == 1:
+        return Lesson(
+            "You found the only treaty that could be signed", "Someone objected to every other draft."
+        )
 
     def compared(other: Draft) -> str:
         survival, risk = (
@@ -149,15 +180,22 @@ def treaty_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Le
         )
         return f"{other.words}. Its three-year survival is {survival}, and its risk of direct war is {risk}."
 
-    if ranked[-1] != draft and is_rise(
-        facts.change(draft.regime, ranked[-1].regime).corrected(len(ranked) - 1)
-    ):
-        text = f"This draft could also have been signed: {compared(ranked[-1])}"
+    unsurpassed = "No treaty within reach was clearly more durable than yours"
+    safest = safest_alternative(facts, draft, signable)
+    if safest is None:
+        shortfall = format_points(SIMILAR_SURVIVAL)
+        text = f"Survival is estimated to be over {shortfall} percentage points lower with every other signable draft."
+        return Lesson(unsurpassed, text)
+    is_safer = _is_safer(facts, safest, draft)
+    safest_text = (
+        f"Of the other signable drafts that last at least about as often, the safest was: {compared(safest)}"
+    )
+    best = sorted(signable, key=lambda each: survival_of(facts, each.regime))[-1]
+    if best != draft and is_rise(facts.change(draft.regime, best.regime).corrected(len(signable) - 1)):
+        text = f"This draft could also have been signed: {compared(best)}"
+        if is_safer and safest != best:
+            text = f"{text} {safest_text}"
         return Lesson("A more durable treaty was within reach", text)
-    if len(ranked) == 1:
-        return Lesson(
-            "You found the only treaty that could be signed", "Someone objected to every other draft."
-        )
-    weakest = next(each for each in ranked if each != draft)
-    text = f"The least durable of the others was: {compared(weakest)}"
-    return Lesson("No treaty within reach was clearly more durable than yours", text)
+    if is_safer:
+        return Lesson("A safer treaty would have lasted about as often", safest_text)
+    return Lesson(unsurpassed, safest_text)

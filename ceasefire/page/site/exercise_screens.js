@@ -149,7 +149,7 @@ async function debrief(game, go) {
   return [heading("Debrief", (orders ?? ending).title), text(`${deeds} ${ending.step}: ${ending.title}.`), again(play, go),
     orders ? box("two replayed", box("", comparison(orders), note(orders.note)),
       box("", text(caveat), make("details", {}, make("summary", {}, "More about this replay"), text(further.join(" "))))) : "",
-    section("Lessons", "What this game shows", box("lessons", ...lessons.map((each) => box("", make("h2", {}, each.title), text(each.text))))),
+    Object.assign(section("Lessons", "What this game shows", box("lessons", ...lessons.map((each) => box("", make("h2", {}, each.title), text(each.text))))), { open: true }),
     ...sections.filter((each) => each !== orders).map((each) => section(each.step, each.title, ...each.text.map((words) => text(words)), text("share" in each && guessed),
       "share" in each ? hundredDots(each.share) : comparison(each), note(each.note))), stakes(game), sharing(play),
     note(`Your treaty: ${termsOf(last.draft)}.${promise}`), note(`${limits} ${source(play)}`)];
