@@ -198,6 +198,21 @@ def test_an_export_says_that_it_cannot_answer_and_names_the_nearest_case(context
     assert squares(page) == expected_squares("us") and notches(page) == "plan 0.41 18 other open 0"
 
 
+@pytest.mark.parametrize(("width", "height"), [(1280, 800), (390, 664)])
+def test_pressing_more_shows_the_search_for_settings(context, served, width, height):
+    page = context.new_page()
+    page.set_viewport_size({"width": width, "height": height})
+    open_page(page, f"{served.address}#ask").click("#more summary")
+    page.get_by_label("Search all settings").wait_for()
+    page.wait_for_function(
+        """() => {
+          const search = document.querySelector("#more-settings [type=search]"), box = search.getBoundingClientRect();
+          return [box.top + 1, box.bottom - 1].every((y) => document.elementFromPoint(box.left + 20, y) === search);
+        }""",
+        timeout=30_000,
+    )
+
+
 def test_the_values_to_vary_are_two_ends_or_a_list(more):
     more.click("#vary")
     field = more.get_by_label("Values, in %")

@@ -1,4 +1,4 @@
-// The form under "More", which adds to the six controls: a quantity to measure, a setting to vary, and further settings.
+// The form under "More", which adds to the six controls: further settings, a quantity to measure, and a setting to vary.
 
 import { SURVIVAL } from "./assumptions.js";
 import { HORIZON, currentSettings } from "./current.js";
