@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-CHOICES = {"decline": "declines", "support": "supports without combat", "force": "uses force"}
+CHOICES = {"decline": "declines", "support": "supports without combat", "force": "sends combat forces"}
 """Verb phrase for each option of a state."""
 AGAINST = {
     "weak_evidence": "the evidence is too weak",
     "pledge": "its pledge rules out troops",
     "neutrality": "it is neutral",
-    "lead": "the lead state does not use force",
+    "lead": "the lead state sends no combat forces",
     "no_combat_measures": "the tier provides for no combat",
     "will": "its political will is low",
     "exposure": "it is exposed to Russia",
@@ -34,7 +34,7 @@ IN_FAVOUR = {
     "us_backing": "the United States is committed",
     "doctrine": "it follows the partners' policy",
 }
-"""Words for the reasons of a state that uses force."""
+"""Words for the reasons of a state that sends combat forces."""
 
 
 def reason_phrases(event: Mapping[str, Any]) -> list[str]:

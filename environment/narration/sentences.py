@@ -259,7 +259,7 @@ def _roll_call(calls: list[EventRecord]) -> str:
     if len(chosen) <= 1:
         return _line(calls[0], _chosen(chosen[0]) if chosen else _decided(calls[0]))
     parts = []
-    for option, verb in (("force", "using force"), ("support", "supporting without combat")):
+    for option, verb in (("force", "sending combat forces"), ("support", "supporting without combat")):
         if names := [who(e["actor"]) for e in chosen if e["option"] == option]:
             parts.append(f"{verb}: {', '.join(names)}")
     declined = [e for e in chosen if e["option"] == "decline"]

@@ -104,7 +104,7 @@ def test_the_story_names_who_uses_force_and_why_others_decline():
     settings = {"reliability": 0.5, "us__initial_stance": "disengaged", "us__returns_per_year": 0.0}
     run = play(begins(0), ceases(60), cohesion__in_step=0.0, **settings)
     line = next(line for line in story(run.rows) if "partners respond at tier 2" in line)
-    assert "using force: " in line and "the United States gives little backing" in line
+    assert "sending combat forces: " in line and "the United States gives little backing" in line
 
 
 def test_a_subclass_can_choose_support_and_one_that_delegates_writes_the_same_log():

@@ -95,7 +95,7 @@ def test_a_tier_says_who_responded_and_whether_it_was_enough() -> None:
         for name, option in (("France", "force"), ("Spain", "decline"))
     ]
     story = played(ATTACK, OPENED, called, *answers, event(172, "deadline_missed", **tier), COLLAPSE)
-    assert state(story, 2, 140) == ("waits", "Of the states asked, 1 uses force and 1 declines.")
+    assert state(story, 2, 140) == ("waits", "Of the states asked, 1 sends combat forces and 1 declines.")
     assert state(story, 2, 180)[0] == "failed"
     story = played(ATTACK, OPENED, called, *answers, event(150, "tier_delivered", **tier), COLLAPSE)
     assert state(story, 2, 160)[0] == "done" and "promised strength has arrived." in captions(story)
@@ -134,7 +134,7 @@ def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
     assert first[:2] == (130, "Asked at tier 2, 0 of 2 states respond.")
     assert first[2] == ["Spain, France: declines (it is fatigued)."]
     assert second[:2] == (150, "Asked again at tier 2, 2 of 3 states respond (France with force).")
-    assert second[2][0] == "France: uses force (the breach is severe)."
+    assert second[2][0] == "France: sends combat forces (the breach is severe)."
     assert "Germany: supports without combat (its pledge rules out troops)." in second[2]
     usa = rows(story)["United States"]
     assert usa["notes"] == [

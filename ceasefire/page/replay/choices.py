@@ -11,7 +11,7 @@ from environment.narration.choice_words import CHOICES, reason_phrases
 from environment.support.formatting import listed
 
 UNITED_STATES = "United States"
-PLURALS = {"force": "use force", "support": "support without combat", "decline": "decline"}
+PLURALS = {"force": "send combat forces", "support": "support without combat", "decline": "decline"}
 """Verb phrase for each option of several states, from the strongest option to the weakest."""
 
 
@@ -40,7 +40,7 @@ class Call:
 
     @property
     def responding(self) -> int:
-        """The number of states that support or use force."""
+        """The number of states that support or send combat forces."""
         return sum(option != "decline" for option in self.options.values())
 
     def summary(self) -> str:

@@ -37,7 +37,7 @@ STANCES = {
     "conditional": ("now backs Ukraine on conditions", "US wavers"),
     "disengaged": ("withdraws its backing", "US out"),
 }
-US_LABELS = {"decline": "US declines", "support": "US supports", "force": "US uses force"}
+US_LABELS = {"decline": "US declines", "support": "US supports", "force": "US sends forces"}
 ENDINGS = {
     "survived": (
         "The cease-fire is still in force when the simulation ends, after {days:.0f} days.",
