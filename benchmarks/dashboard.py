@@ -1,4 +1,7 @@
-"""Measure in a browser how long the dashboard's comparison takes to redraw, against one press of Step."""
+"""Measure in a browser how long the dashboard's comparison takes to redraw, against one press of Step.
+
+It takes about as long as a step, after a change of either reliability or the US stance (``--repetitions 20``).
+"""
 
 from __future__ import annotations
 
@@ -63,7 +66,7 @@ def benchmark(repetitions: int = 30) -> Figures:
         page = browser.new_page(viewport={"width": 1280, "height": 800})
         page.set_default_timeout(PATIENCE)
         page.goto(server.address)
-        page.locator(".chart").wait_for()
+        page.locator(".map").wait_for()
         return finish(compare_with_step(page, repetitions))
 
 

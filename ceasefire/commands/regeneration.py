@@ -17,6 +17,7 @@ from ceasefire.commands.workers import format_duration, slowness
 from ceasefire.game.exercise import precomputed as exercise
 from ceasefire.page.article import answers
 from ceasefire.page.ask import estimates as ask_estimates
+from ceasefire.page.dashboard import precomputed as dashboard
 from ceasefire.publishing.paper.committed import CommittedEstimates
 from ceasefire.publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 from environment.errors import CeasefireError
@@ -60,6 +61,7 @@ def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:
     reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in frameworks.shipped()}
     reasons |= {"web answers": answers.why_outdated(), "package values": package_values.why_outdated()}
     reasons["estimates of Ask"] = ask_estimates.why_outdated()
+    reasons["curves of the dashboard"] = dashboard.why_outdated()
     reasons["exercise"] = exercise.why_outdated()
     return {name: reason for name, reason in reasons.items() if reason}
 
@@ -106,6 +108,8 @@ def remaining_steps(
         yield Step("python -m ceasefire.page.article.answers", 240, answers.renew)
     if ask_estimates.why_outdated():
         yield Step("python -m ceasefire.page.ask.estimates", 2700, ask_estimates.renew)
+    if dashboard.why_outdated():
+        yield Step("python -m ceasefire.page.dashboard.precomputed", 500, dashboard.renew)
     if exercise.why_outdated():
         yield Step("python -m ceasefire.game.exercise.precomputed", 900, exercise.renew)
     for name in unmade(results):

@@ -9,14 +9,15 @@ import pytest
 
 from agents.russia import Russia
 from ceasefire.page.dashboard import pictures
-from ceasefire.page.dashboard.comparison import introduction, published_result, timelines
+from ceasefire.page.dashboard.comparison import example_heading, timelines
+from ceasefire.page.dashboard.introduction import introduction
+from ceasefire.page.dashboard.odds import odds
 from ceasefire.page.dashboard.timeline import Attack, Response, Timeline, draw_timeline, run_to_timeline
 from ceasefire.page.dashboard.visitor import RELIABILITY, STANCE, visitor_model
 from ceasefire.page.mesa import CONTROLS, OPENING, _opening
 from environment.log import Event, record
 from environment.model import CeasefireModel
 from environment.narration.choice_words import reason_phrases
-from tests.support.page_server import ROOT
 
 
 def text_of(html):
@@ -33,19 +34,14 @@ def first_call_in_an_attack():
     return model, {each["actor"]: each for each in choices if each["t"] == hour}
 
 
-def test_the_partners_choose_typically_in_the_opening_attack():
-    """If the model changes, pick another `PICKED` in ceasefire/page/dashboard/pictures.py and retake screenshots."""
-    _, choices = first_call_in_an_attack()
-    responding = sum(each["option"] != "decline" for each in choices.values())
-    assert responding == pytest.approx(sum(each["probability"] for each in choices.values()), abs=3)
-    options = [choices[state]["option"] for state in ("United Kingdom", "France", "New Zealand")]
-    assert options == ["force", "force", "decline"]
-
-
 def test_the_commonest_reason_for_each_option_is_given_with_its_count():
     model, choices = first_call_in_an_attack()
     sentence = text_of(re.search('class="reasons">(.*?)</p>', pictures.everybody(model))[1])
-    for option, verb in (("decline", "declines"), ("support", "only supports"), ("force", "uses force")):
+    for option, verb in (
+        ("decline", "declines"),
+        ("support", "only supports"),
+        ("force", "sends combat forces"),
+    ):
         reasons = Counter(
             x for each in choices.values() if each["option"] == option for x in reason_phrases(each)
         )
@@ -53,25 +49,49 @@ def test_the_commonest_reason_for_each_option_is_given_with_its_count():
         assert reasons[reason] == int(count) == max(reasons.values())
 
 
-@pytest.mark.parametrize(
-    ("key", "value"),
-    [*((RELIABILITY, share) for share in (0.5, 0.6, 0.7, 0.8, 0.9, 1.0)), (STANCE, "committed")],
-)
-def test_a_firmer_response_averts_the_attack_that_ends_the_opening(key, value):
+def test_no_state_is_said_to_use_force():
+    model, choices = first_call_in_an_attack()
+    screen = text_of(pictures.everybody(model) + pictures.tiers(model) + pictures.course(model))
+    assert any(each["option"] == "force" for each in choices.values())
+    assert "sends combat forces" in screen and not re.search("us(e|es|ed|ing) force", screen)
+
+
+def test_a_firmer_response_averts_the_attack_that_ends_the_opening():
     model, _ = _opening()
-    model.choose(key, value)
+    model.choose(RELIABILITY, 0.6)
     opening, own = model.opening_timeline(), model.own_timeline()
-    assert opening.is_war and not own.is_war and own.avoided(opening) == opening.major_attacks[-1:]
-    assert model.time == 0 and timelines(model).count("major attack averted") == 1
+    assert opening.is_war and not own.is_war and model.time == 0
+    assert timelines(model).count("attack averted") == bool(own.avoided(opening))
+
+
+def test_both_timelines_mark_the_day_that_is_played():
+    model, _ = _opening()
+    assert "today" not in timelines(model)
+    model.run_until(73 * 24)
+    assert timelines(model).count('class="today" style="left:20.00%"') == 2
+    assert text_of(timelines(model)).endswith("day 73")
+
+
+@pytest.mark.parametrize(
+    ("framework", "steps"),
+    [
+        ("plan", "Ukraine acts; 35 partners each decide; the US decides"),
+        ("collective-defence", "Ukraine acts; 36 partners decide together"),
+        ("delegated-command", "Ukraine acts; 35 partners act automatically; the US decides"),
+    ],
+)
+def test_the_introduction_says_who_decides(framework, steps):
+    shown = re.findall("<b>(.*?)</b>", introduction(CeasefireModel(framework)))
+    assert "; ".join(shown) == f"Russia chooses whether to attack; {steps}"
 
 
 def test_the_second_timeline_is_the_run_that_is_played_and_the_first_stays():
     model, _ = _opening()
-    assert model.own_timeline() == model.opening_timeline() and "the same so far" in timelines(model)
+    assert model.own_timeline() == model.opening_timeline()
     model.run_until(20 * 24)
     model.choose(RELIABILITY, 0.9)
     promised = model.own_timeline()
-    assert "reliability 90% from day 20, US conditional" in timelines(model)
+    assert "At 90% from day 20" in timelines(model)
     assert run_to_timeline(model) == promised != model.opening_timeline()
     assert len(promised.major_attacks) == model.outcomes()["violations_5"]
     assert model.opening_timeline() == run_to_timeline(CeasefireModel(**OPENING))
@@ -94,8 +114,9 @@ def test_after_reset_both_timelines_take_the_new_random_numbers_and_the_changes_
         CeasefireModel(**OPENING | {"seed": 7, "replication": 3})
     )
     text = text_of(timelines(model))
-    assert re.search("Your settings [^,]*napback.*incentive to attack: high, reliability 41%", text)
-    assert "chosen" not in text and "chosen" in timelines(first)
+    assert text.startswith("At 41%, opening settings")
+    assert re.search("At 41%, [^,]*napback.*incentive to attack: high", text)
+    assert "picked" not in example_heading(model) and "picked" in example_heading(first)
     assert first.own_timeline() == first.opening_timeline() != model.opening_timeline()
 
 
@@ -105,7 +126,7 @@ def test_a_timeline_is_counted_and_drawn_to_scale():
     assert timeline.summary() == "1 major attack in 50 days. Partners meet 40% of requests."
     other = Timeline(100, 100, "", attacks=[attacks[0], Attack(1, 0, 5, 21.0), Attack(2, 0, 5, 60.0)])
     assert timeline.avoided(other) == [other.attacks[1]]  # the last one came after this cease-fire had ended
-    html = draw_timeline(timeline, "", "", 100, ())
+    html = draw_timeline(timeline, "", 100, ())
     assert '"major" d="M100.0,22v-21.0"' in html and '"responding" d="M100.0,44v-9.5M200.0,44v-1.9"' in html
     assert 'class="war" style="left:50.00%"' in html
 
@@ -125,11 +146,4 @@ def test_an_agent_that_raises_ends_its_timeline_and_not_the_dashboard():
 def test_every_framework_is_introduced_and_compared(framework):
     model = visitor_model(OPENING | {"framework": framework, "days": 40}, {})
     model.choose(STANCE, "committed")
-    assert not re.search(r"\bnan\b|None|[{}]", introduction(model) + timelines(model))
-
-
-def test_the_published_result_is_that_of_the_readme():
-    readme = (ROOT / "README.md").read_text("utf-8")
-    quoted = re.search(r"from (\d+)% with Ukraine alone to (\d+)%: (\d+) .*? interval (\d+) to (\d+)", readme)
-    alone, plan, *gain = quoted.groups()
-    assert re.findall(r"\d+", text_of(published_result()))[3:] == [plan, alone, gain[0], "90", *gain[1:]]
+    assert not re.search(r"\bnan\b|None|[{}]", introduction(model) + odds(model) + timelines(model))

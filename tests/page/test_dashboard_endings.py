@@ -173,9 +173,9 @@ def test_the_tiles_show_the_choices_about_the_war_and_name_each_only_once():
     model.run()
     choices = [row for row in model.log if row.event == Event.OPTION_CHOSEN and row.time == model.now]
     screen, counts = text_of(pictures.everybody(model)).replace("*", ""), Counter(row.x for row in choices)
-    assert len(choices) == 36 and "not asked: 0" in screen and f"uses force: {counts[2]}" in screen
+    assert len(choices) == 36 and "not asked: 0" in screen and f"sends combat forces: {counts[2]}" in screen
     for row in choices:
-        choice = ("declines", "supports", "uses force")[int(row.x)]
+        choice = ("declines", "supports", "sends forces")[int(row.x)]
         assert f"{actor_name(row.actor)} {choice}" in screen
     assert "open war. It declines" in screen and "declines. It declines" not in screen
 

@@ -129,6 +129,8 @@ def test_a_server_on_all_interfaces_needs_the_token(tmp_path: Path) -> None:
         assert server.ask("/?token=wrong").status == REFUSED
         greeting = server.ask("/" + server.address.rpartition("/")[2])
         assert greeting.status == 303 and greeting["location"] == "/"
+        assert server.ask("/?view=talks").status == REFUSED
+        assert server.ask(f"/{server.address.rpartition('/')[2]}&view=talks")["location"] == "/?view=talks"
         assert server.ask("/", f"Cookie: {greeting.cookie}", host="page.example").status == 200
 
 

@@ -1,17 +1,27 @@
 """The talks in the Mesa dashboard: the model behind the page, and the page in a real browser."""
 
+import html
+import re
+import sys
+from pathlib import Path
+
+import ipyvuetify
 import pytest
+import solara
 
 import ceasefire
 from ceasefire.page.dashboard.talks import RELIABILITIES, WatchedTalks
+from ceasefire.page.mesa import Page
+from ceasefire.page.tools.negotiation import talks
 from experiments.talks.engine import unvalued
 from experiments.talks.setting import resolve_talks
 from tests.support.browsers import PATIENCE
-from tests.support.page_server import running
+from tests.support.page_server import ROOT, free_port, running
 
 
 def test_each_step_is_one_round_of_the_negotiation_that_the_command_gives():
     model = WatchedTalks(0.8, 0.4, 1.0, "the first round", "flexible", replication=2)
+    assert len(model.talks.meeting().replies) == model.time == 1
     while model.running:
         model.step()
         assert not model.running or model.talks.model.progress.rounds == model.time
@@ -26,31 +36,85 @@ def test_no_reliability_of_the_page_needs_packages_to_be_valued():
     assert not any(unvalued(resolve_talks(settings={"reliability": each})) for each in RELIABILITIES)
 
 
+def test_skipping_gives_the_agreement_in_the_web_apps_words():
+    model, shown = WatchedTalks(), talks({}, lambda *_: None)
+    model.run_to_ending()
+    rounds = model.talks.meeting().rounds
+    model.step()  # Mesa's button stays enabled after a skip
+    assert model.talks.meeting().rounds == rounds and shown["agreed"]
+    assert [*map(html.unescape, re.findall("<p>(.*?)</p>", model.agreement))] == shown["answer"][:2]
+    cells = [cell for row in shown["terms"] for cell in row]
+    assert [*map(html.unescape, re.findall("<td>(.*?)</td>", model.agreement))] == cells
+
+
+@pytest.mark.parametrize(
+    ("address", "button", "link"),
+    [("/", "Another cease-fire", "?view=talks"), ("/?view=talks", "Skip to the end", "./")],
+)
+def test_the_address_selects_the_page_and_no_link_replaces_it(address, button, link):
+    @solara.component
+    def App():
+        solara.routing.router_context.provide(solara.routing.Router(address, [solara.Route("/")]))
+        solara.AppLayout(children=[Page()])
+
+    _, page = solara.render(App(), handle_error=False)
+    links = {each.href: each.target for each in page.find(ipyvuetify.Btn).widgets if each.href}
+    assert (
+        links == {link: "_blank", "page/": "_blank"} and page.find(ipyvuetify.Btn, children=[button]).widgets
+    )
+    page.close()
+
+
+def open_talks(context, address):
+    """Open the dashboard, set its reliability and press Play, and return it with the tab that its link opens."""
+    page = context.new_page()
+    context.set_default_timeout(PATIENCE)
+    page.goto(address)
+    page.get_by_role("slider", name="Partners’ reliability").press("End")
+    page.get_by_text("At 100%").wait_for()
+    page.get_by_role("button", name="▶").click()
+    with context.expect_page() as opened:
+        page.get_by_role("link", name="Watch the talks").click()
+    opened.value.get_by_text("In round 1, the United States proposes: ").wait_for()
+    return page, opened.value
+
+
 @pytest.mark.long
-def test_a_browser_steps_the_negotiation_to_its_end_and_starts_another(context, tmp_path):
+def test_the_talks_open_in_a_tab_of_their_own_and_the_cease_fire_keeps_its_settings(context, tmp_path):
+    words = [str(Path(sys.executable).parent / "solara"), "run", str(ROOT / "app.py")]
+    words += ["--production", "--no-open", "--no-check-version", "--host", "127.0.0.1"]
+    with running(tmp_path, command=words, port=free_port()) as server:
+        page, tab = open_talks(context, server.address)
+        page.get_by_role("button", name="❚❚").click()
+        assert tab.url.endswith("/?view=talks") and page.inner_text(".percent") == "100%"
+        assert "In round 1," in tab.inner_text(".negotiation")  # Play has not touched this page
+        tab.get_by_role("button", name="Skip to the end").click()
+        tab.get_by_text("Russia and Ukraine agree after").wait_for()
+        assert server.ask("/?view=talks", host="other.example").status == 400
+        assert server.ask("/?view=talks", "Sec-Fetch-Site: cross-site").status == 403
+        page.close()
+        tab.close()
+
+
+@pytest.mark.long
+def test_a_browser_plays_both_pages_to_their_ends_and_starts_another_negotiation(context, tmp_path):
     with running(tmp_path, "--dashboard") as server:
-        page = context.new_page()
-        page.set_default_timeout(PATIENCE)
-        page.goto(server.address)
-        page.get_by_role("button", name="Watch the talks").click()
-        page.get_by_alt_text("No proposal has been made yet").wait_for()
-        for number in (1, 2):
-            page.get_by_role("button", name="Step", exact=True).click()
-            page.get_by_alt_text(f"In round {number}, Russia refuses").wait_for()
-        assert "The United States proposes: " in page.inner_text(".negotiation")
-        page.get_by_role("button", name="▶").click()
+        page, tab = open_talks(context, server.address)
+        page.get_by_role("slider", name="Render Interval").press("End")
+        page.locator(".ending").wait_for()
+        tab.get_by_role("button", name="Step", exact=True).click()
+        tab.get_by_alt_text("In round 2, Russia refuses").wait_for()
+        tab.get_by_role("button", name="▶").click()
         for number in (10, 20, 30, 40):  # each wait has its own time limit
-            page.wait_for_function(
+            tab.wait_for_function(
                 f"+/round (\\d+)/.exec(document.querySelector('.negotiation img').alt)[1] >= {number}"
             )
-        page.get_by_alt_text("in round 45 Russia and Ukraine accept").wait_for()
-        assert "The agreement: " in page.inner_text(".negotiation")
-        page.screenshot(path=tmp_path / "agreed.png")
+        tab.get_by_alt_text("in round 45 Russia and Ukraine accept").wait_for()
+        assert "agree after 45 rounds" in tab.inner_text(".negotiation")
 
-        page.get_by_role("slider", name="Pressure on Ukraine").press("End")
-        page.get_by_role("button", name="Reset").click()
-        page.get_by_alt_text("No proposal has been made yet").wait_for()
-        page.get_by_role("button", name="Watch a cease-fire").click()
-        page.get_by_role("button", name="Next event").wait_for()
+        tab.get_by_role("slider", name="Pressure on Ukraine").press("End")
+        tab.get_by_role("button", name="Reset").click()
+        tab.get_by_text("In round 1, the United States proposes: ").wait_for()
         page.close()
+        tab.close()
         assert "Traceback" not in server.errors

@@ -243,6 +243,7 @@ def results(tmp_path, monkeypatch):
     for stored in (shipped, answers, worth):
         monkeypatch.setattr(stored, "stale", list)
     monkeypatch.setattr("ceasefire.game.exercise.precomputed.why_outdated", str)
+    monkeypatch.setattr("ceasefire.page.dashboard.precomputed.why_outdated", str)
     return PaperResults(load_plan(), tmp_path)
 
 
@@ -263,6 +264,8 @@ def test_stored_results_are_not_simulated_again(results, tmp_path, monkeypatch):
     assert {*every} - {*left()} == {results.command("signs"), results.command("term")}
     monkeypatch.setattr(shipped, "stale", lambda: ["none", "ad-hoc"])
     assert left()[0] == f"python -m {shipped.__name__} none ad-hoc"
+    monkeypatch.setattr("ceasefire.page.dashboard.precomputed.why_outdated", lambda: "it has no key")
+    assert left()[1] == "python -m ceasefire.page.dashboard.precomputed"
 
 
 def test_outdated_package_values_are_regenerated_before_the_studies(results, monkeypatch):

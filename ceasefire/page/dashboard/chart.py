@@ -20,6 +20,8 @@ MOST_STEPS = 600
 """Number of steps from which a line is thinned."""
 WAR = 6.0
 """The height of war in the plot of violations, which is one above a major attack."""
+OPTION_LABELS = ("decline", "support", "combat forces")
+"""The labels of the lines for the `OPTIONS`."""
 NAMED_CHANGES = 6
 """Number of the latest changes that are listed below the chart."""
 
@@ -59,7 +61,7 @@ class _Lines:
         self.choices = [Line("quiet" if option == "decline" else option) for option in OPTIONS]
         self.beliefs: dict[int, Line] = defaultdict(Line)
         self.changes: dict[float, dict[int, str]] = defaultdict(dict)  # by day and kind of event
-        for line, name in zip(self.levels + self.choices, (*SIDES, *OPTIONS), strict=True):
+        for line, name in zip(self.levels + self.choices, (*SIDES, *OPTION_LABELS), strict=True):
             line.add(0.0, 0, f"{name}: none")
 
     def update(self, model: CeasefireModel) -> None:
@@ -82,7 +84,7 @@ class _Lines:
             self.levels[row.actor].add(day, level, f"{SIDES[row.actor]}: {LEVELS[level] or 'none'}")
         elif row.event == Event.OPTION_CHOSEN:
             count = self.choices[int(row.x)].last_value + 1
-            self.choices[int(row.x)].add(day, count, f"{OPTIONS[int(row.x)]}: {count}")
+            self.choices[int(row.x)].add(day, count, f"{OPTION_LABELS[int(row.x)]}: {count}")
         elif row.event == Event.RELIABILITY_CHANGES:
             self.changes[day][row.event] = f"reliability {row.x:.0%}"
         elif row.event == Event.STANCE_FIXED:
@@ -104,9 +106,10 @@ def course(model: CeasefireModel) -> str:
     levels = [_ended_in_war(line, today) for line in run.levels] if is_war else run.levels
     severest = (WAR, "war") if is_war else (5.0, "5")
     most_choices = max(10.0, *(line.last_value for line in run.choices))
+    choices = run.choices if any(line.last_value for line in run.choices) else []
     plots = [
         ("Most severe violation, from 0 (none) to 5 (a major attack)", *severest, "0", levels),
-        ("Partners’ choices so far", most_choices, f"{most_choices:.0f}", "0", run.choices),
+        ("Partners’ choices so far", most_choices, f"{most_choices:.0f}", "0", choices),
         ("Russia’s belief that a deployed tier responds", 1.0, "100%", "0%", list(run.beliefs.values())),
     ]
     plots, svg = [plot for plot in plots if plot[-1]], ""

@@ -40,6 +40,9 @@ BAR_NOTES = (
     "the partners’ promises, and on what it has seen them do.",
 )
 BAR_KEY = "Bars show what Russia expects each option to be worth, in points. ✓ marks its choice."
+NO_OPPORTUNITY = (
+    '<div class="empty"><h4>Opportunities for a violation</h4><p>Russia has had none yet.</p></div>'
+)
 ONLY_BUILT_IN = "<p>The values of this decision are shown only for runs of the built-in agents.</p>"
 
 
@@ -160,7 +163,7 @@ def russias_options(model: CeasefireModel) -> str:
     charts = _peace_or_war(model)
     if not _russia_renounced(model):
         decisions = "".join(_decision(row, option_values(model, row)) for row in shown_decisions(model))
-        charts += decisions or "<h4>Opportunities for a violation</h4><p>Russia has had none yet.</p>"
+        charts += decisions or NO_OPPORTUNITY
     return f'<div class="options russia"><h3>How Russia decides</h3>{charts}<small>{BAR_KEY}</small></div>'
 
 

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from base64 import b64encode
+from functools import cached_property
 from html import escape
 from typing import Any
 
 import mesa
 import solara
 from mesa.visualization import Slider, SolaraViz
-from mesa.visualization.utils import update_counter
+from mesa.visualization.utils import force_update, update_counter
 
 from analysis.figures.frame import house_style, rendered
+from analysis.talks.answer import answer_sentences, terms_rows, without_given_guarantee
 from analysis.talks.demands import Demands
 from analysis.talks.demands_chart import demands_figure
 from ceasefire.page.dashboard.model import MODEL_LOCK
@@ -19,7 +21,7 @@ from ceasefire.page.dashboard.pace import pace
 from environment.support.plain_values import whole_number
 from environment.talks.parameters import schema
 from experiments.talks.course import first_talks
-from experiments.talks.engine import TRUCES, prepare
+from experiments.talks.engine import TRUCES, course, prepare
 from experiments.talks.setting import resolve_talks
 
 SEED = 1
@@ -49,7 +51,10 @@ CONTROLS: dict[str, Any] = {
 
 
 class WatchedTalks(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
-    """The first attempt of ``ceasefire talks``, built from plain values so that Mesa's Reset can build it again."""
+    """The first attempt of ``ceasefire talks``, after its first proposal.
+
+    It is built from plain values, so that Mesa's Reset can build it again.
+    """
 
     def __init__(
         self,
@@ -68,50 +73,71 @@ class WatchedTalks(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
             "talks.pressure_from": PRESSURE_FROM[pressure_from],
             **RED_LINES[red_lines],
         }
-        setting = resolve_talks(settings=settings)
-        replication = whole_number("replication", replication)
+        self._setting = resolve_talks(settings=settings)
+        self._replication = whole_number("replication", replication)
         with MODEL_LOCK:  # visitors share the cached package values
-            self.talks = first_talks(setting, prepare(setting), TRUCES["compiled"], SEED, replication)
+            self._worth = prepare(self._setting)
+            self.talks = first_talks(self._setting, self._worth, TRUCES["compiled"], SEED, self._replication)
+            self.step()
 
     def step(self) -> None:
-        """Play one round."""
-        self.talks.model.play_round()
+        """Play one round, unless the talks are over."""
+        if not self.talks.model.over:
+            self.talks.model.play_round()
         self.running = not self.talks.model.over
+
+    def run_to_ending(self) -> None:
+        """Play all remaining rounds without drawing them."""
+        while self.running:
+            with MODEL_LOCK:
+                self.run_for(1)
+
+    @cached_property
+    def agreement(self) -> str:
+        """HTML with the sentences and the table of terms that the web app has for these talks, once they agree."""
+        space = self._setting.space
+        whole = course(self._setting, SEED, self._replication, "compiled")
+        control = without_given_guarantee(self._setting, self._worth, whole)
+        outcome, concessions, _ = map(escape, answer_sentences(space, whole, control))
+        rows = "".join(_table_row("td", row) for row in terms_rows(space, whole))
+        table = f"<table>{_table_row('th', ('Issue', 'Who conceded', 'Agreed'))}{rows}</table>"
+        return f"<p>{outcome}</p><p>{concessions}</p><details><summary>The agreed terms</summary>{table}</details>"
+
+
+def _table_row(tag: str, cells: tuple[str, ...]) -> str:
+    return f"<tr>{''.join(f'<{tag}>{escape(cell)}</{tag}>' for cell in cells)}</tr>"
 
 
 @solara.component
 def negotiation(model: WatchedTalks) -> None:
-    """Show the present proposal in words, and each side's demand with all proposals so far."""
+    """Show the present proposal or the agreement in words, and each side's demand with all proposals so far."""
     update_counter.get()
     talks = model.talks.model
     with MODEL_LOCK, house_style():
         demands = Demands(talks.space, model.talks.meeting(), talks.values)
         finding = demands.finding()
+        status = model.agreement if demands.is_agreed else f"<p>{escape(_proposal_words(demands))}</p>"
         figure = demands_figure(demands)
         [chart] = rendered(figure, "demands", finding, finding, ["svg"]).values()
-    with solara.Div(classes=["ceasefire", "negotiation"], style={"max-width": "760px", "font-size": "15px"}):
-        solara.HTML("h1", "A simulated negotiation")
-        solara.HTML(
-            "p",
-            escape(_proposal_words(demands)),
-            style={"min-height": "4.5em"},
-            attributes={"role": "status"},
-        )
+
+    def skip() -> None:
+        model.run_to_ending()
+        force_update()
+
+    with solara.Div(classes=["ceasefire", "negotiation"]):
+        with solara.Div(classes=["toolbar"]):
+            solara.HTML("h1", "A simulated negotiation")
+            solara.Button("Skip to the end", on_click=skip, disabled=not model.running, small=True)
+        solara.HTML(unsafe_innerHTML=status, classes=["status"], attributes={"role": "status"})
         source = f"data:image/svg+xml;base64,{b64encode(chart).decode()}"
         solara.HTML("img", style={"width": "100%"}, attributes={"src": source, "alt": finding})
     pace(model)
 
 
 def _proposal_words(demands: Demands) -> str:
-    if demands.is_agreed:
-        return f"The agreement: {demands.latest_proposal()}."
     if demands.meeting.outcome >= 0:
-        return "The talks are over. Reset, in the side menu, starts again with the parameters there."
-    if not demands.meeting.replies:
-        return (
-            "Each step is a round, in which the United States proposes terms. Reset applies the parameters."
-        )
-    return f"The United States proposes: {demands.latest_proposal()}."
+        return "The talks end without an agreement. Reset, in the side menu, starts again with the parameters there."
+    return f"In round {demands.meeting.rounds}, the United States proposes: {demands.latest_proposal()}."
 
 
 @solara.component

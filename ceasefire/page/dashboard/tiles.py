@@ -16,7 +16,7 @@ from environment.narration.choice_words import reason_phrases
 from environment.support.formatting import counted, listed
 
 STATUSES = {
-    "force": ("uses force", "uses force"),
+    "force": ("sends forces", "sends combat forces"),
     "support": ("supports", "supports without combat"),
     "decline": ("declines", "declines"),
     "blocked": ("is blocked", "is blocked by the lead or a quorum"),
@@ -27,7 +27,7 @@ TILE_KEY = (
     "Each state’s choice at its highest tier. ✓ Has arrived. * Rules out troops. Bars show strength. "
     "Reliability is a partner’s chance of responding to a typical breach."
 )
-VERBS = {"decline": "declines", "support": "only supports", "force": "uses force"}
+VERBS = {"decline": "declines", "support": "only supports", "force": "sends combat forces"}
 TILE_NOTE = "Select a state’s tile for its reasons and its probability of responding."
 
 
@@ -68,7 +68,9 @@ def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
     )
     is_about_war = renunciation(model) and final_rows(model, Event.WAR_ANSWERED)
     title = "How the partners respond to the war" if is_about_war else "How the partners decide"
-    return f"""<div class="partners"><div class="title-row"><h3>{title}</h3>
+    is_empty = not model.totals.commitments_called and set(statuses) <= {"idle"}
+    css_class = "partners empty" if is_empty else "partners"
+    return f"""<div class="{css_class}"><div class="title-row"><h3>{title}</h3>
         <ul class="key">{legend}</ul></div><p class="reasons">{main_reasons(model, choices)}</p>
         <ul class="states">{tiles}</ul><small>{TILE_KEY}</small></div>"""
 

@@ -9,9 +9,9 @@ from html import escape
 from typing import NamedTuple
 
 from analysis.one_run.history import EXPANDED_ATTACK, INCURSION
-from ceasefire.page.dashboard.model import ending_words
-from environment.engine.compiled_scenario import RUSSIA
-from environment.events.endings import SURVIVED
+from ceasefire.page.dashboard.model import renunciation
+from environment.engine.compiled_scenario import RUSSIA, SIDES
+from environment.events.endings import COLLAPSE, DIRECT_WAR, SURVIVED
 from environment.log import Event, Row
 from environment.model import CeasefireModel
 from environment.rules.draws import DAY
@@ -25,8 +25,8 @@ KEY = {
     "major": "major attack",
     "incursion": "incursion",
     "minor": "fire or strikes",
-    "responding": "partners that respond",
-    "asked": "partners that decline",
+    "responding": "respond",
+    "asked": "decline",
 }
 
 
@@ -45,7 +45,7 @@ class Attack(NamedTuple):
 
 
 class Response(NamedTuple):
-    """One call on the partners: how many states were asked, and how many chose to support or to use force."""
+    """One call on the partners: how many states were asked, and how many chose to respond."""
 
     day: float
     asked: int
@@ -54,7 +54,7 @@ class Response(NamedTuple):
 
 @dataclass
 class Timeline:
-    """What happened in a run, up to its `last_day`. `ending` is a sentence."""
+    """What happened in a run, up to its `last_day`. `ending` is a phrase."""
 
     horizon: float
     last_day: float
@@ -96,11 +96,24 @@ def run_to_timeline(model: CeasefireModel) -> Timeline:
         model.run()
     except Exception as error:  # noqa: BLE001 - the dashboard must open, so that its user can step up to the error
         day = int(model.live.state["now"]) / DAY
-        timeline = Timeline(horizon, day, f"Day {int(day)}: the run fails ({type(error).__name__}: {error}).")
+        timeline = Timeline(
+            horizon, day, f"the run fails on day {int(day)} ({type(error).__name__}: {error})"
+        )
     else:
-        timeline = Timeline(horizon, model.now / DAY, ending_words(model), is_war=model.ending != SURVIVED)
+        timeline = Timeline(horizon, model.now / DAY, _ending_phrase(model), is_war=model.ending != SURVIVED)
     _read_log(timeline, model.live.log)
     return timeline
+
+
+def _ending_phrase(model: CeasefireModel) -> str:
+    day = model.now // DAY
+    if review := renunciation(model):
+        return f"{SIDES[review.actor]} renounces on day {day}"
+    if model.ending == COLLAPSE:
+        return f"collapses on day {day}"
+    if model.ending == DIRECT_WAR:
+        return f"direct war on day {day}"
+    return "lasts"
 
 
 def _read_log(timeline: Timeline, log: Iterable[Row]) -> None:
@@ -124,9 +137,9 @@ def _read_log(timeline: Timeline, log: Iterable[Row]) -> None:
 
 
 def draw_timeline(
-    timeline: Timeline, title: str, settings: str, days: float, avoided: Sequence[Attack]
+    timeline: Timeline, settings: str, days: float, avoided: Sequence[Attack], today: float = 0.0
 ) -> str:
-    """Return the HTML of a timeline whose axis has `days` days, with a label at each `avoided` attack."""
+    """Return the HTML of a timeline whose axis has `days` days, with marks at each `avoided` attack and at `today`."""
 
     def strokes(css_class: str, marks: Iterable[tuple[float, float]], base: int) -> str:
         path = "".join(f"M{WIDE * day / days:.1f},{base}v{-height:.1f}" for day, height in marks)
@@ -146,12 +159,12 @@ def draw_timeline(
     svg += f'<path class="axis" d="M0,{LANE}H{WIDE * end:.1f}M0,{2 * LANE}H{WIDE * end:.1f}"/>'
     war = f'<div class="war" style="left:{end:.2%}">War</div>' if timeline.is_war else ""
     labels = _avoided_marks(avoided, days)
-    return f"""<div class="timeline"><div class="title-row"><h2>{title}</h2><p>{escape(settings)}</p>
-        <p class="outcome">{timeline.summary()} <b>{escape(timeline.ending)}</b></p></div>
-        <div class="lanes" aria-hidden="true"><span class="russia">Russia attacks</span>
-        <span class="partners">Partners respond</span><div class="plot">
-        <svg viewBox="0 0 {WIDE} {2 * LANE}" height="{2 * LANE}" preserveAspectRatio="none">{svg}</svg>{labels}{war}
-        </div></div></div>"""
+    played = f'<i class="today" style="left:{today / days:.2%}"></i>' if today else ""
+    return f"""<div class="timeline"><p class="outcome"><b>{escape(settings)}</b> {escape(timeline.ending)}</p>
+        <div class="lanes" role="img" aria-label="{timeline.summary()}"><span class="russia">Russia</span>
+        <span class="partners">Partners</span><div class="plot">
+        <svg viewBox="0 0 {WIDE} {2 * LANE}" height="{2 * LANE}" preserveAspectRatio="none">{svg}</svg>
+        {labels}{war}{played}</div></div></div>"""
 
 
 def _avoided_marks(avoided: Sequence[Attack], days: float) -> str:
@@ -159,16 +172,19 @@ def _avoided_marks(avoided: Sequence[Attack], days: float) -> str:
     html = ""
     for attack in avoided:
         css_class = "avoided early" if attack.day < days / 2 else "avoided"
-        words = "<b>major attack averted</b>" if attack is avoided[-1] else ""
+        words = "<b>attack averted</b>" if attack is avoided[-1] else ""
         html += f'<i class="{css_class}" style="left:{attack.day / days:.2%}">{words}</i>'
     return html
 
 
-def draw_axis(days: float) -> str:
+def draw_axis(days: float, today: float = 0.0) -> str:
     """Return the HTML of the days and the key that the timelines share."""
-    interval = next((each for each in (1, 5, 10, 60, 180, 365) if days / each <= 8), 1825)
+    interval = next((each for each in (1, 5, 10, 30, 120, 365) if days / each <= 5), 1825)
     ticks = "".join(
-        f'<span style="left:{day / days:.2%}">day {day}</span>' for day in range(0, int(days) + 1, interval)
+        f'<span style="left:{day / days:.2%}">{day or "day 0"}</span>'
+        for day in range(0, int(days) + 1, interval)
     )
     key = "".join(f'<li><i class="{kind}"></i>{words}</li>' for kind, words in KEY.items())
+    if today:
+        key += f'<li class="played"><i></i>day {int(today)}</li>'
     return f'<div aria-hidden="true"><div class="days">{ticks}</div><ul class="key">{key}</ul></div>'

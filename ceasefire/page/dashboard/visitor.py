@@ -9,12 +9,40 @@ from weakref import WeakKeyDictionary
 
 from ceasefire.page.dashboard.model import MODEL_LOCK, DashboardModel
 from ceasefire.page.dashboard.timeline import Timeline, run_to_timeline
+from environment.frameworks.names import PLAN
 from environment.model import CeasefireModel
+from environment.parameters import defaults
+from experiments.settings.plain_names import CALIBRATED, plain_framework
+from experiments.uncertainty.parameter_sets import ordered_draws
 
 RELIABILITY, STANCE = "reliability", "us.initial_stance"
 """The keys of the two settings that a visitor changes above the timelines."""
+RUN_ARGUMENTS = {"seed", "rng", "replication", "hours_per_step", "keep_log", "heartbeat"}
+"""The arguments that select or pace a run, and leave its odds as they are."""
+PLAN_ARGUMENTS = {
+    "framework": (PLAN, plain_framework(PLAN)),
+    "scenario": ("baseline",),
+    "violator": (CALIBRATED,),
+    "fixed_parameters": (False,),
+}
+"""The values with which further arguments describe the plan."""
 _OWN_TIMELINES: WeakKeyDictionary[CeasefireModel, tuple[object, Timeline]] = WeakKeyDictionary()
 """Each model's latest timeline, after the changes with which it was run."""
+
+
+def departures_from_plan(arguments: Mapping[str, Any]) -> dict[str, Any]:
+    """Return those of a model's arguments, apart from reliability, under which the plan's curves do not apply."""
+    return {key: value for key, value in arguments.items() if not _keeps_curves(key, value)}
+
+
+def _keeps_curves(key: str, value: object) -> bool:
+    if key == RELIABILITY or key in RUN_ARGUMENTS:
+        return True
+    if key in PLAN_ARGUMENTS:
+        return value in PLAN_ARGUMENTS[key]
+    if key in ordered_draws()[0]:  # any value stops a calibrated parameter from being drawn
+        return False
+    return key in defaults() and value == defaults()[key]
 
 
 class VisitorModel(DashboardModel):
@@ -68,9 +96,21 @@ class VisitorModel(DashboardModel):
         else:
             self.united_states.stance = value
 
+    @property
+    def initial_stance(self) -> str:
+        """The stance of the United States before any choice of the visitor."""
+        return str(self.world.values[STANCE])
+
     def shown_settings(self) -> dict[str, Any]:
-        """Return the reliability and the US stance for the controls: those of now or, after the ending, of Reset."""
-        return {RELIABILITY: self.reliability, STANCE: self.united_states.stance} | self._chosen_after_ending
+        """Return the reliability and the US stance that the visitor has set, whatever has happened in the run since."""
+        reliability = self.given.get(RELIABILITY)
+        if not isinstance(reliability, int | float):
+            reliability = self.reliability
+        return {RELIABILITY: reliability, STANCE: self.initial_stance} | self.chosen
+
+    def departures(self) -> dict[str, Any]:
+        """Return the arguments of this model under which the plan's curves do not apply."""
+        return departures_from_plan(self.given)
 
     def opening_timeline(self) -> Timeline:
         """Return the timeline of the opening settings with this model's random numbers."""

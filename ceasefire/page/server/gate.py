@@ -138,7 +138,8 @@ class Gate:
             return None if is_loopback(address) else PlainTextResponse(words, 403)
         tokens = connection.query_params.getlist("token")
         if tokens and connection.url.path == "/" and len(tokens) == 1 and _same(token, tokens[0]):
-            redirect = RedirectResponse("/", 303)  # removes the token from the URL
+            query = connection.url.remove_query_params("token").query
+            redirect = RedirectResponse(f"/?{query}" if query else "/", 303)
             redirect.set_cookie(name, token, httponly=True, samesite="strict")
             return redirect
         if not tokens and _same(token, connection.cookies.get(name, "")):

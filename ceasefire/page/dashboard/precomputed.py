@@ -1,0 +1,140 @@
+"""Precompute the Mesa dashboard's curves, and choose its opening run.
+
+Each point has the estimates of ``ceasefire compare`` with its default runs and seed.
+``python -m ceasefire.page.dashboard.precomputed`` regenerates them, as does ``ceasefire findings --all``.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Iterable, Mapping
+from itertools import product
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE, EstimateTable
+from analysis.estimation.estimates import share_estimate
+from analysis.estimation.quantities import ATTACKS, HOLDS, WAR, YEAR, Arm
+from analysis.one_run.history import EXPANDED_ATTACK, simulate_history
+from ceasefire.page.dashboard.curves import ASSUMED_RELIABILITY, ASSUMED_STANCE, FILE, stance_settings
+from ceasefire.page.estimates import RUNS, arms_of, as_json, compared
+from ceasefire.page.request import CeasefireRequest
+from environment.log import STANCES
+from experiments.designs.study import DEFAULT_SEED
+from experiments.running.in_memory import RecentShards
+from experiments.storage.journal import journal, write_whole
+from experiments.uncertainty.parameter_sets import replication_scenario
+from experiments.versioning.outdated import Key, current_key, describe
+
+RELIABILITIES = (0.0, 0.1, 0.2, 0.3, ASSUMED_RELIABILITY, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1.0)
+"""The simulated points. They are closer near 100%, where the curve for a disengaged United States is steep."""
+QUANTITIES = {"survival": HOLDS, "attacks": ATTACKS, "war_risk": WAR}
+CANDIDATES, FIRMER_RELIABILITY = 1000, 0.6
+"""The number of replications, and the higher reliability, in the rule of `opening_replication`."""
+
+
+def request_of(stance: str, reliability: float) -> CeasefireRequest:
+    """Return the plan at one point of a curve."""
+    return CeasefireRequest.parse({"settings": {"reliability": reliability, **stance_settings(stance)}})
+
+
+def point_of(table: EstimateTable, assumed: Arm) -> dict[str, list[float | None]]:
+    """Return the `QUANTITIES` with their 90% intervals, and the share of endings unlike those of the assumed case.
+
+    That share has a 95% Monte Carlo interval. Two endings differ if only one of the cease-fires lasts a year.
+    """
+    differing = share_estimate(arms_of(table)["plan"].held != assumed.held, assumed.blocks)
+    return _levels(table, OWN) | {"differing": as_json(differing.value, differing.low, differing.high)}
+
+
+def _levels(table: EstimateTable, arm: str) -> dict[str, list[float | None]]:
+    rows = {name: table.row(key, 0, arm=arm) for name, key in QUANTITIES.items()}
+    return {name: as_json(row.value, row.p05, row.p95) for name, row in rows.items()}
+
+
+def opening_replication(assumed: Arm, firmer: Arm) -> int:
+    """Return the replication with which the dashboard opens, given the runs at 41% and at 60% reliability.
+
+    Of the first thousand that collapse in the second half of the year at 41% but last at 60%, it is the one with the
+    earliest major attack by Russia. If there is none, it is the first replication.
+    """
+    collapses_late = (assumed.ended("collapse") > 0) & (assumed.column("days_survived") > YEAR / 2)
+    is_saved = collapses_late & (firmer.held > 0)
+    candidates = np.flatnonzero(is_saved[:CANDIDATES]).tolist()
+    return int(min(candidates, key=_first_attack_hour, default=0))
+
+
+def _first_attack_hour(replication: int) -> float:
+    plan = request_of(ASSUMED_STANCE, ASSUMED_RELIABILITY).undrawn
+    scenario = replication_scenario(plan, DEFAULT_SEED, replication)
+    violations = simulate_history(scenario, DEFAULT_SEED, replication).violations
+    attacks = [each for each in violations if each.side == "Russia" and each.level == EXPANDED_ATTACK]
+    return min((attack.steps[-1][0] for attack in attacks), default=np.inf)
+
+
+def _key(runs: int, points: Mapping[str, Iterable[Any]] | None = None) -> Key:
+    """Return the current key of the curves, or of other `points`, which are reliabilities by stance."""
+    points = points or dict.fromkeys(STANCES, RELIABILITIES)
+    scenarios = [
+        describe(request_of(stance, float(reliability)).undrawn)
+        for stance, reliabilities in points.items()
+        for reliability in reliabilities
+    ]
+    return current_key([scenarios, QUANTITIES, CANDIDATES, FIRMER_RELIABILITY], runs)
+
+
+def _read(path: Path) -> dict[str, Any]:
+    content: dict[str, Any] = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    return content
+
+
+def why_outdated(path: Path = FILE) -> str:
+    """Return why the precomputed curves are outdated; an empty string if they are current."""
+    return _key(RUNS).why_outdated(_read(path).get("key"))
+
+
+def _name(stance: str, reliability: float) -> str:
+    return f"US {stance}, reliability {reliability}"
+
+
+def _current_points(path: Path, runs: int) -> dict[str, Any]:
+    """Return a file's points by `_name`, unless simulating them again would give other numbers."""
+    stored = _read(path)
+    if _key(runs, stored.get("curves")).why_outdated(stored.get("key")):
+        return {}
+    return {
+        _name(stance, float(reliability)): point
+        for stance, points in stored["curves"].items()
+        for reliability, point in points.items()
+    }
+
+
+def renew(path: Path = FILE, runs: int = RUNS) -> None:
+    """Simulate the outdated points, choose the opening run, and replace their file. An interrupted call resumes."""
+    known = RecentShards()
+    tables = {stance: compared(request_of(stance, ASSUMED_RELIABILITY), runs, known) for stance in STANCES}
+    assumed = arms_of(tables[ASSUMED_STANCE])["plan"]
+    firmer = arms_of(compared(request_of(ASSUMED_STANCE, FIRMER_RELIABILITY), runs, known))["plan"]
+    content: dict[str, Any] = {
+        "key": _key(runs)._asdict(),
+        "replication": opening_replication(assumed, firmer),
+        "ukraine_alone": {stance: _levels(table, UKRAINE_ALONE) for stance, table in tables.items()},
+        "curves": {stance: {} for stance in STANCES},
+    }
+    with journal(f"dashboard-{runs}") as finished:
+        finished.update(_current_points(path, runs))
+        for stance, reliability in product(STANCES, RELIABILITIES):
+            name = _name(stance, reliability)
+            if name not in finished:
+                print(f"ceasefire: curves of the dashboard: {name}", file=sys.stderr, flush=True)
+                table = compared(request_of(stance, reliability), runs, known)
+                finished[name] = point_of(table, assumed)
+            content["curves"][stance][reliability] = finished[name]
+        write_whole(path, json.dumps(content, separators=(",", ":")) + "\n")
+
+
+if __name__ == "__main__":
+    renew()
