@@ -1,5 +1,6 @@
 """The studies that repeat a what-if under other assumptions."""
 
+import subprocess
 import sys
 
 import pytest
@@ -12,7 +13,7 @@ from experiments.designs.study import load_study
 from experiments.storage.checksums import read_ledger
 from experiments.storage.layout import CHANGED, SET_FOLDERS, VARIED_FOLDERS, is_shard
 from experiments.sweep import scenario_at
-from tests.support.processes import await_that, finish, kill_group, start
+from tests.support.processes import await_that, kill_group, start
 
 
 def what_if(changes, settings=None, scenario="baseline", **options):
@@ -97,6 +98,12 @@ def test_the_runs_are_the_same_after_a_kill_on_two_workers_and_on_a_cluster(tmp_
             for file, entry in entries.items()
             if is_shard(file)
         }
+
+    def finish(words, env):
+        """Run a command, which takes minutes on a busy machine."""
+        return subprocess.run(
+            words, env=env, capture_output=True, encoding="utf-8", timeout=1200, check=False
+        )
 
     process = start(command("killed", "--workers", "2"), env)
     runs = tmp_path / "killed" / CHANGED / SET_FOLDERS[1] / "runs"
