@@ -1,7 +1,4 @@
-"""Measure in a browser how long the dashboard's comparison takes to redraw, against one press of Step.
-
-It takes about as long as a step, after a change of either reliability or the US stance (``--repetitions 20``).
-"""
+"""Measure in a browser how long the dashboard's comparison takes to redraw, against one press of Step."""
 
 from __future__ import annotations
 
