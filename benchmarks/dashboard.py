@@ -63,7 +63,7 @@ def benchmark(repetitions: int = 30) -> Figures:
         page = browser.new_page(viewport={"width": 1280, "height": 800})
         page.set_default_timeout(PATIENCE)
         page.goto(server.address)
-        page.locator(".chart").wait_for()
+        page.locator(".map").wait_for()
         return finish(compare_with_step(page, repetitions))
 
 

@@ -122,6 +122,15 @@ def test_the_numbers_of_a_stored_debrief_equal_those_of_the_library(stored):
             )
 
 
+def test_a_debrief_names_the_assumed_effects_of_the_terms_on_its_table(stored):
+    seed = precomputed.stakes()[0]
+    regime = next(iter(stored.facts.signable(seed, False))).regime
+    play = stored.facts.finished(Play(seed, 1, regime))
+    note = stored.part(f"2/debrief/flexible/{play.path}")["note"]
+    assert "By assumption, phased sanctions relief" in note
+    assert "settlement" not in note
+
+
 @pytest.mark.long
 def test_the_export_is_complete_without_simulating_and_below_half_a_megabyte_per_seed(stored, monkeypatch):
     for name in ("measures", "failures", "guarantee_rounds", "order_effects.Replays", "_first_game"):
@@ -312,3 +321,28 @@ def test_the_numbers_select_the_lessons(by_promise, by_conduct, bluff, more, gua
     assert lessons.guarantee_lesson(facts, draft, [draft]).title.endswith(guarantee)
     treaty = lessons.treaty_lesson(facts, draft, [draft, draft.with_term("guarantee", "force")])
     assert treaty.title.startswith("A more durable") == (by_promise + by_conduct > 0)
+
+
+@pytest.mark.slow
+def test_the_treaty_lesson_names_the_safest_treaty_that_lasts_about_as_often():
+    facts, titles = Facts(precomputed.stored_facts()), set()
+
+    def level(draft, name):
+        return facts.measures(draft.regime)[name].value
+
+    for seed in precomputed.stakes():
+        signable = facts.signable(seed, False)
+        for own in signable:
+            title, text = lessons.treaty_lesson(facts, own, signable)
+            titles.add(title)
+            similar = [
+                x for x in signable if x != own and level(x, "survival") >= level(own, "survival") - 0.03
+            ]
+            named = [x for x in signable if f": {x.words}." in text]
+            assert set(named) <= set(similar) and bool(named) == bool(similar)
+            least_risk = min((level(x, "war_risk") for x in similar), default=1.0)
+            if level(own, "war_risk") - least_risk >= 0.01:
+                assert min(level(x, "war_risk") for x in named) <= least_risk + 0.001
+            elif least_risk >= level(own, "war_risk"):
+                assert "safer" not in title
+    assert len(titles) > 1
