@@ -50,7 +50,32 @@ ELSEWHERE = (
     "environment.rules.talks.",
 )
 """Prefixes of the functions that the random configurations do not call."""
-COVERING = (0, 4, 8, 12, 13, 16, 27, 28, 37, 38, 40, 44, 53, 746, 854, 944, 1041, 1089, 1204)
+COVERING = (
+    0,
+    4,
+    8,
+    12,
+    13,
+    16,
+    27,
+    28,
+    37,
+    38,
+    40,
+    44,
+    53,
+    746,
+    854,
+    920,
+    936,
+    944,
+    952,
+    1041,
+    1089,
+    1204,
+    1368,
+    3640,
+)
 """Configurations that together call every other compiled function. Add one if a new function is not reached."""
 
 
