@@ -28,8 +28,9 @@ def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
     assert (cases.best, cases.ranked) == (1, [1, 2, 0])
     survival = [100 * two_years.estimate("lasts", point).value for point in cases.ranked]
     assert percentages(levels)[:3] == pytest.approx(survival, abs=0.5)
-    assert percentages(risks) == pytest.approx([100 * two_years.estimate("war", 1).value], abs=0.05)
+    assert percentages(risks) == pytest.approx([100 * two_years.estimate("war-by", 1).value], abs=0.05)
     assert two_years.wording.subject(2) in risks
+    assert "within two years" in risks
 
 
 @pytest.mark.slow
