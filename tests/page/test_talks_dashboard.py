@@ -42,7 +42,9 @@ def test_skipping_gives_the_agreement_in_the_web_apps_words():
     rounds = model.talks.meeting().rounds
     model.step()  # Mesa's button stays enabled after a skip
     assert model.talks.meeting().rounds == rounds and shown["agreed"]
-    assert [*map(html.unescape, re.findall("<p>(.*?)</p>", model.agreement))] == shown["answer"][:2]
+    outcome, concessions, _, assumed_effects = shown["answer"]
+    paragraphs = [*map(html.unescape, re.findall("<p>(.*?)</p>", model.agreement))]
+    assert paragraphs == [outcome, concessions, assumed_effects]
     cells = [cell for row in shown["terms"] for cell in row]
     assert [*map(html.unescape, re.findall("<td>(.*?)</td>", model.agreement))] == cells
 
