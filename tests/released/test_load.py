@@ -123,7 +123,10 @@ def test_earlier_talks_keep_their_rows_and_answer_what_their_columns_allow(tmp_p
     uncertainty = low, high, _ = ["monte_carlo_low_95", "monte_carlo_high_95", "monte_carlo_error"]
     was_exact = released[low] == released[high]  # only because eight runs were alike
     assert was_exact.any() and not (now[low] == now[high]).any()
-    pd.testing.assert_frame_equal(now[~was_exact], released[~was_exact])
+    is_gain = released["quantity"] == "Change due to guarantees"  # it has no interval below ten talks
+    assert is_gain.any() and now.loc[is_gain, [low, high]].isna().all(axis=None)
+    is_unchanged = ~was_exact & ~is_gain
+    pd.testing.assert_frame_equal(now[is_unchanged], released[is_unchanged])
     pd.testing.assert_frame_equal(now.drop(columns=uncertainty), released.drop(columns=uncertainty))
     gains = results.about("gain_ukraine").tidy()["estimate"]
     assert gains.tolist() == pytest.approx(results.table["gain_ukraine"].tolist(), nan_ok=True)
