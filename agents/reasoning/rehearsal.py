@@ -163,13 +163,12 @@ class Rehearsal:
         world = self.world
         called = world.tiers.called[self.side][tier]
         shift_per_point = world.p.cohesion_solidarity / sum(weights)
+        is_led = world.tiers.is_led(self.side, tier)
         shifts = []
         surplus_weight = 0.0
         for place, state in enumerate(called):
             shifts.append(shift_per_point * surplus_weight)
-            is_lead = place == 0 and world.tiers.is_led(
-                self.side, tier
-            )  # whose whole weight the others expect
+            is_lead = is_led and place == 0  # the others expect its whole weight
             if not is_lead:
                 surplus_weight += (response_chances[place] - world.reliability[tier][state]) * weights[place]
         return tuple(shifts)

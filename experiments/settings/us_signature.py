@@ -81,8 +81,7 @@ def _held_back(values: Mapping[str, Value], day: int) -> dict[str, Value]:
         is_earlier = int(values[f"{SCHEDULE}{name}.day"]) < day
         if is_earlier and field in (OWN, GROUP):
             held_back[key] = 0.0
-        elif (
-            is_earlier and field == RELIABILITY
-        ):  # the narrower setting wins, and the coalition keeps its change
+        elif is_earlier and field == RELIABILITY:
+            # The narrower setting wins, and the coalition keeps its change.
             held_back[f"{SCHEDULE}{name}.{OWN}"] = 0.0
     return held_back
