@@ -43,7 +43,7 @@ TERMS = (
     Term("an army of 600,000 instead of 800,000", "treaty.versus.holds.army"),
     Term("if numbers decide a war (exponent 1)", "treaty.versus.holds.army-decides-war", is_variant=True),
     Term("only the US, Britain and France", "treaty.versus.holds.few"),
-    Term("if only their whole force deters", "treaty.versus.holds.few-ignored", is_variant=True),
+    Term("if only their whole force deters", "treaty.few-ignored", is_variant=True),
     Term("a guarantee signed on day 180", "treaty.versus.holds.late"),
     Term("if Russia does not look ahead", "treaty.late-no-foresight", is_variant=True),
 )
