@@ -87,7 +87,7 @@ conditional and disengaged. Conditional backing lasts only while Ukraine is in g
 
 A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: our one precedent, NATO's response to Russian drones over Poland @devdiscourse2025, suggests #sourced("precedent") in all.
 
-Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of a tier's full strength arrives within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war. For a small coalition, #ppct("beliefs.enough_of_few") of its own strength suffices.
+Russia's initial belief in a response does not come from the plan's text. It expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war. It learns from how often #ppct("beliefs.force_that_counts") of all partners' strength arrives.
 The shorter wait is the time from the third tier's call to a collapse. It also governs the second tier, for which the same reasoning would give twice as long.
 Russia first expects each tier at its deadline and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It updates both beliefs as responses arrive or fail to.
 
