@@ -10,9 +10,10 @@ import numpy as np
 import pytest
 
 from agents.reasoning import ladder
+from environment import loop
 from environment.engine.compiler.inner import patch_inner_compiler
 from environment.engine.compiler.kernel import compiled
-from environment.engine.compiler.numba_patches import patch_numba
+from environment.engine.compiler.numba_patches import LOOP, patch_numba
 from environment.engine.layout import blank_state
 from environment.events import days
 from environment.rules.draws import poisson
@@ -82,13 +83,38 @@ def test_negative_index_wraparound_is_disabled_only_in_inner_functions():
     assert numba.njit(lambda table, index: ours(table, index))(np.arange(5)[1:], -1) == (0, 4)
 
 
-WITHOUT = """
-from numba.core import cpu
-whole = cpu.CPUContext.get_executable
-cpu.CPUContext.get_executable = lambda self, other, names: whole(self, other, names)
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "linkage"), [(LOOP, "internal"), ("other", "linkonce_odr")])
+def test_only_the_loops_callees_have_internal_linkage(name, linkage):
+    @compiled
+    def triangle(n):
+        return n + triangle(n - 1) * triangle(n - 2) if n > 0 else 1  # recursive, so that it is not inlined
+
+    def entrance(n):
+        return triangle(n)
+
+    entrance.__name__ = entrance.__qualname__ = name
+    dispatcher = numba.njit(entrance)
+    assert dispatcher(3) == 11
+    code = dispatcher.inspect_llvm(dispatcher.signatures[0])
+    assert set(re.findall(r"^define (\w+) .*triangle", code, re.MULTILINE)) == {linkage}
+    assert callable(getattr(loop, LOOP))
+
+
+OTHER_SIGNATURE = """
+from numba.core.cpu import CPUContext as kind
+name, original = "get_executable", kind.get_executable
+kind.get_executable = lambda self, other, names: original(self, other, names)
+"""
+MISSING_METHOD = """
+from numba.core.codegen import CPUCodeLibrary as kind
+name, original = "_optimize_final_module", kind._optimize_final_module
+del kind._optimize_final_module
+"""
+UNPATCHED = """
 from environment.engine.compiler.numba_patches import patch_numba
 assert not patch_numba()
-cpu.CPUContext.get_executable = whole
+setattr(kind, name, original)
 from agents.reasoning.choice import belief_mean
 assert belief_mean(1.0, 3.0) == 0.25
 """
@@ -101,8 +127,9 @@ def test_the_installed_numba_can_be_patched():
 
 
 @pytest.mark.slow
-def test_an_incompatible_numba_compiles_without_the_patches():
-    python("-c", WITHOUT)
+@pytest.mark.parametrize("difference", [OTHER_SIGNATURE, MISSING_METHOD], ids=["signature", "method"])
+def test_an_incompatible_numba_compiles_without_the_patches(difference):
+    python("-c", difference + UNPATCHED)
 
 
 ASKS = """
