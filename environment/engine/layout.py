@@ -1,8 +1,7 @@
 """Pack a scenario and the state of a run into the NumPy records that the compiled event loop uses.
 
-The layout is derived from the declarations of the state, the outcomes and the parties. A prefix shows where a field
-belongs: ``v_`` violations, ``i_`` incidents, ``c_`` cases, ``t_`` totals and ``k_`` tiers. Parameters keep their names.
-`environment.engine.record_types` lists every field with its type.
+The layout is derived from the declarations of the state, the outcomes and the parties. `environment.events` explains
+the fields' prefixes, and `environment.engine.record_types` lists every field with its type.
 """
 
 from __future__ import annotations

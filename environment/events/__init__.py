@@ -3,9 +3,10 @@
 A Russian breach takes this path while the plan is in force (``environment/data/frameworks/multi-tier.toml``):
 
 1. Russia takes an opportunity to violate the cease-fire (`violations.on_opportunity`, `attacks`).
-2. Monitors detect an *incident*, verify it and attribute it (`monitoring.on_detect`, `monitoring.on_verify`).
+2. Monitors detect an *incident* (`monitoring.on_detect`), and add it to the `evidence_record`. They verify it
+   (`verification.on_verify`) until the evidence names its cause (`attribution`).
 3. The confirmed breach opens a *case* (`cases.record_breach`), whose clock runs from the start of the breach.
-4. A tier opens once its ``opens_hours`` have passed on that clock and its trigger holds (`cases._open_due_tiers`):
+4. A tier opens once its ``opens_hours`` have passed on that clock and its trigger holds (`tier_calls`):
 
    - tier 1, a warning and Ukraine's local action, as soon as the breach is confirmed;
    - tier 2, the coalition's forces, from 24 hours if the monitors report that hostilities continue;
@@ -33,7 +34,8 @@ Prefix            Describes                               Declared, without the 
 ``world.level_``  a level of violation                    ``environment/data/ladder.toml``
 ================  ======================================  ===============================================
 
-The index ``k`` is a tier, counted from 0, and ``i`` is a responding state. Thus ``world.k_opens[1]`` is the opening
-time of tier 2, and ``state.c_armed[case, 1]`` says whether its deadline is still pending in a case. Parameters keep
-their keys, with underscores: ``response.open_war`` is ``world.response_open_war``.
+The index ``k`` is a tier, counted from 0, ``i`` is a responding state, and ``slot`` is a violation or an incident
+(`environment.state`). Thus ``world.k_opens[1]`` is the opening time of tier 2, and ``state.c_armed[case, 1]`` says
+whether its deadline is still pending in a case. Parameters keep their keys, with underscores: ``response.open_war`` is
+``world.response_open_war``.
 """
