@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.command_line import ROOT
+from tests.support.command_line import ROOT, python
 from tests.support.markdown import Fence, commands, fences, text
 
 needs_git = pytest.mark.skipif(
@@ -80,19 +80,20 @@ def apply(number: int, folder: Path) -> None:
 
 @pytest.fixture(scope="module")
 def changed(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a copy of the repository with every recipe applied, except the one that adds a parameter."""
+    """Return a copy of the repository with every recipe applied, except those that add a parameter."""
     folder = tree(tmp_path_factory.mktemp("tree"))
     for number in RECIPES:
-        if number != PARAMETER:
+        if number not in WITH_PARAMETER:
             apply(number, folder)
     return folder
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def with_parameter(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a copy with only a parameter added, because that must keep the digests that other recipes change."""
+    """Return a copy with only parameters added, because they must keep the digests that other recipes change."""
     folder = tree(tmp_path_factory.mktemp("tree"))
-    apply(PARAMETER, folder)
+    for number in WITH_PARAMETER:
+        apply(number, folder)
     return folder
 
 
@@ -122,16 +123,11 @@ def follow(number: int, folder: Path, compiled: bool) -> Iterator[str]:
 
 
 def check_rule(printed: list[str]) -> None:
-    story, tested = printed
-    assert re.search(r"\b1 passed", tested), tested
-    found = re.findall(
-        r"^day .* ([\d.]+) h .* begins, due at hour ([\d.]+)(, disputed)?", story, re.MULTILINE
-    )
-    waits = [(float(due) - float(now), bool(disputed)) for now, due, disputed in found]
-    assert len(waits) >= 3 and any(disputed for _, disputed in waits)
-    for wait, disputed in waits:
-        factor = 2 if disputed else 1
-        assert any(6 * factor - 0.2 <= wait - look <= 24 * factor + 0.2 for look in (0, 24)), (wait, disputed)
+    new_rule, default, frozen = (json.loads(each)["outcomes"] for each in printed[2:])
+    assert new_rule != default
+    for outcomes, words in zip((default, frozen), commands(recipe(1), "ceasefire")[1:], strict=True):
+        unedited = python("-m", *words, CEASEFIRE_PLAIN="1")
+        assert outcomes == json.loads(unedited.stdout)["outcomes"], words
 
 
 def check_framework(printed: list[str]) -> None:
@@ -174,7 +170,7 @@ def check_parameter(printed: list[str]) -> None:
     assert re.search(r"\b\d+ passed", tested), tested
 
 
-PARAMETER = 7
+WITH_PARAMETER = 1, 7
 RECIPES = {
     1: check_rule,
     2: check_framework,
@@ -182,7 +178,7 @@ RECIPES = {
     4: check_outcome,
     5: check_party,
     6: check_quantity,
-    PARAMETER: check_parameter,
+    7: check_parameter,
 }
 
 
@@ -194,7 +190,7 @@ RECIPES = {
 def test_a_recipe_has_its_documented_effect(
     number: int, compiled: bool, request: pytest.FixtureRequest
 ) -> None:
-    folder = request.getfixturevalue("with_parameter" if number == PARAMETER else "changed")
+    folder = request.getfixturevalue("with_parameter" if number in WITH_PARAMETER else "changed")
     RECIPES[number](list(follow(number, folder, compiled)))
 
 
