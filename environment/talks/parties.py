@@ -14,6 +14,11 @@ from environment.talks.packages import RedLine
 type Mask = NDArray[np.bool_]
 
 
+def progress_at_next_turn(progress: float, turns_left: int) -> float:
+    """Return the share of the time to the deadline that has passed one turn later, if turns are evenly spaced."""
+    return progress + (1.0 - progress) / max(1, turns_left)
+
+
 @dataclass(frozen=True)
 class Turn:
     """The state of the negotiation that a delegation sees on its turn.

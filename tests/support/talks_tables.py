@@ -25,10 +25,21 @@ def talks_keys(**settings):
     return {f"talks.{key}": value for key, value in settings.items()}
 
 
-class Fixed:
+class Undelayed:
+    """The part of a side's preferences that says that all of `size` packages take effect at once."""
+
+    def __init__(self, size):
+        self.space = SimpleNamespace(delays=([0.0], np.zeros(size, np.intp)))
+
+    def losses_in_delays(self, party):
+        return np.zeros(1)
+
+
+class Fixed(Undelayed):
     """Constant gains for both sides, used in place of simulated preferences."""
 
     def __init__(self, gains, rates=(0.08, 0.08), war_years=math.inf, known=None):
+        super().__init__(len(gains))
         self.made = np.column_stack([gains, np.ones_like(gains)])
         self.preferences = SimpleNamespace(
             values=known or {},
