@@ -70,6 +70,14 @@ def reassess(world: WorldRecord, state: StateRecord, sector: int) -> None:
         slot = kind * world.sectors + sector
         if state.i_status[slot] == SEEN and state.i_active[slot]:
             assess(world, state, slot)
+            interrupt_quiet(world, state, slot)
+
+
+@compiled
+def interrupt_quiet(world: WorldRecord, state: StateRecord, slot: int) -> None:
+    """Interrupt the quiet hours of the cases that cover an incident, if an inquiry into it has begun (R34)."""
+    if world.verification_updates_cases and state.i_status[slot] == VERIFYING:
+        evidence_changed(world, state, slot % world.sectors)
 
 
 @compiled
