@@ -4,6 +4,7 @@ The cluster-robust error treats blocks of runs as a random sample. A study is mo
 Russia's value of war covers its range evenly, and so does its incentive to attack; both are treated as stratification.
 And the parameter sets are used in turn, so that 2,000 runs use each set once, which calls for the finite population
 correction of two-stage sampling (Cochran, Sampling Techniques, 3rd ed., chapters 5, 8 and 10).
+The order of the sets is read from the runs. Its balance on outcomes is ignored, which overstates the errors of rates.
 
 This applies to levels and differences, from 200 runs. The effect on violence, the contrasts, the hazard ratios and the
 effects of ranges keep the cluster-robust error, which is conservative. Over 40 seeds of 2,000 runs, the stated error

@@ -34,7 +34,7 @@ from experiments.uncertainty.parameter_sets import (
     COLUMN,
     ordered_draws,
     replication_scenario,
-    set_index,
+    set_place,
 )
 
 RUNS = 400
@@ -102,7 +102,7 @@ def coverage(pool: Pool, studies: Iterable[Any], calibrated: bool) -> dict[str, 
 def test_intervals_cover_the_result_over_all_parameter_sets() -> None:
     sets, each, random = len(ordered_draws()), 20, np.random.default_rng(1)
     places = (
-        np.array([set_index(seed, k) - set_index(1, 0) for k in range(RUNS)]) % sets
+        np.array([set_place(seed, k) - set_place(1, 0) for k in range(RUNS)]) % sets
         for seed in range(1, 1501)
     )
     studies = (each * place + random.integers(each, size=RUNS) for place in places)

@@ -11,13 +11,13 @@ from environment.rules.draws import WAR_VALUE, evenly_spread
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.settings.violators import LOSS
 from experiments.talks.one_package import calibrated_runs
-from experiments.uncertainty.parameter_sets import BLOCK, COLUMN, ordered_draws, set_index
+from experiments.uncertainty.parameter_sets import COLUMN, ordered_draws, set_index
 
 
 def made_up(seed, runs):
     """Return an arm and outcomes that depend on the value of war, on the parameter set and on noise."""
     numbers = np.arange(runs)
-    sets = (set_index(seed, 0) + numbers // BLOCK) % len(ordered_draws())
+    sets = np.array([set_index(seed, number) for number in range(runs)])
     war = np.array([evenly_spread(seed, 0, number, WAR_VALUE, 2000) for number in range(runs)])
     of_set = np.log([draw[LOSS] for draw in ordered_draws()]) + np.random.default_rng(0).normal(0, 0.1, 500)
     values = 2 * war + of_set[sets] + np.random.default_rng(seed).normal(0, 0.5, runs)
