@@ -3,8 +3,8 @@
 python -m benchmarks.set_order [--seeds N] [--runs N]
 
 Each seed simulates the plan and Ukraine alone under both orders, with the same rules and random numbers. The rules are
-the current ones, with the settings of the latest order's pilot. Seeds 1 to 100 start at places that are spread evenly
-over the order, and take about eight minutes of processor time.
+the current ones, with the settings of the latest order's pilot. Seeds 1, 11, ..., 491 start at every tenth place of
+the order, and take about five minutes of processor time.
 
 An error is an estimate minus the mean of all these runs, in which every set counts equally. The pilot's runs take no
 part. The intervals of root-mean-square errors and of their ratio are paired bootstrap intervals over the seeds, and
@@ -15,7 +15,6 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 import numpy as np
@@ -27,7 +26,7 @@ from analysis.estimation.quantities import ATTACKS, HOLDS, QUANTITIES, Arm
 from benchmarks.common import Figures, finish, say_machine
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import Scenario, resolve, without_partners
-from experiments.uncertainty.parameter_sets import COLUMN, blocks, ordered_draws, set_place
+from experiments.uncertainty.parameter_sets import COLUMN, blocks, set_place, with_set
 from experiments.uncertainty.set_orders import stored_orders
 
 LEVELS = {"incursions": "incursions", "survival": HOLDS, "major attacks": ATTACKS}
@@ -58,9 +57,8 @@ def arm_in_order(scenario: Scenario, order: Sequence[int], seed: int, runs: int)
     parts = []
     for block in blocks(range(runs)):
         index = order[set_place(seed, block.start)]
-        drawn = replace(scenario, values={**scenario.values, **ordered_draws()[index]})
         labels = {"replication": np.array(block), COLUMN: np.full(len(block), index)}
-        parts.append(simulate_many(drawn, seed, block) | labels)
+        parts.append(simulate_many(with_set(scenario, index), seed, block) | labels)
     columns = {name: np.concatenate([part[name] for part in parts]) for name in parts[0]}
     return Arm(columns, set_intervals=False)
 
@@ -115,13 +113,14 @@ def _with_interval(samples: Floats) -> list[float]:
     return [samples[0], *np.quantile(samples[1:], [0.025, 0.975])]
 
 
-def benchmark(seeds: int = 100, runs: int = 400, days: float = 365.0) -> Figures:
+def benchmark(seeds: int = 50, runs: int = 400, days: float = 365.0) -> Figures:
     """Print the figures, and return those of the last line."""
     say_machine()
     stored = stored_orders()[max(stored_orders())]
     scenario = resolve(settings=stored.pilot["settings"], days=days)
     ascending, balanced = [], []
-    for seed in range(1, seeds + 1):
+    for number in range(seeds):
+        seed = 1 + number * len(stored.order) // seeds
         ascending.append(study(scenario, sorted(stored.order), seed, runs))
         balanced.append(study(scenario, stored.order, seed, runs))
     truths = pooled_values([*ascending, *balanced])
@@ -138,6 +137,6 @@ def benchmark(seeds: int = 100, runs: int = 400, days: float = 365.0) -> Figures
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
-    parser.add_argument("--seeds", type=int, default=100, help="number of seeds, from 1")
+    parser.add_argument("--seeds", type=int, default=50, help="number of seeds, best a divisor of 100")
     parser.add_argument("--runs", type=int, default=400, help="runs of each arm")
     benchmark(**vars(parser.parse_args()))

@@ -22,8 +22,12 @@ from benchmarks import (
     own_agents,
     pairing,
     precision,
+    set_order,
     verdicts,
 )
+from experiments.settings.scenario import resolve
+from experiments.talks.one_package import calibrated_runs
+from experiments.uncertainty import parameter_sets
 
 DAYS = 20.0
 ENGINES = {
@@ -84,6 +88,23 @@ def test_a_rise_from_a_rare_level_is_seldom_both_wrong_and_unflagged(capsys, mon
     monkeypatch.setattr(verdicts, "RARE_SIZES", [40])
     verdicts.benchmark([], resamples=100, rare_cases=[verdicts.RARE_CASES[1]])
     assert last_line(capsys.readouterr().out)["rare"]["most_wrong_unflagged"] <= 0.1
+
+
+@pytest.mark.slow
+def test_set_order(capsys):
+    set_order.benchmark(seeds=2, runs=40, days=DAYS)
+    found = last_line(capsys.readouterr().out)
+    assert set(set_order.NAMES) <= set(found)
+    error, low, high = found["survival"]["error_balanced"]
+    assert 0 < low <= error <= high
+
+
+@pytest.mark.slow
+def test_the_benchmark_of_orders_makes_the_runs_of_a_study():
+    scenario = resolve(days=DAYS)
+    own = set_order.arm_in_order(scenario, parameter_sets.set_order(), 3, 10).runs
+    for name, column in calibrated_runs(scenario, 3, 10).items():
+        np.testing.assert_array_equal(own[name], column, name)
 
 
 @pytest.mark.long

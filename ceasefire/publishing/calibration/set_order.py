@@ -2,7 +2,7 @@
 
 python -m ceasefire.publishing.calibration.set_order [--model-version N] [--set KEY=VALUE ...]
 
-The pilot simulates every set under the plan and both baselines, which takes about three minutes. Sets then swap places
+The pilot simulates every set under the plan and both baselines, which takes a few minutes. Sets then swap places
 until the means of consecutive sets are close to those of all sets (balanced sampling: Deville and Tillé 2004,
 Biometrika 91: 893-912). Only sets with nearly the same incentive to attack swap, so every window stays evenly spread
 over the incentive, and jointly over Russia's value of war. `benchmarks.set_order` checks the result on other seeds.
@@ -13,7 +13,6 @@ from __future__ import annotations
 import argparse
 import textwrap
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -26,7 +25,7 @@ from environment.support.user_files import write_file
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import Scenario, resolve, without_partners, without_response
 from experiments.settings.violators import LOSS
-from experiments.uncertainty.parameter_sets import draws_digest, ordered_draws, set_place
+from experiments.uncertainty.parameter_sets import draws_digest, ordered_draws, set_place, with_set
 from experiments.uncertainty.set_orders import FOLDER
 from experiments.versioning.identity import SEMANTICS
 
@@ -53,9 +52,9 @@ SMALLEST_GAIN = 1e-9
 def pilot_arm(scenario: Scenario, runs: int = PILOT_RUNS) -> Arm:
     """Simulate the sets by ascending index, whatever their stored order. Each has its own random numbers."""
     parts = []
-    for index, draw in enumerate(ordered_draws()):
-        drawn = replace(scenario, values={**scenario.values, **draw})
-        parts.append(simulate_many(drawn, PILOT_SEED, range(index * runs, (index + 1) * runs)))
+    for index in range(len(ordered_draws())):
+        replications = range(index * runs, (index + 1) * runs)
+        parts.append(simulate_many(with_set(scenario, index), PILOT_SEED, replications))
     return Arm({name: np.concatenate([part[name] for part in parts]) for name in parts[0]})
 
 
