@@ -101,6 +101,28 @@ def test_only_the_loops_callees_have_internal_linkage(name, linkage):
     assert callable(getattr(loop, LOOP))
 
 
+SHARED_CALLEE = f"""
+import math, numba
+from environment.engine.compiler.kernel import compiled
+@compiled
+def too_long_to_inline(unused, x):
+    {"x = math.sin(x) + x / 64 + 3.0; " * 60}
+    return x
+@numba.njit
+def {LOOP}(x):
+    return too_long_to_inline(x, too_long_to_inline(x, x))
+@numba.njit
+def decide(x):
+    return too_long_to_inline(0.0, too_long_to_inline(0.0, x))
+assert {LOOP}(0.5) == decide(0.5)
+"""
+
+
+@pytest.mark.slow
+def test_another_entry_point_keeps_its_own_copy_of_a_function_of_the_loop():
+    python("-c", SHARED_CALLEE)
+
+
 OTHER_SIGNATURE = """
 from numba.core.cpu import CPUContext as kind
 name, original = "get_executable", kind.get_executable
