@@ -113,7 +113,7 @@ EVENTS = {
         EventKind(Event.TIER_DELIVERED, "deliveries of {tier}", (), (*RESPONSE, "on_time"),
                   "The required strength has arrived. After a cancelled deadline, it is neither late nor on time."),
         EventKind(Event.OPTION_CHOSEN, "decisions", PARTNERS, RESPONSE,
-                  "A partner that is asked during the cease-fire declines, gives support or uses force."),
+                  "A partner that is asked during the cease-fire declines, gives support or sends combat forces."),
         EventKind(Event.RESPONSE_DECIDED, "answers to a request", STATES, RESPONSE,
                   "Ukraine's answers are included.", "given by"),
         EventKind(Event.RESPONSE_ARRIVED, "responses that arrive", STATES, RESPONSE, link="from"),

@@ -31,11 +31,13 @@ def lead_reasons(response: TierResponse, lead: str) -> str:
 
 
 def options_taken(response: TierResponse) -> str:
-    """Return how many states use force and how many only support, in brackets after a space; empty if none does."""
+    """Return how many states send combat forces and how many only support, in brackets after a space; empty if none."""
     force, support = len(response.choosing("force")), len(response.choosing("support"))
     if force and support:
-        return f" ({force} with force, {support} without combat)"
-    return " (with force)" if force else " (without combat)" if support else ""
+        return f" ({force} with combat forces, {support} without combat)"
+    if force:
+        return " (with combat forces)"
+    return " (without combat)" if support else ""
 
 
 def main_reasons_to_decline(response: TierResponse) -> str:

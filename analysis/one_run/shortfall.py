@@ -199,9 +199,8 @@ def _of_partners(response: TierResponse, tier: Tier, number: int, end: float) ->
     lead = lead_state(tier)
     if lead is None or lead not in response.chosen:
         return [*missing, Shortfall(f"The states that responded{at} supported without combat.", STRENGTH)]
-    words = (
-        f"{subject(lead)} supported without combat{lead_reasons(response, lead)}, so nobody used force{at}."
-    )
+    reasons = lead_reasons(response, lead)
+    words = f"{subject(lead)} supported without combat{reasons}, so nobody sent combat forces{at}."
     return [*missing, Shortfall(words, ("us",) if lead == US else STRENGTH)]
 
 

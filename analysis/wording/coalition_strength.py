@@ -20,7 +20,7 @@ MOST_NAMES = 4
 
 
 def strength_notes(scenarios: Iterable[Scenario]) -> list[Note]:
-    """Return a note on the chosen members' strength and on who never fights, in a list that may be empty."""
+    """Return a note on the chosen members' strength and on who sends no combat forces, in a list of one or none."""
     coalition = [state for state in tables.states() if state.group == "coalition"]
     shares = []
     passive_names: set[str] = set()
@@ -41,10 +41,10 @@ def strength_notes(scenarios: Iterable[Scenario]) -> list[Note]:
         return [Note(strength, Rank.WARNING)]
     names = listed([who(name) for name in sorted(passive_names)])
     verb = "is" if len(passive_names) == 1 else "are"
-    text = f"{strength} {capital(names)} {verb} assumed never to fight."
+    text = f"{strength} {capital(names)} {verb} assumed never to send combat forces."
     if len(passive_names) <= MOST_NAMES:
         return [Note(text, Rank.WARNING)]
-    brief = f"{strength} Of them, {len(passive_names)} are assumed never to fight."
+    brief = f"{strength} Of them, {len(passive_names)} are assumed never to send combat forces."
     return [Note(text, Rank.WARNING, brief=brief)]
 
 
@@ -53,6 +53,6 @@ def _strength(states: Iterable[tables.State], scenario: Scenario) -> float:
 
 
 def _never_fights(state: tables.State, scenario: Scenario) -> bool:
-    """Return whether a pledge or neutrality keeps a state from using force (R13)."""
+    """Return whether a pledge or neutrality keeps a state from sending combat forces (R13)."""
     stays_neutral = state.neutral and not scenario.values["response.neutrals_fight"]
     return (state.rules_out_troops or stays_neutral) and not scenario.values["response.fights_no_troops"]

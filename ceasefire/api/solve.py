@@ -41,8 +41,8 @@ def solve(
     """Compute the optimal violator of a framework by value iteration, and return what it gains.
 
     The solution is exact for a reduced scenario of two sectors, at fixed parameters. In that scenario every state
-    that responds uses force, inquiries can fail, and the value of a violation does not change while it lasts.
-    Settings that contradict this are refused.
+    that responds sends combat forces, inquiries can fail, and the value of a violation does not change while it
+    lasts. Settings that contradict this are refused.
 
     Parameters
     ----------

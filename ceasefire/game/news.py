@@ -157,7 +157,7 @@ def _roll_call(rows: Sequence[Row], among: str) -> tuple[str, str]:
         choice = CHOICES[OPTIONS["call"][int(rows[0].x)]]
         return "response", f"At tier {rows[0].tier}, {who(actor_name(rows[0].actor))} {choice}."
     responding, fighting = sum(row.x != DECLINE for row in rows), sum(row.x == FORCE for row in rows)
-    force = f", {fighting} of them with force" if responding else ""
+    force = f", {fighting} of them with combat forces" if responding else ""
     return "response", f"At tier {rows[0].tier}, {responding} of {among.format(len(rows))} respond{force}."
 
 
@@ -165,12 +165,11 @@ def _delegated_call(rows: Sequence[Row]) -> tuple[str, str]:
     """Describe a call of the seat's own states that the player was not asked about."""
     responding, fighting = sum(row.x != DECLINE for row in rows), sum(row.x == FORCE for row in rows)
     if len(rows) == 1:
-        result = (
-            f"{who(actor_name(rows[0].actor))} {('declined', 'gave support', 'used force')[int(rows[0].x)]}"
-        )
+        choice = ("declined", "gave support", "sent combat forces")[int(rows[0].x)]
+        result = f"{who(actor_name(rows[0].actor))} {choice}"
     else:
         result = f"{responding or 'none'} of the {len(rows)} states responded"
-        result += f", {fighting or 'none'} of them with force" if responding else ""
+        result += f", {fighting or 'none'} of them with combat forces" if responding else ""
     return "response", f"An earlier call of tier {rows[0].tier} was decided without you: {result}."
 
 
@@ -190,7 +189,7 @@ def delegated(rows: NDArray[Any], seat: str, asked: Sequence[Question], opening:
     if not calls:
         return ""
     counts = Counter(calls.values())
-    words = {DECLINE: "declined", SUPPORT: "met with support", FORCE: "met with force"}
+    words = {DECLINE: "declined", SUPPORT: "met with support", FORCE: "met with combat forces"}
     parts = [f"{counts[option]} {text}" for option, text in words.items() if counts[option]]
     by_some = " by at least one state" if seat == "coalition" and set(counts) != {DECLINE} else ""
     number = "1 call was" if len(calls) == 1 else f"{len(calls)} calls were"

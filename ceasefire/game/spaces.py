@@ -35,7 +35,7 @@ An observation has these entries, in the order of `FEATURES`:
 ``backing``, ``fatigue``, ``at_war``
     US backing, 0 to 1; the coalition's common fatigue; whether the war has resumed
 ``risk``, ``force``
-    risk of direct war if all called states fought; whether the tier and its lead allow force
+    risk of direct war if all called states fought; whether the tier and its lead allow combat forces
 ``leads``, ``again``
     whether the seat leads the tier; whether the tier is called a second time
 """

@@ -31,7 +31,7 @@ ORDERS = {
     "comply": "always comply",
     "decline": "always decline",
     "support": "always support without combat",
-    "force": "use force wherever possible",
+    "force": "send combat forces wherever possible",
 }
 """Each standing order in words."""
 PURSUED = "A major attack that you order or continue goes on until it is halted or the cease-fire ends."
@@ -226,7 +226,9 @@ def _call(question: Question, world: World) -> dict[str, list[str]]:
     again = " again, because the breach has become a major attack" if seen["again"] else ""
     found = [f"Tier {k + 1} ({world.framework.tiers[k].name}) now asks you to respond{again}."]
     if seen["leads"]:
-        found.append("You lead: the others are asked only if you respond, and use force only if you do.")
+        found.append(
+            "You lead: the others are asked only if you respond, and send combat forces only if you do."
+        )
     elif seen["share"] > 0.0:
         found.append(f"The states before you have committed {seen['share']:.0%} of the tier's strength.")
     if world.tiers.decision[k] == QUORUM:
@@ -252,9 +254,8 @@ def _call_labels(question: Question, world: World) -> list[str]:
         [known[n].words for n in names if known[n].kinetic.value == fires] for fires in (False, True)
     )
     support = f"Support without combat{': ' + listed(civil) if civil else ''}."
-    force = (
-        f"Use force: {listed(combat)}{', in addition to that support' if civil else ''}." if combat else ""
-    )
+    addition = ", in addition to that support" if civil else ""
+    force = f"Send combat forces: {listed(combat)}{addition}." if combat else ""
     if question.seat == "coalition":
         force += " States whose pledge rules out troops only support."
         return ["All states decline.", support, force, "Let each state decide for itself."]

@@ -24,7 +24,7 @@ AGAINST = {
     "us_backing": "the United States gives little backing",
     "doctrine": "it follows the partners' policy",
 }
-"""Words for the reasons of a state that declines or stops short of force."""
+"""Words for the reasons of a state that declines or only gives support."""
 IN_FAVOUR = {
     "will": "its political will is high",
     "exposure": "it is far from Russia",

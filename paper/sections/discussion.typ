@@ -11,7 +11,7 @@
 
   For those who draft a guarantee, the two parts make different demands. The timely response must come while Russia still reckons with it, although sanctions and arms can provide part of it. Help in an open war can be slow, but Russia must believe in it. Reports of the plan dwell on
   deadlines, yet in the model speed does not deter a renunciation. A reader who doubts, with #cite(<charap2025>, form: "prose"), that partners would fight should give more weight to the results without help in an open war.
-  Those results remove wartime sanctions and arms too, but still assume that partners use force against some breaches. Ukraine's own strength bears on the same decision as the guarantee, and does not depend on a promise.
+  Those results remove wartime sanctions and arms too, but still assume that partners send combat forces against some breaches. Ukraine's own strength bears on the same decision as the guarantee, and does not depend on a promise.
 
   For those who would judge a cease-fire in force, the number of violations is a poor test. In the model it is about the same with and without partners, so continued shelling would not show that the plan had failed.
   Nor would survival show that people near the line were safe. Major attacks, the intensity of violence and survival should be reported separately.

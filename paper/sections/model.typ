@@ -29,7 +29,7 @@ its severity, on darkness and on jamming. A commission then tries to identify th
 #ppct("verification.success") of attempts are conclusive. This time counts towards the plan's deadlines. An inquiry into an incursion continues until it identifies the attacker. A major attack is attributed
 within #p("verification.attack_hours"), and Ukraine defends itself against it without waiting for the result.
 
-*A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Partners who use force may exchange fire with Russian forces, but coalition forces are assumed to do so only in a major attack or an open war.
+*A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Partners who send combat forces may exchange fire with Russian forces, but coalition forces are assumed to do so only in a major attack or an open war.
 The base probability that an exchange becomes direct war is #ppct("war.per_exchange"), the historical rate for uses of force between states
 @gibler2016. We multiply it by assumed factors for the type of response, its strength and the severity of the breach. Ukraine's local action has only
 #ppct("halting.local_in_attack") of its usual effect against a major attack, because Ukraine would resist such an attack even without a plan.
@@ -70,7 +70,7 @@ If Russia signs in _bad faith_, under pressure or to gain a pause @werner2005, t
 
 == How partners choose
 
-A state that is asked to respond can decline, give support without combat, or use force. Its _reliability_ $r$ is the probability that it responds in either way in a reference case:
+A state that is asked to respond can decline, give support without combat, or send combat forces. Its _reliability_ $r$ is the probability that it responds in either way in a reference case:
 a first, verified breach of medium severity, with no fatigue and no risk of war. Circumstances shift the probability $P_i$ that state $i$ responds:
 $ "logit" P_i = "logit" r & + "will"_i + "solidarity" + "backing" + "severity" + "record" \
   & - med "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
@@ -79,8 +79,8 @@ fatigue, doubt about the perpetrator and fear of war make them less willing @sny
 promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of requests they share one random draw. If a tier is automatic, a state's own
 circumstances can raise its probability but not lower it.
 
-A coalition state that responds uses force with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
-probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody uses force unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
+A coalition state that responds sends combat forces with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
+probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody sends them unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
 #cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who did what their treaty required, and these partners have pledged a response
 whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, most of which were not. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.

@@ -1,4 +1,4 @@
-"""Partners decline, support without combat or use force, within their pledges (R13, R17, R18)."""
+"""Partners decline, support without combat or send combat forces, within their pledges (R13, R17, R18)."""
 
 from collections import Counter
 

@@ -142,7 +142,7 @@ def test_one_factor_multiplies_all_measures_and_a_key_sets_one(field):
 
 
 ALL_FIGHT = {"response__fights": 1.0, "response__fights_no_troops": 1.0, "response__fights_usa": 1.0}
-"""Every state that responds uses force, so a greater risk of war cannot turn force into support."""
+"""Every state that responds sends combat forces, so a greater risk of war cannot turn them into support."""
 
 
 def risks(**settings: Any) -> Any:

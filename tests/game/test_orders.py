@@ -153,7 +153,7 @@ def test_the_first_screen_tells_an_earlier_call_as_past_and_not_the_players():
     assert "An earlier call of tier 2 was decided without you: none of the 35 states responded." in news
     assert (
         "states asked" not in news
-        and "27 calls were answered for you: 7 declined and 20 met with force" in news
+        and "27 calls were answered for you: 7 declined and 20 met with combat forces" in news
     )
 
 

@@ -133,7 +133,7 @@ def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
     first, second = rows(story)["Coalition"]["notes"]
     assert first[:2] == (130, "Asked at tier 2, 0 of 2 states respond.")
     assert first[2] == ["Spain, France: declines (it is fatigued)."]
-    assert second[:2] == (150, "Asked again at tier 2, 2 of 3 states respond (France with force).")
+    assert second[:2] == (150, "Asked again at tier 2, 2 of 3 states respond (France with combat forces).")
     assert second[2][0] == "France: sends combat forces (the breach is severe)."
     assert "Germany: supports without combat (its pledge rules out troops)." in second[2]
     usa = rows(story)["United States"]

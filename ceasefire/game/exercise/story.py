@@ -173,7 +173,7 @@ def _earlier_tiers(tiers: EarlierTiers, promise: str) -> str:
     else:
         said.append(
             f"Your {tiers.asked} partner states were asked before you: {tiers.responding} responded, "
-            f"{tiers.fighting or 'none'} of them with force."
+            f"{tiers.fighting or 'none'} of them with combat forces."
         )
         said.append(
             "Their help has arrived." if tiers.has_arrived else "Too little of their help has arrived so far."

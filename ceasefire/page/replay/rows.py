@@ -216,10 +216,10 @@ def _add_coalition(row: Row, tier: TierResponse, number: int, closed: float) -> 
 
 
 def _roll_call(call: Call) -> str:
-    """Return a clause that counts the responding states and names the strongest of those that use force."""
+    """Return a clause that counts the responding states and names the strongest of those with combat forces."""
     ranked, options = sorted(tables.states(), key=lambda state: -state.weight), call.options
     names = [who(state.name) for state in ranked if options.get(state.name) == "force"]
     if len(names) > NAMED_STATES + 1:
         names[NAMED_STATES:] = [f"{len(names) - NAMED_STATES} others"]
-    force = f" ({listed(names) if names else 'none'} with force)" if call.responding else ""
+    force = f" ({listed(names) if names else 'none'} with combat forces)" if call.responding else ""
     return f"{call.responding} of {len(options)} states respond{force}"

@@ -40,7 +40,7 @@ OPTION_NAMES = {
     "renounce": "Renounce the cease-fire",
     "decline": "Decline",
     "support": "Support without combat",
-    "force": "Use force",
+    "force": "Send combat forces",
     "each": "Let each state decide",
 }
 COLOURS = {"russia": "ru", "ukraine": "ua"}

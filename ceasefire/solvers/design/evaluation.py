@@ -113,11 +113,11 @@ class ExactEvaluation:
         return (
             "Frameworks are evaluated exactly, against the optimal violator; values are discounted and annualised. "
             "The reduced scenario has two sectors, one opportunity value, full readiness, no fatigue and a constant "
-            "US stance, and ignores an open case in a sector without a violation. Every state that responds uses "
-            "force, inquiries can fail, and incursions gain no value. The violator knows when forces really arrive, "
-            "so deadlines have no effect; use --simulated to compare them. Differences below the solver's precision "
-            f"are not meaningful: {widths['violence']:g} line-days of violence, {widths['war']:g} in the risk of "
-            f"direct war and {widths['cost']:g} units of effort."
+            "US stance, and ignores an open case in a sector without a violation. Every state that responds sends "
+            "combat forces, inquiries can fail, and incursions gain no value. The violator knows when forces really "
+            "arrive, so deadlines have no effect; use --simulated to compare them. Differences below the solver's "
+            f"precision are not meaningful: {widths['violence']:g} line-days of violence, {widths['war']:g} in the "
+            f"risk of direct war and {widths['cost']:g} units of effort."
         )
 
 

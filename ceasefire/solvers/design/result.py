@@ -138,7 +138,7 @@ class DesignResult(Result):
         else:
             basis = (
                 "Values are solved for an optimal violator, in a reduced scenario at fixed parameters. There, all who "
-                "respond use force, and deadlines have no effect."
+                "respond send combat forces, and deadlines have no effect."
             )
         notes = [
             f"{basis} Seed {search.question.seed}.",

@@ -11,5 +11,5 @@ horizon.
 - The framework search uses the core, with one opportunity value and one slow state. That problem is ten times smaller,
   and within 1% for the plan. `required_strength` and `expected_hours` stay fixed, because they cost the responders
   nothing.
-- Every responding state uses force, since a choice of support would multiply each call's outcomes.
+- Every responding state sends combat forces, since a choice of support would multiply each call's outcomes.
 """

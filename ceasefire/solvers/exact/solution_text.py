@@ -158,9 +158,9 @@ def as_text(solved: SolvedFramework) -> str:
 
 
 SWITCHES = {
-    "response.fights": "every coalition state that responds uses force",
-    "response.fights_no_troops": "states whose pledges rule out troops also use force",
-    "response.fights_usa": "the United States uses force whenever it responds",
+    "response.fights": "every coalition state that responds sends combat forces",
+    "response.fights_no_troops": "states whose pledges rule out troops also send combat forces",
+    "response.fights_usa": "the United States sends combat forces whenever it responds",
     "response.by_measure": "as in model version 12, a tier's measures share one strength",
     "response.asks_again": "each tier is asked only once per case",
     "us.leads_disengaged": "a disengaged United States is reluctant to lead, but may do so",

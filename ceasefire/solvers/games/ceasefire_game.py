@@ -9,7 +9,8 @@ halt the violation, and may lead to direct war. Everything is public except the 
 Russia has the same payoffs as in the simulation (R19). If the coalition honours each tier with a fixed probability,
 Russia's best response has the value that its agent computes with ``beliefs.delay_discount = 0``; the game uses true
 arrival probabilities instead of that discount. When a tier is honoured, every state responds and the expected share of
-them uses force. Ukraine's self-defence is certain. Each tier is asked once, and a violation's value is constant.
+them sends combat forces. Ukraine's self-defence is certain. Each tier is asked once, and a violation's value is
+constant.
 """
 
 from __future__ import annotations

@@ -166,11 +166,11 @@ def test_the_summary_describes_an_escalating_case_in_order():
         "Tier 2 at hour 24: 1 state responds, and no substantial force comes.",
         "Ukraine counters the attack at once, in self-defence.",
         "Tier 2 is called again for the major attack at hour 72: 2 of 3 coalition states respond "
-        "(1 with force, 1 without combat); 25% of the strength called arrives, 30% is required. "
+        "(1 with combat forces, 1 without combat); 25% of the strength called arrives, 30% is required. "
         "The main reasons for declining were fear of direct war (1 state) and fatigue (1 state).",
         "Tier 3 at hour 73: the United States supports without combat (it fears direct war). "
         "2 of 2 partners respond (without combat), in the required strength at hour 85",
-        "Partners' choices: 3 to decline, 3 to support without combat, 1 to use force (US: 0, 1, 0).",
+        "Partners' choices: 3 to decline, 3 to support without combat, 1 to send combat forces (US: 0, 1, 0).",
     ]
     assert [sentence for sentence in sentences if sentence not in text] == []
     assert sorted(sentences, key=text.index) == sentences
@@ -184,7 +184,7 @@ def test_the_reason_names_escalation_a_second_call_and_a_lead_that_withholds_for
         "The response at tier 2 was too weak: 25% of the strength that was asked for arrived"
     )
     assert found.words.endswith(
-        "The United States supported without combat (it fears direct war), so nobody used force at tier 3."
+        "The United States supported without combat (it fears direct war), so nobody sent combat forces at tier 3."
     )
     assert found.remedies[0] == "us"
 

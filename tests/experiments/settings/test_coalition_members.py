@@ -80,7 +80,11 @@ def test_a_warning_gives_the_members_strength_and_who_never_fights():
     northern = {KEY: "DNK,FIN,ISL,NOR,SWE,EST,LVA,LTU,POL"}  # 26 of 232 points
     warning = scenario_warnings(resolve(settings=northern))[0].brief
     assert "have 11% of the whole coalition's strength" in warning
-    assert "Finland" in warning and "Poland are assumed never to fight" in warning and "Sweden" not in warning
+    assert (
+        "Finland" in warning
+        and "Poland are assumed never to send combat forces" in warning
+        and "Sweden" not in warning
+    )
     stronger = resolve(settings={KEY: "UK", "state.UK.strength": 103})  # the others have 206
     fighting = resolve(settings=northern | {"response.fights_no_troops": 0.4})
     warning = scenario_warnings(stronger, fighting)[0]
