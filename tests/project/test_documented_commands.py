@@ -64,6 +64,8 @@ def run_small(words: list[str]) -> None:
         options = ["--runs", "4", "--workers", "1"]
     elif words[0] == "sweep" and "agreed" in words:
         options = ["--days", "60", "--set", "worth.runs=2", "--runs", "2", "--workers", "1"]
+    if {"--change", "--assumptions"} <= set(words):
+        options += ["--runs", "200"]  # the fewest that it accepts
     if words[0] == "validate" and "--signs" not in words:
         options += ["--draws", "1"]
     done = ceasefire(*words, *options)
