@@ -12,9 +12,7 @@ from environment.parameters import DATA, schema
 from experiments.designs.study import load_study
 from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
-US_LEADS = (
-    "In tier 3, no state responds or sends combat forces unless the lead state, the United States, does."
-)
+US_LEADS = "In tier 3, no state responds or fights unless the lead state, the United States, does."
 BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom")
 PLAN = {"frameworks": ["plan"]}
 
