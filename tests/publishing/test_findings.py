@@ -45,13 +45,20 @@ from tests.support.command_line import ceasefire
 from tests.support.made_numbers import CLAIMS, made_paper
 
 
-def page(*studies: str, **figures: str) -> str:
-    """Return the findings page for invented numbers in which the plan helps, optionally for only some studies."""
+def invented_paper(*studies: str):
+    """Return a paper with invented numbers in which the plan helps, optionally for only some studies."""
     swept = {"frameworks": SimpleNamespace(study=SimpleNamespace(runs=4, seed=7))}
     made = made_paper("helps", *studies)
     tabled = defaultdict(lambda: number("in.table", 0.5), made.numbers)
-    paper = replace(made, studies=swept, numbers=tabled)
-    return findings_page(paper, "ceasefire findings --runs 4 --seed 7", figures)
+    return replace(made, studies=swept, numbers=tabled)
+
+
+def page(*studies: str, **figures: str) -> str:
+    return findings_page(invented_paper(*studies), "ceasefire findings --runs 4 --seed 7", figures)
+
+
+def headline(*studies: str) -> str:
+    return with_headline(HEADLINE_BEGINS + HEADLINE_ENDS, invented_paper(*studies), "ceasefire findings")
 
 
 def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
@@ -60,7 +67,7 @@ def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
         "> **In the model, the partners raise",
         "90% interval",
         "good faith",
-        "| Assumption",
+        "README.md#the-result-to-quote",
         "direct war",
     )
     assert sorted(order, key=head.index) == [*order]
@@ -114,8 +121,8 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "numerical assumptions vary" in page()
     quoted = [re.search(r"(?m)^> .*", each)[0] for each in (page(*STUDIES), page())]
     assert quoted[0] == quoted[1], "the default command gives the whole passage to quote"
-    assert "only to gain a pause |" in re.sub(" +", " ", page(*STUDIES))
-    assert "Partners take a week" not in page(*STUDIES)
+    assert "only to gain a pause |" in re.sub(" +", " ", headline(*STUDIES))
+    assert "Partners take a week" not in headline(*STUDIES)
     assert "![" not in page() and "](findings/headline.png)" in page(headline="findings/headline.png")
 
 
