@@ -4,6 +4,17 @@
 
 Wherever the built-in Russia orders a major attack, the cease-fire is continued twice on the same random numbers: with
 the attack, and with Russia forced to comply at that one opportunity. The difference is the realised gain.
+
+With model version 12 and 2,000 cease-fires per response, the mean gains were (with 95% Monte Carlo intervals):
+
+    response          expected by Russia   realised in its payoff   difference       realised in utility_russia
+    monitoring only   169 [161, 176]       148 [134, 160]           -22 [-33, -11]   67 [51, 81]
+    Ukraine alone     142 [135, 148]       131 [120, 142]           -11 [-19, -2]    102 [91, 112]
+    the plan          145 [138, 152]       144 [132, 156]           -1 [-10, 8]      122 [109, 136]
+
+Russia ignores that an attack wears down its readiness. The credit after an ending also has one rate, although
+violations pay more once readiness has recovered and attention has faded. ``--steady`` keeps readiness, attention and an
+attack's value constant. The difference is then -2 [-8, 6] with Ukraine alone, and +11 [2, 21] with monitoring only.
 """
 
 from __future__ import annotations

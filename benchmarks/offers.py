@@ -3,6 +3,11 @@
 Two Boulware negotiators alternate offers, with the same gains from the default packages and the same number of turns.
 Only the negotiation is timed, with any preparation that it does at its first step. Ours also moves the front, and
 updates gains and vetoes at each session. NegMAS reads gains from a fixed table, and sorts it once.
+
+With model version 11 on a busy 2 GHz Intel Xeon, one offer and its reply took 0.6 ms of processor time, and 1.1 ms in
+NegMAS 0.16. These are means over 20 negotiations on 2,916 packages:
+
+    ./run --isolated --group oracle python -m benchmarks.offers
 """
 
 from __future__ import annotations

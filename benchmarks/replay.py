@@ -3,6 +3,11 @@
 python -m benchmarks.replay [--runs N]
 
 The simulation is that of a worker, without storage. Each answer opens the folder afresh, and is printed.
+
+With model version 11 on a busy 2 GHz Intel Xeon, ``--runs 600 --rounds 1`` gave ratios of processor time of 1.6 for
+violations by month, and 1.8 for combat forces sent by each state. Four times as many events raised a breakdown's peak
+allocation from 52 to 58 MB. Over ten years, a breakdown of four cases by week took 3.9 times as long as over one year
+(20 runs).
 """
 
 from __future__ import annotations

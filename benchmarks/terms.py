@@ -3,6 +3,9 @@
 python -m benchmarks.terms [--runs N] [--rounds N]
 
 Each command runs in a process and an empty folder of its own, with one worker, after the model has been compiled.
+
+On a busy 2 GHz Intel Xeon, two trials of ``--rounds 1`` with 400 runs gave ratios of 1.16 and 1.18 for ``troops``, 1.03
+and 0.78 for ``army``, and 1.00 and 0.86 for ``signature_day``.
 """
 
 from __future__ import annotations

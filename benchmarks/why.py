@@ -5,6 +5,9 @@ python -m benchmarks.why [--runs N]
 The explanation starts from a stored what-if, runs and stores its study in a new folder, and is printed. The simulation
 is that of a worker, without storage, and leaves out the baseline that the study also runs. Both times include those of
 child processes.
+
+With model version 11 on a busy 2 GHz Intel Xeon, ``--rounds 1`` gave a ratio of processor time of 1.03, with 400 runs
+of each case.
 """
 
 from __future__ import annotations
