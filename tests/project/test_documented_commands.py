@@ -154,12 +154,13 @@ def test_the_readme_is_short() -> None:
 RUN_ELSEWHERE = [
     "ceasefire sweep reliability",
     "pytest",
+    "ceasefire compare plan --change army=600k --assumptions",
     "ceasefire app --dashboard",
     "ceasefire app",
     "ceasefire play --exercise",
     "ceasefire play --seat usa",
 ]
-"""The README's commands that `.ci/run` or the tests of the web app and the games run."""
+"""The README's commands that `.ci/run` or the tests of the guides, the web app and the games run."""
 
 
 @pytest.mark.slow
