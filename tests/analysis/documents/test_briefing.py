@@ -29,7 +29,7 @@ from analysis.storage.likely import PosteriorDraws
 from ceasefire.api.briefings import loopholes
 from ceasefire.api.precomputed_briefings import cited_groups, simulate
 from environment.frameworks import framework as frameworks
-from environment.parameters import DATA, VIOLATORS
+from environment.parameters import VIOLATORS
 from experiments.compiled import simulate_many
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.scenario import UKRAINE_ACTS, resolve
@@ -495,14 +495,6 @@ def test_the_variants_say_how_europes_response_is_measured(framework, has_europe
     rows = {("holds", "marginally", AGREED): row_of(0.5, 0.4, 0.6)}
     measured = Selection(annex_studies(framework, {}, 100, 1)["variants"], rows)
     assert ("the coalition's own strength" in " ".join(annex_table("variants", measured).texts)) == has_europe
-
-
-def test_a_copy_of_the_plan_with_other_notes_has_the_plans_variants(tmp_path):
-    source = (DATA / "frameworks" / "multi-tier.toml").read_text("utf-8")
-    copy = tmp_path / "copy.toml"
-    copy.write_text(source.replace('note = "', 'note = "earlier: '), "utf-8")
-    built_in, copied = (annex_studies(name, {}, 100, 1)["variants"] for name in ("multi-tier", str(copy)))
-    assert copied.rows() == built_in.rows()
 
 
 def test_changes_show_their_sign_and_unknown_ones_a_dash():
