@@ -117,6 +117,11 @@ def test_the_words_of_the_debate_find_their_setting_first(index, key, queries):
     assert {query: ranked(query, index)[:1] for query in queries} == {query: [key] for query in queries}
 
 
+@pytest.mark.parametrize("query", ["use force", "uses force", "use of force", "combat forces"])
+def test_the_use_of_force_finds_the_choice_to_send_combat_forces(index, query):
+    assert {"response.fights", "response.fights_usa"} <= set(ranked(query, index)[:4])
+
+
 def test_explain_also_finds_frameworks():
     assert "\nmulti-tier-europe " in printed("run", "--explain", "Europe")
     assert "\nobserve-only " in printed("run", "--explain", "Minsk agreements")
