@@ -4,6 +4,13 @@ python -m benchmarks.own_agents [--runs N] [--against CHECKOUT]
 
 All engines simulate the same cease-fires as a worker does, with a new copy of the class for each run. The ratios at
 fixed parameters leave out the preparation of parameter sets, which costs every engine the same.
+
+With model version 11 on a busy 2 GHz Intel Xeon, ``--runs 80`` gave these ratios of processor time for one year:
+
+    agents on the Mesa engine                     over the parameter sets   at fixed parameters
+    built-in                                      2.2                       2.3
+    a Russia whose at_opportunity calls super()   4.8                       5.0
+    a partner with its own rule                   7.5                       10.5
 """
 
 from __future__ import annotations

@@ -2,7 +2,10 @@
 
 Each comparison reports the ratio of unpaired to paired variance, the correlation, and the upper bound for any coupling
 of the two arms. It also reports how much of the paired variance comes from pairs that end differently. With
-``--logs``, it finds the first event at which paired logs differ. benchmarks/README.md has the results.
+``--logs``, it finds the first event at which paired logs differ. benchmarks/README.md has the ratios.
+
+Pairs that end differently limit the gain. A run that ends early counts as open war for the rest of the year, so these
+pairs cause 77 to 100% of the variance.
 
 If the arms end early with probabilities p and q, the bound for that outcome is (p(1-p) + q(1-q)) / (|p-q| (1-|p-q|)).
 """

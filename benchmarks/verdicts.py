@@ -8,6 +8,14 @@ Resampled runs are not evenly spread, so their errors are not narrowed by `analy
 
 In the cases of rare events, a claim is *wrong* if there is a verdict and its interval misses the truth. It is *flagged*
 if it says that it rests on few runs.
+
+With 2,000 studies per cell, the worst cells for survival, major attacks, direct war, agreement and Ukraine's gain were:
+
+    studies that                                aim          calibrated    fixed         talks
+    find 50 points or more, from 40 runs        >= 99%       100%          100%          100%
+    claim a change where there is none (mean)   <= 10% (6%)  6.4% (2.5%)   5.9% (1.6%)   6.0% (4.3%)
+    cover the truth, from 80 runs               >= 89%       94%           94%           94%
+    wrongly say "less than"                     <= 5%        0%            0%            0%
 """
 
 from __future__ import annotations
