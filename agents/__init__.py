@@ -5,7 +5,7 @@ Read in this order:
 1. `russia`: whether to violate the cease-fire, to escalate, or to renounce it.
 2. `ukraine`: the same questions, with its own reasons to renounce, and whether to retaliate.
 3. `leadership`: the decision process that both share. Its calculations are in `reasoning`.
-4. `coalition`: whether a state that is asked to respond declines, gives support or uses force.
+4. `coalition`: whether a state that is asked to respond declines, gives support or sends combat forces.
 5. `united_states`: how the United States differs from the other states. Its calculations are in `us_backing`.
 
 `party` has the base classes, `records` sets up each party's data, and `cast` lists the parties of every run. `doing`

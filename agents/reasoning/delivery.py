@@ -24,7 +24,7 @@ class Forecast(NamedTuple):
     strength: float = 0.0
     """Its share of the tier's full strength."""
     fighting: float = 0.0
-    """The share of that strength which uses force."""
+    """The share of that strength which comes as combat forces."""
     local: float = 0.0
     """The share of Ukraine's local action that comes with it."""
 
@@ -66,7 +66,7 @@ class TierProbabilities(NamedTuple):
     unpromised: TierProbabilities | None = None
     """The probabilities if a doctrine has no credibility, in scenarios where it can lose it (R38)."""
     fighting: tuple[float, ...] = ()
-    """The share of each tier's `strength` that uses force."""
+    """The share of each tier's `strength` that comes as combat forces."""
     forecasts: tuple[tuple[Forecasts, ...], ...] = ()
     """The forecasts by tier and US stance, the initial stance last. A tier of Ukraine's own action has none."""
 

@@ -23,12 +23,12 @@ WEIGHTS = (
 
 
 def stays_neutral(world: World, index: int) -> bool:
-    """Return whether neutrality keeps a state from using force, as a pledge that rules out troops would (R13)."""
+    """Return whether neutrality keeps a state from sending combat forces, as a pledge against troops would (R13)."""
     return tables.states()[index].neutral and not world.p.response_neutrals_fight
 
 
 def base_leaning(world: World, index: int) -> float:
-    """Return the probability that a state which responds uses force, in the reference case (R13)."""
+    """Return the probability that a state which responds sends combat forces, in the reference case (R13)."""
     if index == world.ukraine_state:
         return 1.0
     if index == world.usa:

@@ -330,7 +330,7 @@ def _state_dtype(sectors: int, states: int, tables: Tables, reset: frozenset[str
         ("week", "i8", (7,)),
         ("ring", "i8", (sectors, RING)),
         ("willing", "i8", (states,)),
-        ("fighters", "i8", (states,)),  # parallel to `willing`: 1 if the state uses force
+        ("fighters", "i8", (states,)),  # parallel to `willing`: 1 if the state sends combat forces
         ("unknown", "i8"),
         *(table for table in tables if table[0] not in reset),
         ("adds", ENTRY, (rows,)),  # this field and all later ones are not reset between the runs of a batch

@@ -24,7 +24,7 @@ def is_any(measure: SizedMeasure) -> bool:
 
 
 def is_combat(measure: SizedMeasure) -> bool:
-    """Return whether only states that use force deliver a measure."""
+    """Return whether only states that send combat forces deliver a measure."""
     return load_measures()[measure.name].kinetic.value
 
 

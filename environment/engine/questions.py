@@ -386,7 +386,7 @@ def honours(
 
 @compiled
 def fights(world: WorldRecord, state: StateRecord, i: int, u: float) -> bool:
-    """Ask a state that has just agreed to respond whether it uses force. It sees the same call."""
+    """Ask a state that has just agreed to respond whether it sends combat forces. It sees the same call."""
     seen = state.call[0]
     seen.u = u
     answer = _who_answers(state, i, FIGHTS)

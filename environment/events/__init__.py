@@ -12,7 +12,7 @@ A Russian breach takes this path while the plan is in force (``environment/data/
    - tier 2, the coalition's forces, from 24 hours if the monitors report that hostilities continue;
    - tier 3, led by the United States, from 72 hours if they report a major attack.
 
-5. The tier's states are asked in turn (`commitments.ask_states`). Each declines, gives support or uses force
+5. The tier's states are asked in turn (`commitments.ask_states`). Each declines, gives support or sends combat forces
    (`agents.coalition`), but if a lead state declines, the others are not asked.
 6. Responses arrive after a delay, and may halt the violation (`responses.on_arrival`, `effects`). Russia learns from
    them, and stops, continues or escalates (`violations.on_review`).

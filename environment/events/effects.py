@@ -120,5 +120,5 @@ def can_fight(world: WorldRecord, state: StateRecord, side: int, k: int, strengt
 
 @compiled
 def fighting(world: WorldRecord, state: StateRecord, case: int, side: int, k: int) -> float:
-    """Return the share of a tier's full weight that has arrived and uses force."""
+    """Return the share of a tier's full weight that has arrived as combat forces."""
     return float(min(1.0, state.c_force[case, k] / world.k_weight[side, k]))

@@ -113,7 +113,7 @@ def severity_shift(world: World, tier: int, state: int, side: int = RUSSIA, leve
 
 
 def initial_leaning(world: World, state: int, severity: float) -> float:
-    """Return the initial probability that a responding state uses force, before allowing for its fear of war."""
+    """Return the initial probability that a responding state sends combat forces, before its fear of war counts."""
     severity_effect = world.p.response_severity * (severity - world.p.response_severity_reference)
     shift = severity_effect + initial_shift(world, state)
     return float(commitment_probability(base_leaning(world, state), shift))
