@@ -8,6 +8,7 @@ from ceasefire.commands.options import check_installed
 from ceasefire.commands.output import Output
 from ceasefire.commands.workers import shared
 from environment.support.formatting import for_terminal
+from experiments.storage.export_folder import ExportKind
 
 
 def calibrate_command(
@@ -45,5 +46,5 @@ def calibrate_command(
         hint = f"Add --all for the fitted patterns and the diagnostics.{place}"
         return for_terminal(f"{calibration_answer(fit).text()}\n\n{hint}")
 
-    output.write(files)
+    output.write(files, ExportKind("calibration"))
     output.show(lambda: report_json(fit), text)

@@ -27,7 +27,13 @@ from ceasefire.publishing.findings import (
     study_figures,
     with_headline,
 )
-from ceasefire.publishing.findings_downloads import downloads, downloads_section, step_files, supplement
+from ceasefire.publishing.findings_downloads import (
+    SUPPLEMENT,
+    downloads,
+    downloads_section,
+    step_files,
+    supplement,
+)
 from ceasefire.publishing.paper import committed
 from ceasefire.publishing.paper.archive import write_paper
 from ceasefire.publishing.paper.claims import refuse_unsupported
@@ -47,7 +53,7 @@ from environment.support.user_files import (
 )
 from experiments.running.progress import say
 from experiments.running.warmup import warm
-from experiments.storage.export_folder import export_to
+from experiments.storage.export_folder import ExportKind, export_to
 from experiments.storage.kept_runs import describe_kept_runs
 from experiments.sweep import design_of
 from experiments.versioning.model_record import recorded
@@ -207,7 +213,11 @@ def _write_page(page: Path, files: dict[str, bytes]) -> None:
         write_files(page.parent, files, "--out")
         return
     check_files(page.parent, files, "--out")
-    export_to(page.parent, {name: data for name, data in files.items() if name != page.name}, "--out")
+    subfolder = _subfolder(page)
+    kind = ExportKind(
+        f"findings in {subfolder}/", f"{subfolder}/numbers.csv", [f"{subfolder}/*", f"{SUPPLEMENT}/*"]
+    )
+    export_to(page.parent, {name: data for name, data in files.items() if name != page.name}, "--out", kind)
     write_file(page, files[page.name], "--out")  # the user has named it, so it may be replaced
 
 

@@ -10,6 +10,7 @@ from ceasefire.commands.options import figure_names
 from ceasefire.commands.output import Output
 from ceasefire.commands.stopping import stoppable
 from environment.support.formatting import for_terminal
+from experiments.storage.export_folder import ExportKind
 
 
 def outlook_command(out: str | None, form: str, **arguments: Any) -> None:
@@ -17,7 +18,7 @@ def outlook_command(out: str | None, form: str, **arguments: Any) -> None:
     output = Output(form, out, names=(f"{NAME}.csv", *figure_names(NAME)))
     with stoppable(lambda: "Nothing was written; the same command starts again"):
         result = outlook(**arguments)
-    output.write(result.export_files)
+    output.write(result.export_files, ExportKind(NAME))
     place = (
         f"{NAME}.csv and {NAME}.png are in {out}." if out else "Add --out DIR to save the table and a chart."
     )

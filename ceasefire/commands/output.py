@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ceasefire.commands.options import check_out
 from environment.support.platforms import prints_unicode, shell_quote
-from experiments.storage.export_folder import export_to
+from experiments.storage.export_folder import LOOSE_FILES, ExportKind, export_to
 
 if TYPE_CHECKING:
     from analysis.answers.result import Result
@@ -37,10 +37,10 @@ class Output:
         self.folder = check_out(out, names=names)
         self._form, self._escaped = form, escaped
 
-    def write(self, files: Callable[[], Mapping[str, str | bytes]]) -> None:
-        """Write files, given by name, into the folder if there is one."""
+    def write(self, files: Callable[[], Mapping[str, str | bytes]], kind: ExportKind = LOOSE_FILES) -> None:
+        """Write files, given by name, into the folder if there is one, in place of the last export of their kind."""
         if self.folder is not None:
-            export_to(self.folder, files(), "--out")
+            export_to(self.folder, files(), "--out", kind)
 
     def save(self, save: Callable[[Path], object]) -> None:
         """Let a result save itself into the folder if there is one."""

@@ -8,12 +8,12 @@ from ceasefire.api.solve import solve
 from ceasefire.commands.options import figure_names, table_names
 from ceasefire.commands.output import Output, print_json
 from ceasefire.commands.stopping import stoppable
-from ceasefire.solvers.exact.result import write_comparison, write_framework
+from ceasefire.solvers.exact.result import COMPARISON, write_comparison, write_framework
 from ceasefire.solvers.exact.solution_text import SolvedFramework, as_text
 from environment.frameworks import framework as frameworks
 from environment.frameworks.names import PLAN
 from experiments.settings.plain_names import stored_framework
-from experiments.storage.export_folder import one_message
+from experiments.storage.export_folder import one_message, remove_export
 
 
 def solve_command(
@@ -44,6 +44,9 @@ def solve_command(
         )
 
     def keep(solved: SolvedFramework) -> None:
+        output.save(
+            lambda folder: remove_export(folder, COMPARISON)
+        )  # the command may stop before the new one
         output.save(lambda folder: write_framework(folder, solved))
         if details and form == "text":
             print(as_text(solved), end="\n\n", flush=True)

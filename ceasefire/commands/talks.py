@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from experiments.storage.export_folder import ExportKind
 from packaging_support.deferred import deferred
 
 DEFERRED_MODULES = (
@@ -88,7 +89,7 @@ def talks_command(
         )
     if log_file:
         write(result.course.rows, log_file)
-    output.write(lambda: _figure_files(result))
+    output.write(lambda: _figure_files(result), ExportKind("negotiation"))
     place = "" if output.folder is None else f"The figures are in {output.folder}. "
     hint = f"{place}Add --rounds to print every round, or --all to print every event."
     output.show(
@@ -104,7 +105,7 @@ def _print_package(
     output = Output(form, out, figure_names("package"))
     with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
         result = evaluate_package(package, scenario, settings, **sample)
-    output.write(result.figure_files)
+    output.write(result.figure_files, ExportKind("package"))
     place = f"The figure is in {output.folder}." if output.folder else "Add --out DIR to write a figure."
     output.show(result.as_json, lambda: f"{result}\n\n{place}")
 

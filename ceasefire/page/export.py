@@ -25,7 +25,8 @@ from ceasefire.page.tools.setting_list import settings
 from environment.errors import BadInput, CeasefireError
 from environment.frameworks import framework as frameworks
 from experiments.running.warmup import warm
-from experiments.storage.export_folder import RECORD, checksums_of, record_text, set_aside
+from experiments.storage.export_folder import set_aside
+from experiments.storage.export_record import RECORD, entries_of, record_text
 from experiments.storage.quarantine import rescue_others
 
 STORIES = 16
@@ -92,7 +93,7 @@ def write_page(out: str, url: str = "") -> Path:
 def _replace_export(target: Path, files: dict[str, bytes], earlier_names: Sequence[str]) -> None:
     """Write the files with their list and checksums. Edited files of an earlier export move to quarantine."""
     files[MARK] = "\n".join([*sorted(files), MARK, ""]).encode()
-    files[RECORD] = record_text(checksums_of(files))
+    files[RECORD] = record_text(entries_of(files))
     present_names = (path.relative_to(target).as_posix() for path in sorted(target.rglob("*")))
     set_aside(target, {name: files.get(name) for name in present_names if name in earlier_names})
     rescue_others(target, target, [target / name for name in earlier_names])  # files added during the export

@@ -231,6 +231,8 @@ def _check_target(path: Path, argument: str) -> None:
         raise BadInput(argument, str(path), "a file (this is a folder)")
     if path.parent.is_file():
         raise BadInput(argument, str(path), f"a file in a folder ({path.parent} is a file)")
+    if path.parent.is_symlink() and not path.parent.exists():
+        raise BadInput(argument, str(path), f"a file in a folder ({path.parent} is a broken link)")
     if path.is_file() and not os.access(path, os.W_OK):
         raise BadInput(argument, str(path), "a file that can be written (this one is read-only)")
 

@@ -1,17 +1,18 @@
-"""Export files into a folder that may also hold a user's files, without replacing any of those.
+"""Export files into a folder that may also hold other exports and a user's files, without losing any of those.
 
-The folder's hidden `RECORD` has the checksum of every file that was exported to it. A file that is in the way, and
-does not match its checksum there, moves to ``quarantine/``. A lost or outdated record therefore loses nothing.
+The folder's hidden `RECORD` has the checksum of every file that was exported to it. Only a file that still matches is
+replaced or deleted, so a lost or outdated record loses nothing.
 """
 
 from __future__ import annotations
 
-import hashlib
 import os
 import shutil
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
+from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
@@ -19,29 +20,65 @@ from environment.errors import notice
 from environment.support.formatting import listed
 from environment.support.platforms import is_writable, move
 from environment.support.user_files import check_files, numbered, write_files
-from experiments.storage.copied_files import original_bytes
+from experiments.storage.export_record import (
+    NO_KIND,
+    RECORD,
+    Entry,
+    entries_of,
+    is_unchanged,
+    read_record,
+    record_text,
+)
 from experiments.storage.layout import QUARANTINE
 
-RECORD = ".ceasefire-exported"
-HEADING = "# SHA-256 checksums of exported files. Ceasefire replaces only files that still match."
 MOST_NAMES = 4
-"""The number of moved files that the message names."""
+"""The number of files that a message names."""
+
+
+class ExportKind(NamedTuple):
+    """A kind of export, of which a folder holds one: a new export replaces all files of the last one of its kind.
+
+    Releases up to 1.3.0 recorded no kinds. A kind whose files vary therefore says how to recognise their exports.
+    """
+
+    name: str
+    marker: str = ""
+    """A file that every such export of those releases has, and no other export."""
+    earlier_names: Collection[str] = ()
+    """The files that they could write. A pattern with ``*`` matches only files that have a checksum."""
+
+
+LOOSE_FILES = ExportKind(NO_KIND)
+"""For files that stand alone, and that no later export outdates."""
 
 
 class _Move(NamedTuple):
-    """A file's name in an export, and its new path."""
+    """A file's folder, its name in an export, and its new path."""
 
+    folder: Path
     name: str
     destination: Path
 
 
-_MOVES: ContextVar[list[_Move]] = ContextVar("moves")
+@dataclass
+class _Changes:
+    """What exports did with existing files that they did not simply replace."""
+
+    moves: list[_Move] = field(default_factory=list)
+    deleted: list[Path] = field(default_factory=list)
+    kept: list[Path] = field(default_factory=list)
 
 
-def export_to(given: object, files: Mapping[str, str | bytes], argument: str = "folder") -> Path:
+_CHANGES: ContextVar[_Changes] = ContextVar("changes")
+
+
+def export_to(
+    given: object, files: Mapping[str, str | bytes], argument: str = "folder", kind: ExportKind = LOOSE_FILES
+) -> Path:
     """Write files, given by relative path, into a folder and return its path. The folder is created if necessary.
 
-    Only unchanged files of an earlier export are replaced. Others of the same names move to quarantine.
+    Unchanged files of an earlier export are replaced, and other files of the same names move to quarantine. The
+    remaining files of the last export of this `kind` are deleted, unless they have been edited.
 
     Raises
     ------
@@ -52,36 +89,98 @@ def export_to(given: object, files: Mapping[str, str | bytes], argument: str = "
     folder = check_files(given, contents, argument)
     if not contents:
         return folder
-    checksums = read_record(folder) | checksums_of(contents)
-    set_aside(folder, contents)
-    return write_files(folder, contents | {RECORD: record_text(checksums)}, argument)
+    with one_message():
+        remaining = remove_export(folder, kind, except_names=contents)
+        set_aside(folder, contents)
+        written = entries_of(contents, kind.name)
+        others = {entry for entry in remaining if entry.name not in contents}
+        write_files(
+            folder, {RECORD: record_text(remaining | written)}, argument
+        )  # in case of an interruption
+        return write_files(folder, contents | {RECORD: record_text(others | written)}, argument)
+
+
+def remove_export(folder: Path, kind: ExportKind, except_names: Collection[str] = ()) -> set[Entry]:
+    """Delete the unchanged files of a folder's export of one kind, and return the record's entries for all others.
+
+    If the export has no checksums, its files cannot be told from a user's, and move to quarantine.
+    """
+    entries = read_record(folder)
+    outdated = {entry for entry in _entries_of_kind(entries, kind) if entry.name not in except_names}
+    with one_message() as changes:
+        for name in _unrecorded_names(folder, entries, kind):
+            if name not in except_names:
+                changes.moves.append(_Move(folder, name, _move_to_quarantine(folder, name)))
+        for name in sorted({entry.name for entry in outdated}):
+            if _is_own_file(folder, name) and is_unchanged(folder, name, outdated):
+                _delete(folder, name)
+                changes.deleted.append(folder / name)
+            elif os.path.lexists(folder / name):
+                changes.kept.append(folder / name)
+    return entries - outdated
+
+
+def _entries_of_kind(entries: set[Entry], kind: ExportKind) -> set[Entry]:
+    """Return the entries that an export of one kind wrote, including one by release 1.3.0."""
+    if kind == LOOSE_FILES:
+        return set()
+    own = {entry for entry in entries if entry.kind == kind.name}
+    without_kind = {entry for entry in entries if entry.kind == NO_KIND}
+    if any(entry.name == kind.marker for entry in without_kind):
+        for pattern in kind.earlier_names:
+            own |= {entry for entry in without_kind if fnmatchcase(entry.name, pattern)}
+    return own
+
+
+def _unrecorded_names(folder: Path, entries: set[Entry], kind: ExportKind) -> list[str]:
+    """Return the files that seem to belong to an export of one kind that has no checksums."""
+    recorded_names = {entry.name for entry in entries}
+    if kind.marker in recorded_names or not _is_own_file(folder, kind.marker):
+        return []
+    return [name for name in sorted({*kind.earlier_names} - recorded_names) if _is_own_file(folder, name)]
+
+
+def _is_own_file(folder: Path, name: str) -> bool:
+    """Return whether a name is that of a regular file within a folder, with no link on the way to it."""
+    home = folder.resolve()
+    path = home / name
+    return path.is_file() and path.resolve() == path and path.is_relative_to(home)
+
+
+def _delete(folder: Path, name: str) -> None:
+    """Delete a file, and the subfolders that this leaves empty."""
+    (folder / name).unlink()
+    with suppress(OSError):
+        for subfolder in Path(name).parents[:-1]:
+            (folder / subfolder).rmdir()
 
 
 def set_aside(folder: Path, replacements: Mapping[str, bytes | None]) -> None:
     """Move to quarantine the files that would be lost by being replaced, or deleted if their replacement is None."""
-    checksums = read_record(folder)
+    entries = read_record(folder)
     names = [
         name
         for name, replacement in replacements.items()
-        if name != RECORD and _would_be_lost(folder / name, replacement, checksums.get(name))
+        if name != RECORD and _would_be_lost(folder, name, replacement, entries)
     ]
-    if os.path.lexists(folder / RECORD) and not checksums:  # something else has its name
+    if os.path.lexists(folder / RECORD) and not entries:  # something else has its name
         names.append(RECORD)
-    with one_message() as moves:
+    with one_message() as changes:
         for name in names:
-            moves.append(_Move(name, _move_to_quarantine(folder, name)))
+            changes.moves.append(_Move(folder, name, _move_to_quarantine(folder, name)))
 
 
-def _would_be_lost(path: Path, replacement: bytes | None, checksum: str | None) -> bool:
-    """Return whether a file's content is neither about to be written again nor that of an earlier export."""
-    if not path.is_file():
+def _would_be_lost(folder: Path, name: str, replacement: bytes | None, entries: set[Entry]) -> bool:
+    """Return whether a name has a link, or content that is neither exported nor about to be written again."""
+    path = folder / name
+    if path.is_symlink():
+        return True
+    if not path.is_file() or is_unchanged(folder, name, entries):
         return False
     try:
-        content = path.read_bytes()
+        return path.read_bytes() != replacement
     except OSError:
         return True
-    is_exported = checksum is not None and original_bytes(path.name, content, checksum) is not None
-    return content != replacement and not is_exported
 
 
 def _move_to_quarantine(folder: Path, name: str) -> Path:
@@ -103,54 +202,44 @@ def _can_receive(place: Path) -> bool:
 
 
 @contextmanager
-def one_message() -> Iterator[list[_Move]]:
-    """Report in one message, at the end of the block, the files that all its exports have moved."""
-    outer_moves = _MOVES.get(None)
-    if outer_moves is not None:
-        yield outer_moves
+def one_message() -> Iterator[_Changes]:
+    """Report together, at the end of the block, the files that all its exports have moved, deleted or left."""
+    outer_changes = _CHANGES.get(None)
+    if outer_changes is not None:
+        yield outer_changes
         return
-    moves: list[_Move] = []
-    token = _MOVES.set(moves)
+    changes = _Changes()
+    token = _CHANGES.set(changes)
     try:
-        yield moves
+        yield changes
     finally:
-        _MOVES.reset(token)
-        if moves:
-            notice(_message(moves))
+        _CHANGES.reset(token)
+        for message in _messages(changes):
+            notice(message)
 
 
-def _message(moves: list[_Move]) -> str:
+def _messages(changes: _Changes) -> Iterator[str]:
+    if changes.moves:
+        yield _moves_message(changes.moves)
+    if deleted := [str(path) for path in changes.deleted if not path.exists()]:
+        yield f"deleted what was left of an earlier export: {_some_names(deleted)}"
+    moved = {each.folder / each.name for each in changes.moves}
+    if kept := [str(path) for path in dict.fromkeys(changes.kept) if path not in moved]:
+        yield f"kept what you may have changed in an earlier export, although it is outdated: {_some_names(kept)}"
+
+
+def _moves_message(moves: list[_Move]) -> str:
     if len(moves) == 1:
-        ((name, destination),) = moves
+        ((_, name, destination),) = moves
         return f"the existing {name} may be your own or edited, so it was moved to {destination}"
     places = dict.fromkeys(str(each.destination.parent) for each in moves)
-    names = [each.name for each in moves]
-    if len(names) > MOST_NAMES + 1:
-        names = [*names[:MOST_NAMES], f"{len(names) - MOST_NAMES} more"]
     return (
         f"{len(moves)} existing files may be your own or edited, so they were moved to {listed(list(places))}: "
-        f"{listed(names)}"
+        f"{_some_names([each.name for each in moves])}"
     )
 
 
-def checksums_of(files: Mapping[str, bytes]) -> dict[str, str]:
-    """Return the SHA-256 checksum of each file, by name."""
-    return {name: hashlib.sha256(content).hexdigest() for name, content in files.items()}
-
-
-def record_text(checksums: Mapping[str, str]) -> bytes:
-    """Return the content of a `RECORD`, in the format of ``sha256sum``."""
-    lines = [f"{checksum}  {name}" for name, checksum in sorted(checksums.items())]
-    return "\n".join([HEADING, *lines, ""]).encode()
-
-
-def read_record(folder: Path) -> dict[str, str]:
-    """Return the checksums in a folder's `RECORD` by name; empty if it is missing or is no such record."""
-    try:
-        lines = (folder / RECORD).read_text("utf-8").splitlines() if (folder / RECORD).is_file() else []
-    except (OSError, UnicodeDecodeError):
-        return {}
-    if lines[:1] != [HEADING]:
-        return {}
-    entries = (line.partition("  ") for line in lines[1:])
-    return {name: checksum for checksum, _, name in entries}
+def _some_names(names: list[str]) -> str:
+    if len(names) > MOST_NAMES + 1:
+        names = [*names[:MOST_NAMES], f"{len(names) - MOST_NAMES} more"]
+    return listed(names)

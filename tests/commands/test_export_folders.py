@@ -11,7 +11,8 @@ from analysis.evidence.prediction import FILE as PREDICTION
 from analysis.figures.picture import Picture
 from ceasefire.commands.predict import PAGE_FILE
 from ceasefire.page import export
-from experiments.storage.export_folder import RECORD, export_to, one_message
+from experiments.storage.export_folder import export_to, one_message
+from experiments.storage.export_record import RECORD
 from tests.released.inventory import SIGNS, SMALLER
 from tests.support import command_line
 from tests.support.tiers import long_except

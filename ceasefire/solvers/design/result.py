@@ -31,13 +31,21 @@ from environment.frameworks.framework import Framework
 from environment.support.formatting import counted, filled
 from environment.support.platforms import shell_join
 from experiments.settings.scenario import resolve
-from experiments.storage.export_folder import export_to
+from experiments.storage.export_folder import ExportKind, export_to
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 MOST_CHANGES = 3
 """The short answer spells out the changes to the plan if there are no more than this."""
+EXPORT = ExportKind(
+    "design",
+    marker="design.json",
+    earlier_names=(
+        "front.xlsx", "front.dta", "changes.xlsx", "changes.dta",
+        "figures/front.svg", "figures/front.png", "figures/front.pdf",
+    ),
+)  # fmt: skip
 
 
 @dataclass(frozen=True, repr=False)
@@ -255,10 +263,10 @@ class DesignResult(Result):
             "best.toml": files.framework_toml(search.proposed, comment),
         }
         if search.interrupted:  # a user who pressed Ctrl-C should not wait for figures
-            export_to(folder, texts)
+            export_to(folder, texts, kind=EXPORT)
             return
         figures = {f"figures/{name}": content for name, content in figure.draw(search, evaluated).items()}
-        export_to(folder, with_copies(texts) | figures)
+        export_to(folder, with_copies(texts) | figures, kind=EXPORT)
 
     def _finding(self) -> str:
         search = self.search

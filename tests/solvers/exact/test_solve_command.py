@@ -10,7 +10,9 @@ from click.testing import Result
 
 from agents.reasoning.policy import load
 from ceasefire.solvers.exact import pipeline
+from ceasefire.solvers.exact.result import COMPARISON
 from environment.frameworks.framework import DATA
+from experiments.storage.export_folder import export_to
 from tests.support.command_line import ceasefire
 
 SMALL = (
@@ -43,8 +45,13 @@ def test_interrupted_solve_keeps_finished_frameworks(tmp_path, monkeypatch):
         return real(full, *others)
 
     monkeypatch.setattr(pipeline, "solve_framework", stopped)
+    export_to(tmp_path, {"figures/exploitability.svg": "outdated"}, kind=COMPARISON)
+    export_to(tmp_path, dict.fromkeys(["observe-only.npz", "observe-only-game.efg", "ad-hoc.npz"], "1.3.0"))
     done = invoke("--framework", "observe-only", "--framework", "article-5", "--out", str(tmp_path))
     assert done.exit_code == 130
+    assert not (tmp_path / "figures/exploitability.svg").exists()
+    assert not (tmp_path / "observe-only-game.efg").exists()
+    assert (tmp_path / "ad-hoc.npz").exists()
     assert json.loads((tmp_path / "observe-only.json").read_text("utf-8"))["framework"] == "observe-only"
     assert (tmp_path / "observe-only.npz").exists() and (
         tmp_path / "figures/observe-only-policy.svg"

@@ -1,0 +1,176 @@
+"""A second export leaves none of the first one's outdated files, and loses none of a user's."""
+
+import os
+import random
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+import ceasefire
+from environment.support import user_files
+from experiments.storage.export_folder import ExportKind, export_to
+from experiments.storage.export_record import RECORD, Entry, read_record, record_text
+from tests.commands.test_export_folders import files_in, fill
+from tests.support import command_line
+from tests.support.tiers import long_except
+
+NAMES = ("a.csv", "b.csv", "c.png", "figures/a.png", "figures/more/b (1).svg")
+TABLES = ExportKind("tables", "book.xlsx", ["book.xlsx", "a.csv", "b.csv", "figures/*"])
+needs_links = pytest.mark.skipif(os.name != "posix", reason="links need a privilege on Windows")
+
+
+@pytest.fixture(autouse=True)
+def in_a_new_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def visible_files(folder="out"):
+    files = files_in(folder)
+    return {name: files[name] for name in files if name != RECORD and not name.startswith("quarantine/")}
+
+
+def remove_kinds(folder="out"):
+    """Rewrite a record as release 1.3.0 wrote it."""
+    entries = [Entry("", entry.name, entry.checksum) for entry in read_record(Path(folder))]
+    Path(folder, RECORD).write_bytes(record_text(entries))
+
+
+def export_with_interruption(files, kind, writes, monkeypatch):
+    """Export files, but stop after some number of writes."""
+    replace, remaining = user_files._replace, iter(range(writes))
+
+    def interrupted(path, content):
+        if next(remaining, None) is None:
+            raise KeyboardInterrupt
+        replace(path, content)
+
+    with monkeypatch.context() as patch, suppress(KeyboardInterrupt):
+        patch.setattr(user_files, "_replace", interrupted)
+        export_to("out", files, kind=kind)
+
+
+@pytest.mark.quick_cases(3)
+@pytest.mark.parametrize("seed", range(12))
+def test_after_any_history_a_folder_has_the_last_export_of_each_kind_and_all_users_files(seed, monkeypatch):
+    rng, latest, own_contents = random.Random(seed), {}, set()
+    for step in range(30):
+        kind = rng.choice(["first", "second"])
+        names = [name.replace(".", f"-{kind}.") for name in rng.sample(NAMES, rng.randint(1, 4))]
+        files = {name: f"{kind} {step} {name}".encode() for name in names}
+        action = rng.choice(["export", "export", "interrupt", "edit"])
+        if action == "edit":
+            path = Path("out", names[0])
+            path.parent.mkdir(parents=True, exist_ok=True)
+            own_contents.discard(path.read_bytes() if path.exists() else None)
+            path.write_bytes(f"mine {step}".encode())
+            own_contents.add(path.read_bytes())
+            latest.get(kind, {}).pop(names[0], None)
+        elif action == "interrupt":
+            export_with_interruption(files, ExportKind(kind), rng.randint(0, len(files) + 1), monkeypatch)
+            latest.pop(kind, None)
+        else:
+            export_to("out", files, kind=ExportKind(kind))
+            latest[kind] = files
+        assert own_contents <= set(files_in("out").values())
+        assert set(files_in("out/quarantine").values()) <= own_contents
+        for each, expected in latest.items():
+            found = {name: data for name, data in visible_files().items() if data.startswith(each.encode())}
+            assert found == expected
+
+
+def test_the_user_is_told_what_was_deleted_and_what_was_kept(capsys):
+    export_to("out", {"a.csv": "1", "b.csv": "1", "figures/a.png": "1"}, kind=TABLES)
+    Path("out/b.csv").write_bytes(b"edited")
+    export_to("out", {"a.csv": "2"}, kind=TABLES)
+    assert visible_files() == {"a.csv": b"2", "b.csv": b"edited"}
+    assert not Path("out/figures").exists()
+    deleted, kept = capsys.readouterr().err.splitlines()
+    assert "deleted" in deleted and deleted.endswith("a.png")
+    assert "kept" in kept and kept.endswith("b.csv")
+
+
+def test_an_export_of_release_1_3_is_replaced_and_the_others_in_its_folder_stay():
+    export_to("out", dict.fromkeys(["book.xlsx", "a.csv", "figures/a.png", "outlook.csv"], "1"))
+    fill(["b.csv"], "out")
+    export_to("out", {"package.png": "1"}, kind=ExportKind("package"))
+    export_to("out", {"book.xlsx": "2"}, kind=TABLES)
+    assert files_in("out").keys() == {"book.xlsx", "b.csv", "outlook.csv", "package.png", RECORD}
+
+
+def test_an_export_without_checksums_moves_whole_to_quarantine():
+    earlier_contents = fill(["book.xlsx", "a.csv"], "out")
+    fill(["notes.csv", "figures/mine.png"], "out")
+    export_to("out", {"book.xlsx": "2"}, kind=TABLES)
+    assert visible_files().keys() == {"book.xlsx", "notes.csv", "figures/mine.png"}
+    assert set(files_in("out/quarantine").values()) == earlier_contents
+
+
+def test_a_familiar_name_alone_is_not_taken_for_an_earlier_export():
+    fill(["a.csv"], "out")
+    export_to("out", {"b.csv": "loose"})
+    for version in ("1", "2"):
+        export_to("out", {"book.xlsx": version}, kind=TABLES)
+    assert visible_files().keys() == {"book.xlsx", "a.csv", "b.csv"}
+
+
+def test_a_record_cannot_name_a_file_outside_its_folder():
+    export_to("out", {"a.csv": "1"}, kind=TABLES)
+    Path("thesis.csv").write_bytes(b"1")
+    [entry] = read_record(Path("out"))
+    outside = [entry._replace(name=name) for name in ("../thesis.csv", str(Path("thesis.csv").resolve()))]
+    Path("out", RECORD).write_bytes(record_text(outside))
+    export_to("out", {"b.csv": "2"}, kind=TABLES)
+    assert Path("thesis.csv").exists()
+
+
+@needs_links
+@pytest.mark.parametrize(
+    ("name", "second_name"), [("a.csv", "a.csv"), ("a.csv", "b.csv"), ("figures", "b.csv"), (RECORD, "a.csv")]
+)
+def test_what_the_user_moved_elsewhere_and_linked_back_stays_as_it_is(name, second_name):
+    export_to("out", {"a.csv": "1", "figures/a.png": "1"}, kind=TABLES)
+    Path("thesis").mkdir()
+    Path("out", name).symlink_to(Path("out", name).rename(Path("thesis", name)).resolve())
+    before = files_in("thesis")
+    export_to("out", {second_name: "2"}, kind=TABLES)
+    assert files_in("thesis") == before
+    assert Path("out", second_name).read_bytes() == b"2"
+
+
+@needs_links
+def test_nothing_is_written_through_a_broken_link():
+    Path("out").mkdir()
+    Path("out/a.csv").symlink_to(Path("missing.csv").resolve())
+    Path("out/figures").symlink_to(Path("missing").resolve())
+    with pytest.raises(ceasefire.BadInput, match="broken link"):
+        export_to("out", {"figures/a.png": "1"})
+    export_to("out", {"a.csv": "1"})
+    assert [path.name for path in Path().iterdir()] == ["out"]
+
+
+@needs_links
+def test_the_folder_itself_may_be_a_link():
+    export_to("real", {"a.csv": "1"}, kind=TABLES)
+    Path("out").symlink_to("real")
+    export_to("out", {"b.csv": "2"}, kind=TABLES)
+    assert visible_files("real") == {"b.csv": b"2"}
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("release", long_except(["this", "1.3", "1.2"], "1.3"))
+def test_a_second_export_of_effects_leaves_nothing_of_the_first(release):
+    ceasefire.compare(runs=4, days=5, out="runs", workers=1, figures=False, progress=False)
+    command_line.printed("effects", "runs", "--quantity", "war_risk", "--out", "out")
+    assert {"quantity.csv", "contrasts.dta"} <= visible_files().keys()
+    if release == "1.3":
+        remove_kinds()
+    if release == "1.2":
+        Path("out", RECORD).unlink()
+    for name in visible_files():
+        os.utime(Path("out", name), (0, 0))
+    command_line.printed("effects", "runs", "--contrast", "pairs", "--out", "out")
+    assert [name for name in visible_files() if Path("out", name).stat().st_mtime == 0] == []
+    assert "headline.csv" in visible_files()
+    assert Path("out/quarantine").exists() == (release == "1.2")
