@@ -38,6 +38,7 @@ from environment.support.toml_files import is_toml, read_toml
 from environment.support.user_files import user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.settings.combining import refuse_two_names
+from experiments.settings.keys import domain_in_file
 from experiments.settings.plain_names import CALIBRATED, stored_settings
 from experiments.settings.scenario import Scenario, resolve
 from experiments.settings.table import SETS
@@ -231,7 +232,7 @@ def load_signs(file: str) -> tuple[Sign, ...]:
             before=checked(f"{sign.name}.from", *sign.before),
             after=checked(f"{sign.name}.to", *sign.after),
         )
-        for sign in read_signs(read_toml(path, file), file)
+        for sign in read_signs(read_toml(path, file, domain_in_file), file)
     )
 
 

@@ -8,7 +8,7 @@ import json
 import numbers
 import re
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated, Any, Literal, NamedTuple, Self, get_args
 from unicodedata import normalize
 
@@ -26,7 +26,8 @@ from pydantic.fields import FieldInfo
 from pydantic_core import CoreSchema, ErrorDetails, PydanticCustomError, core_schema
 
 from environment.errors import BadInput, nearest
-from environment.support.spellings import NAME, as_kind, as_name, meant
+from environment.support.readings import Domain, only_reading
+from environment.support.spellings import NAME, as_kind, as_name
 
 MAX_ITEMS = 64  # names in one list
 
@@ -157,18 +158,25 @@ class Leaf:
         """Validate a value and return it in the specified type; raise PydanticCustomError if it is invalid."""
         if self.kind is tuple:
             return self._check_list(value)
+        if not self._fits(value):
+            near = closest(value, self.choices) if self.kind is str else only_reading(value, self.domain())
+            raise refusal("", value, self.words(), near)
+        return self.kind(as_kind(self.kind, value))
+
+    def domain(self) -> Domain:
+        """Return the valid values, or the valid items of a list, for advice on a refused one."""
+        if self.kind is tuple:
+            return Domain(str, accepts=replace(self, kind=str)._fits, is_list=True)
+        return Domain(self.kind, self.unit, self._fits)
+
+    def _fits(self, value: Any) -> bool:
         found = as_kind(self.kind, value)
         if self.kind in (float, int):
             wanted = numbers.Real if self.kind is float else numbers.Integral
-            fits = isinstance(found, wanted) and not isinstance(found, bool) and self._in_bounds(found)
-        elif self.kind is bool:
-            fits = isinstance(found, bool)
-        else:
-            fits = isinstance(value, str) and (not self.choices or value in self.choices)
-        if not fits:
-            near = closest(value, self.choices) if self.kind is str else meant(value, self.unit)
-            raise refusal("", value, self.words(), near)
-        return self.kind(found)
+            return isinstance(found, wanted) and not isinstance(found, bool) and self._in_bounds(found)
+        if self.kind is bool:
+            return isinstance(found, bool)
+        return isinstance(value, str) and (not self.choices or value in self.choices)
 
     def expand(self, raw: Any) -> Any:
         """Validate a raw entry and return it as a full table. A bare value is marked as an unsourced assumption."""

@@ -8,13 +8,11 @@ from typing import Any
 from unicodedata import normalize
 
 from environment.errors import BadInput
+from environment.support.readings import SWITCHES as SWITCHES
+from environment.support.readings import Domain, only_reading
 
-SWITCHES = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
-SHARE = re.compile(r"([+-]?\d+(?:[.,]\d+)?)\s*%")
-COMMA = re.compile(r"([+-]?\d+),(\d+)")
 NAME = "lower-case letters a to z, digits and hyphens"
 """Description of the characters that are allowed in the name of a framework or study."""
-UNIT = re.compile(r"([+-]?\d+(?:\.\d+)?)\s*([^\W\d_]+)")
 
 
 def as_kind(kind: type, value: Any) -> Any:
@@ -65,13 +63,7 @@ def meant(value: Any, unit: str = "") -> str | None:
 
     If `unit` is given, text with a different unit gets no suggestion, because 2 days are not 2 hours.
     """
-    text = value.strip() if isinstance(value, str) else ""
-    if share := SHARE.fullmatch(text):
-        return f"{float(share[1].replace(',', '.')) / 100:.10g}"
-    if (comma := COMMA.fullmatch(text)) and len(comma[2]) != 3:  # 1,234 may be a thousand or one
-        return f"{comma[1]}.{comma[2]}"
-    number = UNIT.fullmatch(text)
-    return number[1] if number and number[2][0].lower() == (unit or number[2])[0].lower() else None
+    return only_reading(value, Domain(unit=unit))
 
 
 def as_name(text: str) -> str | None:

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from environment.errors import BACKSLASH, BadInput
+from environment.support.toml_advice import TEXTS, Domains, advice_on, blanked, key_before, no_domains
 from environment.support.user_files import note_input
 from environment.support.user_files import user_path as user_path  # released under this module's name
 
@@ -29,23 +30,11 @@ MARKS = (
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
-# Possessive patterns and closing quotes that may be missing: nothing here takes quadratic time.
-TEXTS = re.compile(
-    r'"""(?:[^"\\]|\\.|"(?!""))*+(?:""")?+' r"|'''(?:[^']|'(?!''))*+(?:''')?+"
-    r'|"(?:[^"\\\n]|\\.)*+"?' r"|'[^'\n]*+'?" r"|#[^\n]*+",
-    re.DOTALL,
-)  # fmt: skip
 WORD = re.compile(rf"(?<![\w-])[\w-]{{{MAX_LENGTH + 1},}}+")
 LEVELS = re.compile(rf"(?<![\w-])(?:[\w-]++[ \t]*+\.[ \t]*+){{{MAX_LEVELS}}}")
 BRACKETS = re.compile(r"[\[{]++|[\]}]++")
-SWITCH = re.compile(r"[=\[,]\s*(true|yes|on|false|no|off)\s*(?:[\],#}]|$)", re.IGNORECASE)
-COMMA = re.compile(r"=\s*[+-]?(\d+),(\d+)\s*(?:[#},]|$)")
-SEMICOLON = re.compile(r"\[[^\]]*\d\s*;")
 NUMBERS = re.compile(r"\[([\s\d,+-]*+)\]")
-DECIMAL = re.compile(r"[+-]?\d+(?:,\d+)?")
-KEY = re.compile(r"""((?:[\w.-]|"[^"\n]*"|'[^'\n]*')++)\s*=\s*$""")
-LONGEST_KEY = 200  # characters before a list that are searched for its key
-CURLY = dict.fromkeys("“”„‟″«»", '"') | dict.fromkeys("‘’‚‛′", "'")
+DECIMAL = re.compile(r"[+-]?\d+(?:,\d+|(?:,\d{3})+)?")
 
 
 def is_toml(text: str | os.PathLike[str]) -> bool:
@@ -53,9 +42,9 @@ def is_toml(text: str | os.PathLike[str]) -> bool:
     return os.fspath(text).lower().endswith(".toml")
 
 
-def read_toml(path: Path, where: str | None = None) -> dict[str, Any]:
-    """Read a TOML file into nested dictionaries. On failure, raise a `BadInput` that names `where` or the path."""
-    return parse_toml(read_text(path, where), str(path) if where is None else where)
+def read_toml(path: Path, where: str | None = None, domains: Domains = no_domains) -> dict[str, Any]:
+    """Read a TOML file as `parse_toml` does. On failure, raise a `BadInput` that names `where` or the path."""
+    return parse_toml(read_text(path, where), str(path) if where is None else where, domains)
 
 
 def read_text(path: Path, where: str | None = None) -> str:
@@ -91,20 +80,23 @@ def _decoded(content: bytes, where: str) -> str:
     return text
 
 
-def parse_toml(text: str, where: str) -> dict[str, Any]:
-    """Parse TOML text into nested dictionaries; raise `BadInput` if it is invalid or exceeds a size limit."""
+def parse_toml(text: str, where: str, domains: Domains = no_domains) -> dict[str, Any]:
+    """Parse TOML text into nested dictionaries; raise `BadInput` if it is invalid or exceeds a size limit.
+
+    For a file that users write, give the `domains` of its keys, so that the advice on a mistake is a valid value.
+    """
     text = text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
     _check_limits(text, where)
     try:
         return tomllib.loads(text)
     except tomllib.TOMLDecodeError as fault:
-        raise _no_toml(text, str(fault), where) from None
+        raise _no_toml(text, str(fault), where, domains) from None
     except (RecursionError, ValueError) as fault:
         raise BadInput("file", str(fault), "valid TOML", where=where) from None
 
 
 class DecimalCommas(NamedTuple):
-    """A list whose commas are most likely decimal: ``[7,5, 24]``, which TOML reads as 7, 5 and 24."""
+    """A list whose commas are most likely part of its numbers: ``[7,5, 24]``, which TOML reads as 7, 5 and 24."""
 
     key: str
     """The list's key without quotes; empty for a nested list."""
@@ -115,18 +107,14 @@ class DecimalCommas(NamedTuple):
 
 def decimal_commas(text: str) -> list[DecimalCommas]:
     """Find TOML lists that seem to use decimal commas, because only some commas are followed by a space."""
-    plain = TEXTS.sub(lambda found: re.sub(r"[^\n]", " ", found[0]), text)
     lists = []
-    for match in NUMBERS.finditer(plain):
+    for match in NUMBERS.finditer(blanked(text)):
         items = re.split(r"\s*,\s+", match[1].strip().rstrip(","))
         if len(items) < 2 or not any("," in item for item in items) or not all(map(DECIMAL.fullmatch, items)):
             continue
-        before = text[max(0, match.start() - LONGEST_KEY) : match.start()]
-        key = KEY.search(before.rpartition("\n")[2])
         read = [number for item in items for number in item.split(",")]
         meant = [item.replace(",", ".") for item in items]
-        name = re.sub("[\"']", "", key[1]) if key else ""
-        lists.append(DecimalCommas(name, " ".join(match[0].split()), read, meant))
+        lists.append(DecimalCommas(key_before(text, match.start()), " ".join(match[0].split()), read, meant))
     return lists
 
 
@@ -151,36 +139,17 @@ def _check_limits(text: str, where: str) -> None:
             raise BadInput("file", "too many levels of nesting", allowed, where=where)
 
 
-def _no_toml(text: str, fault: str, where: str) -> BadInput:
+def _no_toml(text: str, fault: str, where: str, domains: Domains) -> BadInput:
     """Return the error for invalid TOML, with the offending line and a suggested correction."""
-    place = re.search(r"line (\d+)", fault)
+    place = re.search(r"line (\d+), column (\d+)", fault)
     lines = text.split("\n")
     if place is None:
         last_line = next((line.strip() for line in reversed(lines) if line.strip()), "an empty file")
         return BadInput("file", last_line, f"valid TOML ({fault})", where=where)
     line = lines[int(place[1]) - 1].strip()
-    hint = BACKSLASH if re.search("Unescaped|hex value", fault) else _hint(line)
+    if re.search("Unescaped|hex value", fault):
+        hint = BACKSLASH
+    else:
+        advice = advice_on(text, int(place[1]), int(place[2]), domains)
+        hint = f"; {advice}" if advice else ""
     return BadInput("file", line, f"valid TOML ({fault}){hint}", where=where)
-
-
-def _hint(line: str) -> str:
-    """Return a hint for a common mistake in an invalid TOML line, or an empty string if none is recognised."""
-    if line.startswith("```"):
-        return "; leave out the ``` around copied text"
-    plain = TEXTS.sub("''", line)
-    odd = next((c for c in plain if c in CURLY or (c.isspace() and c not in " \t")), None)
-    if odd in CURLY:
-        return f"; write the straight quote {CURLY[odd]} instead of {odd}"
-    if odd is not None:
-        return f"; write a plain space instead of U+{ord(odd):04X}"
-    if switch := SWITCH.search(plain):
-        return f"; write {'true' if switch[1].lower() in ('true', 'yes', 'on') else 'false'}"
-    if number := COMMA.search(plain):
-        return f"; write a decimal point: {number[1]}.{number[2]}"
-    if SEMICOLON.search(plain):
-        return "; in a list write a comma between values and a decimal point in numbers: [0.25, 0.5]"
-    if "%" in plain:
-        return "; write a share as a number: 0.22, not 22%"
-    if re.search(r"=\s*[^\W\d][\w -]*$", plain):
-        return '; write text in quotes: "..."'
-    return ""

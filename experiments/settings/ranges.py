@@ -21,10 +21,11 @@ from typing import Any
 from environment.errors import BadInput
 from environment.support.formatting import exact
 from environment.support.plain_values import plain_arguments
+from environment.support.readings import readings
 from experiments.settings import what_ifs
 from experiments.settings.combining import merged
-from experiments.settings.headcounts import round_drawn
-from experiments.settings.keys import DAYS
+from experiments.settings.headcounts import HEADCOUNTS, round_drawn
+from experiments.settings.keys import DAYS, ceasefire_domain
 from experiments.settings.plain_names import main_key
 from experiments.settings.table import bounds_of
 
@@ -35,7 +36,7 @@ END_SCORE = NormalDist().inv_cdf(0.95)
 """The standard normal score of a range's high end."""
 NUMBER = r"\s*([-+]?(?:\d+(?:\.\d+)?|\.\d+)(?:[eE][-+]?\d+)?)\s*"
 RANGE = re.compile(rf"{NUMBER}\.\.(?!\.){NUMBER}")
-LOOSE_END = r"(-?(?:\d+(?:[.,]\d+)?|\.\d+))\s*(%?)"
+LOOSE_END = r"(-?(?:\d+(?:[.,'’ ]\d+)*|\.\d+) ?(?:%|k|thousand|m|mn|million)?)"
 LOOSE_RANGE = re.compile(
     rf"(?:between|from)?[\s(\[]*{LOOSE_END}\s*(?:to|and|, |\.\.+|[-:;\u2010-\u2015\u2212\u2026])\s*{LOOSE_END}[\s)\]]*"
 )
@@ -110,10 +111,21 @@ def refuse_misspelt_ranges(settings: Mapping[str, Any], where: str) -> None:
             continue
         match = LOOSE_RANGE.fullmatch(" ".join(str(value).lower().split()))
         if match and bounds_of(key):
-            scale = 100 if match[2] or match[4] else 1
-            low, high = sorted(float(end.replace(",", ".")) / scale for end in (match[1], match[3]))
             allowed = "one number, or a 90% range LOW..HIGH of two plain numbers"
-            raise BadInput(key, value, allowed, where=where, nearest=f"{low:.10g}..{high:.10g}")
+            raise BadInput(key, value, allowed, where=where, nearest=_intended_range(key, match[1], match[2]))
+
+
+def _intended_range(key: str, first: str, second: str) -> str | None:
+    """Return the valid range that two ends, in either order, stand for; None unless there is exactly one."""
+    domain, bounds = ceasefire_domain(key), bounds_of(key)
+    assert domain is not None and bounds is not None
+    usual_suffix = "k" if key in HEADCOUNTS else "%" if bounds.most == 1 else ""
+    for suffix in ("", usual_suffix):  # as in 10-60 for troops
+        ends = [end + suffix if end.strip().isdecimal() else end for end in (first, second)]
+        for low, high in (ends, reversed(ends)):
+            if found := readings(f"{low}..{high}", domain):
+                return found[0] if len(found) == 1 else None
+    return None
 
 
 def with_values(settings: Mapping[str, Any], where: str, scores: Mapping[str, float]) -> dict[str, Any]:

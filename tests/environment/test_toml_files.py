@@ -16,12 +16,13 @@ from hypothesis import strategies as st
 
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
+from environment.support.spellings import meant
 from environment.support.toml_files import decimal_commas, parse_toml, read_toml
 from experiments.designs.study import SHIPPED as STUDIES
 from experiments.designs.study import load_study, parse_study, stored_study
 from experiments.designs.study_files import with_stored_files
 from experiments.designs.toml_text import study_toml, toml_value
-from experiments.settings.keys import meant, unquote_number
+from experiments.settings.keys import unquote_number
 from experiments.settings.scenario import SHIPPED, read_patch, resolve
 from experiments.sweep import design_of
 from tests.support.command_line import ceasefire, python
