@@ -64,6 +64,8 @@ def run_small(words: list[str]) -> None:
         options = ["--runs", "4", "--workers", "1"]
     elif words[0] == "sweep" and "agreed" in words:
         options = ["--days", "60", "--set", "worth.runs=2", "--runs", "2", "--workers", "1"]
+    if {"--change", "--assumptions"} <= set(words):
+        options += ["--runs", "200"]  # the fewest that it accepts
     if words[0] == "validate" and "--signs" not in words:
         options += ["--draws", "1"]
     done = ceasefire(*words, *options)
@@ -152,12 +154,13 @@ def test_the_readme_is_short() -> None:
 RUN_ELSEWHERE = [
     "ceasefire sweep reliability",
     "pytest",
+    "ceasefire compare plan --change army=600k --assumptions",
     "ceasefire app --dashboard",
     "ceasefire app",
     "ceasefire play --exercise",
     "ceasefire play --seat usa",
 ]
-"""The README's commands that `.ci/run` or the tests of the web app and the games run."""
+"""The README's commands that `.ci/run` or the tests of the guides, the web app and the games run."""
 
 
 @pytest.mark.slow
