@@ -54,6 +54,11 @@ def test_a_claim_says_when_fewer_than_ten_runs_had_an_event(count, flag):
         assert re.findall(r"(?:none|only \d+) of \d+ runs had any", claim) == ([flag] if flag else [])
 
 
+def test_a_change_between_two_rare_cases_names_the_rarer():
+    about = counted({INCURSIONS: having(9, each=5)}, {INCURSIONS: having(2)}).about("incursions")
+    assert about.factorial.stated[0][0].change.few_runs == (2, RUNS)
+
+
 def test_an_undecided_change_claims_nothing_and_has_no_flag():
     text = counted({INCURSIONS: having(5)}, {INCURSIONS: having(6)}).about("incursions").answer().paragraph
     assert "cannot tell" in text and "had any" not in text

@@ -73,6 +73,14 @@ def test_the_paragraph_names_agreement_the_options_by_their_labels_and_the_issue
     assert "towards “Size of Ukraine's armed forces: 600,000”" in shared
 
 
+def test_the_intervals_of_terms_allow_for_every_pair_of_cases():
+    def comparisons(*cases):
+        return max(row.estimate.comparisons for row in about_line(*cases).numbers())
+
+    first, second, third = [CEDED] * 30 + [ZONE] * 10, [ZONE] * 70, [ZONE] * 80
+    assert comparisons(first, second, third) == 2 * comparisons(first, second)
+
+
 def test_an_issue_does_not_count_as_moved_merely_because_more_talks_agree():
     answer = about_line([CEDED] * 20 + [TRADED] * 20, [CEDED] * 20 + [TRADED] * 60).answer()
     assert answer.sentences[-1] == "The terms are the same in the 40 talks that agree in both cases."
