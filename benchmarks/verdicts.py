@@ -24,10 +24,11 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm, select_runs
 from analysis.estimation.differences import absolute_difference, relative_difference
 from analysis.estimation.estimate_table import CHANGES, measured_quantity
 from analysis.estimation.estimates import FEWEST_BLOCKS, Estimate
-from analysis.estimation.quantities import BLOCK_COLUMN, YEAR, Arm, Quantity, select_runs
+from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.residuals import RESIDUAL_COLUMNS, YEAR_RESIDUAL
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.verdicts import SMALL_RELATIVE, SmallAmount, Verdict, verdict_of

@@ -15,10 +15,12 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import early_period_notes
 from analysis.answers.without_effect import scenario_notes, simulated_settings
+from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm
 from analysis.estimation.differences import with_least_margin
 from analysis.estimation.estimates import FEWEST_CHANGED_RUNS, Estimate, Paired
 from analysis.estimation.estimators import FEWEST_SETS, conditional_level
-from analysis.estimation.quantities import BLOCK_COLUMN, LASTS, UNMEANT, YEAR, Arm
+from analysis.estimation.quantities import LASTS
+from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.residuals import adjusted_survival
 from analysis.figures.case_rows import Case
 from analysis.formats.tables import json_rows

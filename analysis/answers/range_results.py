@@ -21,7 +21,8 @@ from analysis.answers.study_notes import StudyNotes
 from analysis.answers.without_effect import as_simulated
 from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import UNMEANT, WAR
+from analysis.estimation.quantities import WAR
+from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
 from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.estimation.vocabulary import Measure

@@ -10,12 +10,13 @@ from typing import Any
 from analysis.answers.caveats import study_caveats
 from analysis.answers.study_facts import StudyFacts
 from analysis.answers.without_effect import study_notes
+from analysis.estimation.arms import BLOCK_COLUMN, YEAR
 from analysis.estimation.estimate_table import (
     OWN,
 )
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
-from analysis.estimation.quantities import BLOCK_COLUMN, UNMEANT, YEAR
+from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.residuals import has_residuals
 from analysis.wording.labels import (
     RELIABILITY,

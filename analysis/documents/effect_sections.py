@@ -26,7 +26,9 @@ from analysis.effects.heterogeneity import MOST_PERMUTED
 from analysis.effects.reach_text import describe_target, reach_sentence
 from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
 from analysis.estimation.estimates import CONFIDENCE, FEW
-from analysis.estimation.quantities import ENDS, HEADLINE, HOLDS, QUANTITIES, describe_period, format_measure
+from analysis.estimation.quantities import HEADLINE, HOLDS, QUANTITIES
+from analysis.estimation.quantity_text import describe_period, format_measure
+from analysis.estimation.reported import ENDS
 from analysis.formats.point_columns import Row
 from analysis.formats.table_files import cell
 from analysis.formats.tables import Columns, Table, json_rows, narrow_head

@@ -8,7 +8,8 @@ from typing import NamedTuple
 from analysis.answers.study_facts import TableLine
 from analysis.answers.words.main_table import MainTable
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
+from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET
+from analysis.estimation.run_amounts import QUIET_BELOW
 from analysis.formats.tables import text_table
 from analysis.sensitivity.harm import ENDINGS
 from analysis.sensitivity.uncertainty import Uncertainty

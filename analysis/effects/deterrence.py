@@ -20,6 +20,7 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
+from analysis.estimation.arms import blocks_of, common_replications
 from analysis.estimation.estimates import (
     CONFIDENCE,
     FEW,
@@ -35,7 +36,6 @@ from analysis.estimation.estimates import (
     rare_event_interval,
 )
 from analysis.estimation.paired_runs import arms_by_point, effect_on
-from analysis.estimation.quantities import blocks_of, common_replications
 from analysis.estimation.residuals import MOST_PER_EXCHANGE, WarRisk, adjusted_outcome, war_risk
 from analysis.formats.point_columns import joined, place_cells
 from analysis.formats.table_files import csv_text
@@ -48,7 +48,7 @@ from experiments.running.progress import if_long
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
     from experiments.designs.study import Study
 
 COLUMNS = (

@@ -15,13 +15,13 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import DIRECT_WAR
+from analysis.estimation.arms import BLOCK_COLUMN, blocks_of, common_replications
 from analysis.estimation.estimates import (
     Blocks,
     Floats,
     Paired,
 )
 from analysis.estimation.paired_runs import arms_by_point
-from analysis.estimation.quantities import BLOCK_COLUMN, blocks_of, common_replications
 from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
 from analysis.formats.distinct_labels import distinct_labels
 from analysis.formats.table_files import cell
@@ -32,7 +32,7 @@ from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
 
 DAYS = "days_survived"
 SCALES = ("difference", "log_ratio", "effect")

@@ -20,17 +20,11 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.study_tables import typed_arms
+from analysis.estimation.arms import Arm, blocks_of, common_replications
 from analysis.estimation.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
 from analysis.estimation.paired_runs import arms_by_point
-from analysis.estimation.quantities import (
-    COMMITMENTS_KEPT,
-    ENDS,
-    QUANTITIES,
-    Arm,
-    blocks_of,
-    common_replications,
-)
-from analysis.estimation.reported import NORMAL_95, NOTHING, Estimate
+from analysis.estimation.quantities import COMMITMENTS_KEPT, QUANTITIES
+from analysis.estimation.reported import ENDS, NORMAL_95, NOTHING, Estimate
 from analysis.estimation.residuals import adjusted_outcome
 from analysis.formats.table_files import cell
 from analysis.wording.labels import improvement_sign
@@ -41,7 +35,7 @@ from experiments.settings.violators import LOSS
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
 
 ATTACKS = "attacks"
 """Key of major attacks per year in force, which can be analysed like an outcome."""

@@ -9,7 +9,8 @@ from typing import Any
 import pandas as pd
 
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NO_BASELINE, NOWHERE, TOO_FEW
-from analysis.estimation.quantities import COMMITMENTS_KEPT, ENDS
+from analysis.estimation.quantities import COMMITMENTS_KEPT
+from analysis.estimation.reported import ENDS
 from analysis.wording.labels import RELIABILITY, describe_incentive, improvement_sign, outcome_subject
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import is_share, setting_name, tick_words

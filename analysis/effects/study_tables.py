@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.effects.deterrence import as_improvements
+from analysis.estimation.arms import common_replications
 from analysis.estimation.estimate_table import (
     CALIBRATED,
     MONITORING_ONLY,
@@ -27,15 +28,8 @@ from analysis.estimation.estimate_table import (
 from analysis.estimation.estimates import NOTHING, Estimate
 from analysis.estimation.estimators import difference, has_quantity
 from analysis.estimation.paired_runs import arms_by_point, effect_on
-from analysis.estimation.quantities import (
-    COMMITMENTS_KEPT,
-    HEADLINE,
-    HOLDS,
-    QUANTITIES,
-    UNMEANT,
-    common_replications,
-    describe_ceasefires,
-)
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HEADLINE, HOLDS, QUANTITIES
+from analysis.estimation.quantity_text import UNMEANT, describe_ceasefires
 from analysis.formats.point_columns import place_cells
 from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
 from analysis.formats.released_keys import LIKELY_ROWS as LIKELY_ROWS
@@ -51,7 +45,7 @@ from experiments.storage.layout import UKRAINE_ACTS_RUNS
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
     from experiments.designs.study import Study
 
 

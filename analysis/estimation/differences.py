@@ -21,9 +21,10 @@ from dataclasses import replace
 
 import numpy as np
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import FEW, Paired, block_sums, t_quantile
 from analysis.estimation.even_spread import error_factor
-from analysis.estimation.quantities import Arm, Quantity
+from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.rare_events import few_runs
 from analysis.estimation.reported import CONFIDENCE, FEWEST_CHANGED_RUNS, NOTHING, Estimate
 from experiments.versioning.identity import SHORT

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
+from analysis.estimation.arms import blocks_of, select_runs
 from analysis.estimation.estimates import (
     CONFIDENCE,
     FEW,
@@ -19,12 +20,11 @@ from analysis.estimation.estimates import (
     Paired,
     clustered_estimate,
 )
-from analysis.estimation.quantities import blocks_of, select_runs
 from analysis.estimation.residuals import RESIDUALS, adjusted_outcome
 from experiments.designs.design import FULL, OBSERVE_ONLY
 
 if TYPE_CHECKING:
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
 
 
 def relative_fall(
@@ -46,7 +46,7 @@ def relative_fall(
     few
         The minimum effective number of pairs for an interval.
     blocks
-        The block of each replication (`analysis.estimation.quantities.blocks_of`), here and in the functions below.
+        The block of each replication (`analysis.estimation.arms.blocks_of`), here and in the functions below.
 
     Returns
     -------

@@ -11,7 +11,8 @@ from collections.abc import Iterable
 
 import numpy as np
 
-from analysis.estimation.quantities import Arm, Quantity
+from analysis.estimation.arms import Arm
+from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.reported import FEWEST_RUNS_WITH_EVENTS, FewRuns
 
 

@@ -29,9 +29,9 @@ import pandas as pd
 from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimates import FEW, Estimate, Floats, Paired
 from analysis.estimation.estimates import NOTHING as NONE
-from analysis.estimation.quantities import YEAR
 from environment.errors import BadInput, nearest
 from environment.parameters import schema
 from environment.support.toml_files import is_toml, read_toml

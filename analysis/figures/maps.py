@@ -16,7 +16,8 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
 from analysis.effects.study_tables import rows_of_own_violator
-from analysis.estimation.quantities import HOLDS, describe_period
+from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RELATIVE, SMALL_SHARE, SmallAmount, Verdict, verdict_of
 from analysis.figures.colours import PURPLE

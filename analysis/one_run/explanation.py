@@ -13,7 +13,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from analysis.estimation.quantities import HOLDS, QUANTITIES, format_quantity
+from analysis.estimation.quantities import HOLDS, QUANTITIES
+from analysis.estimation.quantity_text import format_quantity
 from analysis.one_run.history import (
     CeasefireHistory,
     Engine,

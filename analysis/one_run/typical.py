@@ -14,9 +14,9 @@ from analysis.answers.answer import Answer, story_text
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes
+from analysis.estimation.arms import blocks_of
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate, share_estimate
-from analysis.estimation.quantities import blocks_of
 from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.one_run.explanation import explain_ending
 from analysis.one_run.history import CeasefireHistory, simulate_comparison, simulate_history

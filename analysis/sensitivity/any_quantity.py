@@ -10,11 +10,12 @@ from typing import Literal
 import numpy as np
 import pandas as pd
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.chosen_quantity import undeclared_outcomes
 from analysis.estimation.estimate_table import SHARES, SPLIT, EstimateTable
 from analysis.estimation.estimates import Estimate, Floats
 from analysis.estimation.estimators import linearised
-from analysis.estimation.quantities import ENDS, Arm
+from analysis.estimation.reported import ENDS
 from analysis.estimation.vocabulary import Measure
 from analysis.sensitivity.indices import LEAST_ROWS, sobol_indices
 from analysis.sensitivity.morris import elementary, screening

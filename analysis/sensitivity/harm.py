@@ -9,9 +9,10 @@ from statistics import NormalDist
 import numpy as np
 import pandas as pd
 
+from analysis.estimation.arms import YEAR, Arm, select_runs
 from analysis.estimation.estimates import CONFIDENCE, Floats, Paired
 from analysis.estimation.estimators import set_draws
-from analysis.estimation.quantities import HOLDS, YEAR, Arm, select_runs
+from analysis.estimation.quantities import HOLDS
 from experiments.uncertainty.parameter_sets import COLUMN
 
 MARGIN = 0.05

@@ -15,6 +15,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import effect_rows
+from analysis.estimation.arms import common_replications
 from analysis.estimation.estimates import (
     CONFIDENCE,
     NOTHING,
@@ -24,7 +25,6 @@ from analysis.estimation.estimates import (
     shrunk_quantiles,
     t_estimate,
 )
-from analysis.estimation.quantities import common_replications
 from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, war_risk
 from analysis.formats.point_columns import place_columns
 from analysis.sensitivity.outputs import DRAWS, EFFECT, Outputs

@@ -21,10 +21,11 @@ from analysis.answers.exports.number_rows import PERCENT, POINTS, NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes
+from analysis.estimation.arms import Arm, common_replications
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
-from analysis.estimation.quantities import HOLDS, Arm, common_replications
+from analysis.estimation.quantities import HOLDS
 from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.figures.colours import GREY, Colour
 from analysis.figures.frame import house_style, mark_as_model, plain, rendered

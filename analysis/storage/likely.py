@@ -22,20 +22,11 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.study_tables import likely_table
+from analysis.estimation.arms import Arm, common_replications
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, SHARES, UKRAINE_ALONE, EstimateTable
 from analysis.estimation.estimates import NOTHING, Estimate, Floats, Paired, shrunk_quantiles
 from analysis.estimation.estimators import FEWEST_ATTACKS, PERCENTILES, has_quantity
-from analysis.estimation.quantities import (
-    ATTACKS,
-    COMMITMENTS_KEPT,
-    HOLDS,
-    QUANTITIES,
-    SPARED,
-    VIOLENCE,
-    WAR,
-    Arm,
-    common_replications,
-)
+from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HOLDS, QUANTITIES, SPARED, VIOLENCE, WAR
 from analysis.estimation.residuals import adjusted_outcome
 from analysis.formats.released_keys import LEVELS, LIKELY_ROWS
 from experiments.storage.layout import LIKELY

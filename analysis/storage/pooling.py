@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pandas as pd
 
-from analysis.estimation.quantities import BLOCK_COLUMN
+from analysis.estimation.arms import BLOCK_COLUMN
 from analysis.storage.results_folder import ResultsFolder, run_columns
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study

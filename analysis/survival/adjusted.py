@@ -20,6 +20,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from analysis.effects.deterrence import DIRECT_WAR
+from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimates import (
     Floats,
     Paired,
@@ -29,7 +30,8 @@ from analysis.estimation.estimates import (
     wilson_interval,
 )
 from analysis.estimation.even_spread import error_factor
-from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, WAR_BY, YEAR, Arm, estimate
+from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, WAR_BY
+from analysis.estimation.quantity_estimates import estimate
 from analysis.estimation.residuals import YEAR_RESIDUAL
 
 CAUSES = ("collapse", "abrogation", DIRECT_WAR)

@@ -22,6 +22,7 @@ import pandas as pd
 from scipy import special
 
 from analysis.effects.deterrence import DIRECT_WAR, mean_difference
+from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm, blocks_of
 from analysis.estimation.estimates import (
     CONFIDENCE,
     Blocks,
@@ -32,7 +33,6 @@ from analysis.estimation.estimates import (
     too_few_blocks,
     wilson_interval,
 )
-from analysis.estimation.quantities import BLOCK_COLUMN, YEAR, Arm, blocks_of
 from analysis.estimation.residuals import RESIDUAL_COLUMNS, YEAR_RESIDUAL, adjusted_outcome
 from analysis.survival.adjusted import ALIVE, adjusted_curves
 from analysis.survival.adjusted import CAUSES as CAUSES
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
     from statsmodels.duration.survfunc import SurvfuncRight
 
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
 
 TITLES = {"collapse": "collapse", "abrogation": "abrogation", DIRECT_WAR: "direct war"}
 MOST_STEPS = 400

@@ -20,8 +20,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
+from analysis.estimation.arms import blocks_of
 from analysis.estimation.estimates import CONFIDENCE, Blocks, Floats, too_few_blocks
-from analysis.estimation.quantities import blocks_of
 from analysis.survival.curves import CAUSES
 from environment.errors import BadInput
 

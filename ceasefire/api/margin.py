@@ -123,7 +123,8 @@ def _estimates(study: Study, execution: Execution, changes: Mapping[str, Any] | 
 def _change(survival: str, after: PointArms, before: PointArms, comparisons: int = 1) -> Estimate:
     """Estimate the change in survival between two design points, with the interval of the stopping rules."""
     from analysis.estimation.estimate_table import OWN
-    from analysis.estimation.quantities import QUANTITIES, estimate_change
+    from analysis.estimation.quantities import QUANTITIES
+    from analysis.estimation.quantity_estimates import estimate_change
 
     change = estimate_change(QUANTITIES[survival], after.arms[OWN], before.arms[OWN], comparisons)
     return replace(change, runs=len(after.arms[OWN]))

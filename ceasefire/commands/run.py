@@ -6,7 +6,9 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from analysis.estimation.quantities import HEADLINE, describe_period, format_quantity, single_run_values
+from analysis.estimation.quantities import HEADLINE
+from analysis.estimation.quantity_text import describe_period, format_quantity
+from analysis.estimation.single_run import single_run_values
 from analysis.one_run.summary import describe_parameters, outcome_lines
 from analysis.wording.labels import describe_value
 from analysis.wording.limits import possible_warnings, scenario_caveats

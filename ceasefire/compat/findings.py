@@ -11,7 +11,9 @@ from pathlib import Path
 
 import pandas as pd
 
-from analysis.estimation.quantities import ENDS, YEAR, describe_period
+from analysis.estimation.arms import YEAR
+from analysis.estimation.quantity_text import describe_period
+from analysis.estimation.reported import ENDS
 from analysis.formats.point_columns import Row, places
 from analysis.formats.tables import Columns, Table, text_table
 from analysis.wording.labels import describe_incentive

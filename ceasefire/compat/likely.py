@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from analysis.estimation.quantities import Arm
+from analysis.estimation.arms import Arm
 from analysis.storage.likely import ArmDraws, Gain
 from ceasefire.compat import posterior
 from ceasefire.compat.posterior import PosteriorDraws

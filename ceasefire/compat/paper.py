@@ -12,9 +12,10 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
+from analysis.estimation.arms import Arm, common_replications
 from analysis.estimation.estimate_table import CHANGES, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate, Paired
-from analysis.estimation.quantities import Arm, Quantity, common_replications
+from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.residuals import adjusted_outcome
 from analysis.figures.colours import Colour
 from analysis.figures.frame import headline, house_style, rendered
@@ -22,7 +23,7 @@ from ceasefire.compat.study_tables import StudyTables
 from ceasefire.publishing.paper import selections
 
 if TYPE_CHECKING:
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
     from experiments.designs.study import Study
 
 
@@ -38,7 +39,7 @@ def level(quantity: Quantity, runs: Runs) -> Paired:
 
 @dataclass(frozen=True)
 class PaperQuantity:
-    """The description of a quantity; use `analysis.estimation.quantities.Quantity` instead."""
+    """The description of a quantity; use `analysis.estimation.quantity_types.Quantity` instead."""
 
     what: str
     unit: str = "share of violence"

@@ -16,18 +16,11 @@ from analysis.effects.deterrence import as_improvements
 from analysis.effects.reach import ATTACKS
 from analysis.effects.reach_text import reach_sentence
 from analysis.effects.study_tables import own_violator, rows_of_own_violator
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimates import CONFIDENCE
-from analysis.estimation.quantities import (
-    COMMITMENTS_KEPT,
-    ENDS,
-    HOLDS,
-    PREVENTED,
-    TAKEN_HOLD,
-    VIOLENCE,
-    YEAR,
-    describe_ceasefires,
-    describe_period,
-)
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, PREVENTED, VIOLENCE
+from analysis.estimation.quantity_text import TAKEN_HOLD, describe_ceasefires, describe_period
+from analysis.estimation.reported import ENDS
 from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
 from analysis.formats.table_files import cell
 from analysis.formats.tables import text_table

@@ -7,7 +7,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from analysis.effects.reach import ATTACKS
-from analysis.estimation.quantities import HOLDS, QUANTITIES, format_quantity
+from analysis.estimation.quantities import HOLDS, QUANTITIES
+from analysis.estimation.quantity_text import format_quantity
 from analysis.storage.likely import Gain
 from ceasefire.compat.posterior import ADDED, ALONE, GAINED, PosteriorDraws, PosteriorEstimate
 from environment.support.formatting import between, fixed

@@ -8,11 +8,8 @@ from typing import Any
 from analysis.answers.caveats import study_caveats
 from analysis.answers.without_effect import as_simulated
 from analysis.effects.study_tables import rows_of_own_violator
-from analysis.estimation.quantities import (
-    HEADLINE,
-    describe_period,
-    format_quantity,
-)
+from analysis.estimation.quantities import HEADLINE
+from analysis.estimation.quantity_text import describe_period, format_quantity
 from analysis.results import Results
 from analysis.wording.assumptions import assuming
 from analysis.wording.setting_words import describe_study

@@ -23,7 +23,7 @@ from experiments.sweep import design_of
 
 if TYPE_CHECKING:
     from analysis.closed_forms import ClosedForms
-    from analysis.estimation.quantities import Runs
+    from analysis.estimation.arms import Runs
     from analysis.storage.likely import Gain
     from experiments.designs.study import Study
 

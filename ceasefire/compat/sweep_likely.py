@@ -9,7 +9,7 @@ from functools import cached_property
 from typing import Any
 
 from analysis.documents.printed_sweep import wrapped
-from analysis.estimation.quantities import YEAR
+from analysis.estimation.arms import YEAR
 from analysis.storage.likely import Gain
 from ceasefire.api.changes import candidates
 from ceasefire.commands.options import Options, offered

@@ -9,16 +9,10 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimates import Floats, Paired
-from analysis.estimation.quantities import (
-    COMMITMENTS_KEPT,
-    HOLDS,
-    QUANTITIES,
-    YEAR,
-    Arm,
-    estimate,
-    estimate_change,
-)
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, QUANTITIES
+from analysis.estimation.quantity_estimates import estimate, estimate_change
 from analysis.storage.likely import Gain
 from ceasefire.compat.likely import RUNS, Simulator, three_arms
 from ceasefire.compat.posterior import ACTS, ADDED, ALONE, GAINED, PosteriorEstimate

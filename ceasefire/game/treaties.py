@@ -13,16 +13,10 @@ from typing import NamedTuple
 import numpy as np
 
 from agents.talks.preferences import Floats
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import (
-    ATTACKS,
-    LASTS,
-    QUANTITIES,
-    Arm,
-    columns_needed,
-    estimate,
-    estimate_change,
-)
+from analysis.estimation.quantities import ATTACKS, LASTS, QUANTITIES, columns_needed
+from analysis.estimation.quantity_estimates import estimate, estimate_change
 from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
 from environment.support.formatting import listed

@@ -8,6 +8,7 @@ from typing import Any
 
 import numpy as np
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import (
     ATTACKS,
     MONITORING_ONLY,
@@ -18,7 +19,7 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
-from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, Arm
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from ceasefire.page.request import CeasefireRequest

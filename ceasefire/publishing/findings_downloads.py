@@ -10,7 +10,7 @@ from typing import Any
 import pandas as pd
 
 from analysis.effects.deterrence import PARTS
-from analysis.estimation.quantities import ENDS
+from analysis.estimation.reported import ENDS
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
 from ceasefire.publishing.findings import TEXTS, cited_numbers, study_figures

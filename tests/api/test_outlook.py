@@ -10,8 +10,9 @@ from docx import Document
 
 import ceasefire
 from analysis.answers.outlook_results import News, check_matches
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimators import conditional_level
-from analysis.estimation.quantities import LASTS, Arm
+from analysis.estimation.quantities import LASTS
 from benchmarks.beliefs import logged_futures
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import resolve

@@ -6,8 +6,8 @@ import pytest
 
 import ceasefire
 from agents.talks.negotiators import Negotiator, View
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimators import level
-from analysis.estimation.quantities import Arm
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import vocabulary
 from analysis.talks.answer import setting_warnings

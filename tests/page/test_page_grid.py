@@ -9,8 +9,8 @@ from html import unescape
 import numpy as np
 import pytest
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Paired
-from analysis.estimation.quantities import Arm
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.running import configured
 from ceasefire.api.sweeps import comparison

@@ -24,7 +24,8 @@ from analysis.answers.charts.estimates_chart import draw_estimates
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
-from analysis.estimation.quantities import LASTS, QUANTITIES, estimate_change
+from analysis.estimation.quantities import LASTS, QUANTITIES
+from analysis.estimation.quantity_estimates import estimate_change
 from analysis.formats.named_numbers import read_numbers, registry
 from analysis.storage.results_folder import open_results
 from ceasefire.api.in_memory import results_in_memory

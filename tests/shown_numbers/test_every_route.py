@@ -113,7 +113,7 @@ def test_each_number_stands_under_its_case_its_unit_and_its_interval(name, tmp_p
     monkeypatch.setattr("ceasefire.page.tools.folders.answer_chart", lambda result: {})
     monkeypatch.setattr("analysis.answers.exports.memo._Page.add_chart", lambda *arguments: None)
     # Invented runs ignore the evenly spread draws, so their errors need no allowance for those.
-    monkeypatch.setattr("analysis.estimation.quantities.Arm.even_sets", None)
+    monkeypatch.setattr("analysis.estimation.arms.Arm.even_sets", None)
     kind = KINDS[name]
     with invented_model():
         fresh = kind.make(runs=kind.runs, out="runs", workers=1, figures=False, progress=False)

@@ -11,8 +11,8 @@ from analysis.answers.answer import Answer
 from analysis.answers.exports.number_rows import NumberRow
 from analysis.documents.stored_answer.answer_table import answer_table, case_table
 from analysis.effects.mechanisms import attribute
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import Arm
 from analysis.estimation.vocabulary import Measure
 from analysis.figures.sweep import by_setting, in_percent
 from analysis.formats.table_files import workbook

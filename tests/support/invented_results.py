@@ -4,8 +4,9 @@ import numpy as np
 import pandas as pd
 
 from analysis.answers.words.survival_words import FrameworkWords
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
-from analysis.estimation.quantities import HOLDS, Arm
+from analysis.estimation.quantities import HOLDS
 from analysis.estimation.range_effects import range_effects
 from analysis.results import Results
 from ceasefire.api.in_memory import results_in_memory

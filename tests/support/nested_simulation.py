@@ -13,7 +13,8 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES, Arm
+from analysis.estimation.arms import Arm
+from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.uncertainty.parameter_sets import ordered_draws, replication_scenario, set_index

@@ -17,7 +17,7 @@ from analysis.answers.reproduction import Reproduction
 from analysis.answers.without_effect import scenario_notes, study_notes
 from analysis.documents.effect_summary import _effect_sentence, summary_lines
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import describe_ceasefires
+from analysis.estimation.quantity_text import describe_ceasefires
 from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
 from analysis.results import Results
 from analysis.wording import phrases

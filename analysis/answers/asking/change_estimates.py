@@ -10,6 +10,7 @@ from typing import Any
 from analysis.answers.exports.number_rows import POINTS, NumberRow
 from analysis.answers.exports.tidy import Selection
 from analysis.answers.words.main_table import MainTable
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import (
     CONTRIBUTION,
     OWN,
@@ -19,7 +20,7 @@ from analysis.estimation.estimate_table import (
 )
 from analysis.estimation.estimates import NOTHING, Estimate
 from analysis.estimation.estimators import linear_combination
-from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, Arm
+from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES
 
 CHANGE = "change"
 """Name of the chart, and of the swept parameter that numbers several changes. It varies fastest."""

@@ -20,11 +20,11 @@ from analysis.answers.asking.replayed import (
     without_outcomes,
 )
 from analysis.effects.factorial import DesignCell, Factor, Layout, Place
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.event_counts import Count, check_choice
 from analysis.estimation.event_kinds import LABELS, PARTNERS, PERIODS
 from analysis.estimation.own_quantity import OwnQuantity
-from analysis.estimation.quantities import Arm
 from analysis.wording.labels import VIOLATION_NAMES
 from environment.log import OUTCOMES
 from environment.support.formatting import who

@@ -8,10 +8,10 @@ from dataclasses import replace
 import pandas as pd
 
 from analysis.answers.asking.experiment import Experiment
+from analysis.estimation.arms import BLOCK_COLUMN, Arm, select_runs
 from analysis.estimation.estimate_table import SPLIT, Case, EstimateTable
 from analysis.estimation.event_counts import COUNTED_COLUMNS, Count, check_choice
 from analysis.estimation.own_quantity import OwnQuantity, Term
-from analysis.estimation.quantities import BLOCK_COLUMN, Arm, select_runs
 from analysis.storage.replays import Replays
 from environment.errors import BadInput
 from environment.support.plain_values import whole_number

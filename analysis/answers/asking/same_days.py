@@ -13,8 +13,8 @@ import numpy as np
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.asking.replayed import Arms, without_outcomes
+from analysis.estimation.arms import Arm, common_replications
 from analysis.estimation.estimate_table import Case, EstimateTable
-from analysis.estimation.quantities import Arm, common_replications
 from environment.errors import BadInput
 from environment.support.formatting import format_percent
 

@@ -8,8 +8,8 @@ from typing import NamedTuple
 import numpy as np
 
 from analysis.effects.factorial import Effect, Factorial, Layout, Place
+from analysis.estimation.arms import Arm, common_replications, select_runs
 from analysis.estimation.estimate_table import OWN
-from analysis.estimation.quantities import Arm, common_replications, select_runs
 from analysis.estimation.talks_quantities import AGREED, ISSUES
 from environment.support.formatting import counted
 

@@ -15,8 +15,8 @@ from analysis.answers.charts.day_marks import mark_days
 from analysis.answers.scheduled_days import ScheduledDay, scheduled_days
 from analysis.answers.study_facts import TableLine
 from analysis.answers.words.main_table import MainTable
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import YEAR
 from analysis.figures.axes import axes_or_new
 from analysis.figures.case_chart import label_axis
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour

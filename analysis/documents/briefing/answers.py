@@ -28,15 +28,8 @@ from analysis.documents.briefing.measurements import (
 from analysis.estimation.estimate_table import ATTACKS, WAR
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
-from analysis.estimation.quantities import (
-    COMMITMENTS_KEPT,
-    HOLDS,
-    PREVENTED,
-    QUANTITIES,
-    SPARED,
-    UNMEANT,
-    YEARLY,
-)
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, PREVENTED, QUANTITIES, SPARED, YEARLY
+from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,

@@ -21,6 +21,7 @@ from analysis.documents.briefing.shapley_values import COALITION, coalitions, sh
 from analysis.documents.report.replay import K, replay_commands
 from analysis.effects.reach import ATTACKS, REACHED, find_target_value, response_curve
 from analysis.effects.study_tables import own_violator
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import (
     COMPARED,
     MONITORING_ONLY,
@@ -40,7 +41,6 @@ from analysis.estimation.quantities import (
     SPARED,
     TERM,
     YEARLY,
-    Arm,
 )
 from analysis.estimation.residuals import adjusted_outcome, war_risk
 from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, registry

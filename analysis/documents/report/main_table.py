@@ -10,8 +10,9 @@ import pandas as pd
 from analysis.answers.advice import ADVICE
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimation.quantities import HOLDS, QUANTITIES, YEAR
+from analysis.estimation.quantities import HOLDS, QUANTITIES
 from analysis.formats.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.formats.point_columns import joined, place_cells
 from analysis.formats.tables import Cell, Table

@@ -17,7 +17,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.estimation.estimate_table import MONITORING_ONLY
-from analysis.estimation.quantities import ENDS, HEADLINE, Quantity, describe_period
+from analysis.estimation.quantities import HEADLINE
+from analysis.estimation.quantity_text import describe_period
+from analysis.estimation.quantity_types import Quantity
+from analysis.estimation.reported import ENDS
 from analysis.figures.sweep import point_titles
 from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, part_of
 from analysis.formats.point_columns import place_columns, places

@@ -14,9 +14,9 @@ from analysis.answers.caveats import study_caveats
 from analysis.closed_forms import ClosedForms, closed_forms
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.report.replay import ReplayCommands, replay_commands
+from analysis.estimation.arms import common_replications
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimation.estimates import CONFIDENCE
-from analysis.estimation.quantities import common_replications
 from analysis.formats.named_numbers import NamedEstimate, Selector
 from analysis.formats.point_columns import with_cells
 from analysis.results import Results

@@ -33,7 +33,9 @@ from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.paired_runs import arms_by_point
-from analysis.estimation.quantities import ENDS, HOLDS, describe_period
+from analysis.estimation.quantities import HOLDS
+from analysis.estimation.quantity_text import describe_period
+from analysis.estimation.reported import ENDS
 from analysis.formats.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.formats.point_columns import joined, own_name, place_cells, place_columns
 from analysis.formats.released_keys import (

@@ -23,8 +23,10 @@ from pathlib import Path
 from typing import Any
 
 from analysis.answers.without_effect import asked_keys, deciding_rules, scenario_notes, simulated_settings
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
-from analysis.estimation.quantities import LASTS, YEAR, describe_period
+from analysis.estimation.quantities import LASTS
+from analysis.estimation.quantity_text import describe_period
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.storage.atomic_folder import place_whole

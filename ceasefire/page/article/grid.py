@@ -18,18 +18,11 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy import optimize, stats
 
+from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import CONFIDENCE, Floats, Paired
-from analysis.estimation.quantities import (
-    COMMITMENTS_KEPT,
-    HOLDS,
-    LASTS,
-    QUANTITIES,
-    YEAR,
-    Arm,
-    estimate,
-    estimate_change,
-)
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, LASTS, QUANTITIES
+from analysis.estimation.quantity_estimates import estimate, estimate_change
 from ceasefire.page.article.first_section import CONTROLS, DAYS, SQUARES, USUAL
 from ceasefire.page.article.texts import risk
 from ceasefire.page.estimates import ARMS, Known, arms_of, as_json, compared, intervals

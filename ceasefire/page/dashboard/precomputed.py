@@ -15,9 +15,10 @@ from typing import Any
 
 import numpy as np
 
+from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE, EstimateTable
 from analysis.estimation.estimates import share_estimate
-from analysis.estimation.quantities import ATTACKS, HOLDS, WAR, YEAR, Arm
+from analysis.estimation.quantities import ATTACKS, HOLDS, WAR
 from analysis.one_run.history import EXPANDED_ATTACK, simulate_history
 from ceasefire.page.dashboard.curves import ASSUMED_RELIABILITY, ASSUMED_STANCE, FILE, stance_settings
 from ceasefire.page.estimates import RUNS, arms_of, as_json, compared

@@ -12,16 +12,13 @@ import numpy as np
 
 from analysis.documents.briefing.briefing_files import page
 from analysis.documents.briefing.shipped import load as stored_briefing
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
-from analysis.estimation.quantities import (
-    HEADLINE,
-    YEAR,
-    Quantity,
-    describe_period,
-    format_quantity,
-)
+from analysis.estimation.quantities import HEADLINE
+from analysis.estimation.quantity_text import describe_period, format_quantity
+from analysis.estimation.quantity_types import Quantity
 from ceasefire.page.estimates import RUNS, compared
 from ceasefire.page.request import CeasefireRequest, baseline_request, own_framework
 from ceasefire.page.tools.setting_list import settings as settings

@@ -10,7 +10,8 @@ from typing import Any
 from analysis.answers.changes import ChangeResults
 from analysis.answers.experiment_results import ExperimentResults
 from analysis.answers.result import Result
-from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS, YEAR
+from analysis.estimation.arms import YEAR
+from analysis.estimation.quantities import HOLDS, KEYS_BY_TOPIC, LASTS
 from analysis.estimation.quantity_names import name_of
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, TOPIC
 from analysis.estimation.vocabulary import Measure

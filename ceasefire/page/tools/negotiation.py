@@ -6,7 +6,7 @@ import csv
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from analysis.estimation.quantities import ENDS
+from analysis.estimation.reported import ENDS
 from analysis.talks.answer import (
     answer_sentences,
     assumption_notes,

@@ -18,6 +18,7 @@ from analysis.answers.exports.tidy import MAIN
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow
 from analysis.closed_forms import ClosedForms
+from analysis.estimation.arms import YEAR, Arm
 from analysis.estimation.estimate_table import (
     ATTACKS,
     CALIBRATED,
@@ -31,14 +32,8 @@ from analysis.estimation.estimate_table import (
     PointArms,
 )
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import (
-    HEADLINE,
-    QUANTITIES,
-    RELATIVE_QUANTITIES,
-    YEAR,
-    Arm,
-    describe_period,
-)
+from analysis.estimation.quantities import HEADLINE, QUANTITIES, RELATIVE_QUANTITIES
+from analysis.estimation.quantity_text import describe_period
 from analysis.formats.point_columns import place_cells
 from analysis.formats.table_files import csv_text
 from analysis.results import Results

@@ -10,8 +10,8 @@ from typing import Any
 
 import pandas as pd
 
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimation.quantities import YEAR
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
 from analysis.formats.point_columns import Row
 from analysis.formats.table_files import JOIN, cell

@@ -17,17 +17,9 @@ from analysis.estimation.estimate_table import (
     EstimateTable,
 )
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import (
-    BY_PREFERENCE,
-    CHOICES,
-    COURSES,
-    HOLDS,
-    LASTS,
-    NO_ATTACK,
-    QUIET,
-    Quantity,
-)
+from analysis.estimation.quantities import BY_PREFERENCE, CHOICES, COURSES, HOLDS, LASTS, NO_ATTACK, QUIET
 from analysis.estimation.quantities import QUANTITIES as CATALOGUE
+from analysis.estimation.quantity_types import Quantity
 from analysis.formats.table_files import cell
 from analysis.results import Results
 from analysis.storage.results_folder import open_results, run_columns

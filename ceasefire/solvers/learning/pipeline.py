@@ -10,11 +10,12 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.differences import hall_difference
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.estimators import level, linear_combination
-from analysis.estimation.quantities import HOLDS, QUIET, Arm
+from analysis.estimation.quantities import HOLDS, QUIET
 from ceasefire.solvers.learning.objective import Objective, rates_by_set, utility_per_year
 from ceasefire.solvers.learning.policy import Policy, with_policy
 from ceasefire.solvers.learning.search import (

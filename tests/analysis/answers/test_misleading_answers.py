@@ -10,7 +10,7 @@ from docx import Document
 import ceasefire
 from analysis.answers.changes import ChangeResults, open_answer
 from analysis.answers.study_notes import early_period_notes
-from analysis.estimation.quantities import UNMEANT
+from analysis.estimation.quantity_text import UNMEANT
 from analysis.results import WHAT_IF
 from tests.support.command_line import printed
 

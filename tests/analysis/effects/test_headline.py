@@ -11,9 +11,12 @@ import pytest
 from analysis.documents.printed_sweep import effect_table, headline_lines
 from analysis.effects.deterrence import as_improvements, effect_csv, estimate_effects
 from analysis.effects.study_tables import headline_table, read_headline
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import rate
-from analysis.estimation.quantities import HEADLINE, Arm, format_quantity, single_run_values
-from analysis.estimation.quantities import headline_estimates as measures
+from analysis.estimation.quantities import HEADLINE
+from analysis.estimation.quantity_estimates import headline_estimates as measures
+from analysis.estimation.quantity_text import format_quantity
+from analysis.estimation.single_run import single_run_values
 from analysis.formats.table_files import csv_text
 from environment.parameters import BESIDE, VIOLATORS
 from experiments.designs.design import typed_arm

@@ -6,7 +6,8 @@ import numpy as np
 import pytest
 
 from analysis.effects.mechanisms import DETERRENCE, NONE, attribute, mechanisms
-from analysis.estimation.quantities import QUANTITIES, Arm
+from analysis.estimation.arms import Arm
+from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.vocabulary import Measure
 from environment.parameters import schema
 from experiments.settings.scenario import resolve

@@ -7,9 +7,9 @@ from collections.abc import Callable
 import numpy as np
 import pytest
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.between_sets import intraclass_correlation, posterior_means
 from analysis.estimation.estimators import difference, level, share_prevented
-from analysis.estimation.quantities import Arm
 
 SETS = np.repeat(np.arange(100), 4)
 STUDIES = 30

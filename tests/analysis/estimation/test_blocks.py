@@ -17,9 +17,11 @@ from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, inte
 from analysis.effects.panel import build_panel
 from analysis.effects.precision import precision_table
 from analysis.effects.reach import REACHED, TOO_FEW, reach_table, response_curves
+from analysis.estimation.arms import Arm, blocks_of
 from analysis.estimation.estimates import FEWEST_BLOCKS, Paired, proportion, share_estimate
 from analysis.estimation.paired_runs import effect_on
-from analysis.estimation.quantities import QUANTITIES, Arm, blocks_of, estimate, estimate_change
+from analysis.estimation.quantities import QUANTITIES
+from analysis.estimation.quantity_estimates import estimate, estimate_change
 from analysis.figures.survival import draw_incidence, draw_survival
 from analysis.survival.curves import (
     CAUSES,

@@ -14,19 +14,12 @@ from typing import Any
 import numpy as np
 import pytest
 
+from analysis.estimation.arms import BLOCK_COLUMN, Arm, select_runs
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference, level
 from analysis.estimation.paired_runs import effect_on
-from analysis.estimation.quantities import (
-    BLOCK_COLUMN,
-    HOLDS,
-    QUANTITIES,
-    QUANTITY_COLUMNS,
-    Arm,
-    estimate,
-    estimate_change,
-    select_runs,
-)
+from analysis.estimation.quantities import HOLDS, QUANTITIES, QUANTITY_COLUMNS
+from analysis.estimation.quantity_estimates import estimate, estimate_change
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import Scenario, resolve, without_partners, without_response
 from experiments.uncertainty.parameter_sets import (

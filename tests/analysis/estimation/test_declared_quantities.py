@@ -8,8 +8,9 @@ from html import unescape
 import numpy as np
 import pytest
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES, Arm, columns_needed
+from analysis.estimation.quantities import QUANTITIES, RELATIVE_QUANTITIES, columns_needed
 from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from analysis.results import Results
 from analysis.storage.results_folder import tiers_of_partners

@@ -7,6 +7,7 @@ import pytest
 from scipy import stats
 
 from analysis.effects.mechanisms import estimate_effect
+from analysis.estimation.arms import Arm
 from analysis.estimation.differences import absolute_difference
 from analysis.estimation.estimators import (
     difference,
@@ -15,7 +16,8 @@ from analysis.estimation.estimators import (
     relative_contrast,
     simultaneous_difference,
 )
-from analysis.estimation.quantities import QUANTITIES, Arm, estimate_change
+from analysis.estimation.quantities import QUANTITIES
+from analysis.estimation.quantity_estimates import estimate_change
 from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import Measure
 

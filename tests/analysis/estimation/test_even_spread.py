@@ -3,10 +3,11 @@
 import numpy as np
 import pytest
 
+from analysis.estimation.arms import Arm, select_runs
 from analysis.estimation.estimates import Paired, hall_transform, inverse_hall_transform
 from analysis.estimation.estimators import difference, level
 from analysis.estimation.even_spread import error_factor
-from analysis.estimation.quantities import ATTACKS, HOLDS, WAR, Arm, select_runs
+from analysis.estimation.quantities import ATTACKS, HOLDS, WAR
 from environment.rules.draws import WAR_VALUE, evenly_spread
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.settings.violators import LOSS

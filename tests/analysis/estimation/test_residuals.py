@@ -14,11 +14,11 @@ from scipy import special
 from analysis.effects.deterrence import added_war_risk, days_gained, estimate_effects
 from analysis.effects.heterogeneity import homogeneity_test
 from analysis.effects.panel import Panel
+from analysis.estimation.arms import Arm as Completed
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import HEADLINE_COLUMNS as MEASURED
-from analysis.estimation.quantities import Arm as Completed
-from analysis.estimation.quantities import headline_estimates as measures
+from analysis.estimation.quantity_estimates import headline_estimates as measures
 from analysis.estimation.residuals import (
     RESIDUAL_COLUMNS,
     RESIDUALS,

@@ -4,8 +4,9 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.estimation.arms import Arm, select_runs
 from analysis.estimation.estimators import difference, level, relative_change
-from analysis.estimation.quantities import QUANTITIES, Arm, select_runs
+from analysis.estimation.quantities import QUANTITIES
 from tests.support.nested_simulation import TRUTH, simulate
 
 ESTIMATORS = {"level": level, "difference": difference, "relative": relative_change}

@@ -7,9 +7,9 @@ import tarfile
 import numpy as np
 import pytest
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.chosen_quantity import chosen_quantity
 from analysis.estimation.estimators import level
-from analysis.estimation.quantities import Arm
 from analysis.estimation.quantity_names import NAMES
 from analysis.estimation.vocabulary import Measure, vocabulary
 from analysis.results import Results

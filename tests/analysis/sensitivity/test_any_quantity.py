@@ -5,7 +5,7 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.estimation.quantities import Arm
+from analysis.estimation.arms import Arm
 from analysis.estimation.vocabulary import Measure
 from analysis.sensitivity.any_quantity import rank_parameters, replicates
 from analysis.sensitivity.indices import sobol_indices

@@ -9,7 +9,9 @@ import numpy as np
 import pytest
 
 import ceasefire
-from analysis.estimation.quantities import HOLDS, QUANTITIES, Arm, estimate_change
+from analysis.estimation.arms import Arm
+from analysis.estimation.quantities import HOLDS, QUANTITIES
+from analysis.estimation.quantity_estimates import estimate_change
 from analysis.estimation.talks_quantities import SURVIVAL, TALKS_QUANTITIES
 from analysis.talks.answer import answer_sentences
 from environment.talks.packages import GIVEN_ISSUES, code_of, issues, options_of, space
