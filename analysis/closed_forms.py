@@ -39,7 +39,8 @@ from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import delivery_probabilities, live_run
 from experiments.running.progress import if_long
 from experiments.settings.scenario import Scenario
-from experiments.settings.what_ifs import is_what_if, refuse_what_ifs
+from experiments.settings.what_if_checks import refuse_what_ifs
+from experiments.settings.what_ifs import is_what_if
 from experiments.storage.checksums import describe_damage, scan_ledger
 
 if TYPE_CHECKING:

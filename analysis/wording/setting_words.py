@@ -21,7 +21,7 @@ from experiments.designs.study import Study
 from experiments.settings.keys import DAYS, TALKS_DAYS, rule_file
 from experiments.settings.labels import ANY_VALUE, Label, label_of, level_words, part_words, spelled_out
 from experiments.settings.ranges import ends_of
-from experiments.settings.what_ifs import with_code
+from experiments.settings.what_if_keys import with_code
 
 GROUPS = {"coalition": "the coalition", "europe": "the European partners"}
 SWITCHES = ("yes/no", "1 = yes")

@@ -13,9 +13,10 @@ from experiments.designs.design import option_value
 from experiments.designs.study import DEFAULT_SEED, NESTED, Study, load_study, override, shipped_studies
 from experiments.designs.study_files import files_of
 from experiments.designs.study_model import AnswerOptions
+from experiments.settings.coalition_members import members_text
 from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import plain_framework, with_plain_incentive
-from experiments.settings.what_ifs import MEMBERS, members_text
+from experiments.settings.what_ifs import MEMBERS
 from experiments.sweep import compare_study
 
 FROM_FILE = "ceasefire sweep study.toml --out DIR"

@@ -10,7 +10,7 @@ from environment.parameters import NO_TIER, PARTNERS
 from experiments.settings.combining import merged
 from experiments.settings.scenario import Scenario
 from experiments.settings.table import SETS
-from experiments.settings.what_ifs import with_code
+from experiments.settings.what_if_keys import with_code
 
 
 def overriding_keys(key: str, scenario: Scenario) -> list[str]:

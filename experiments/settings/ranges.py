@@ -21,7 +21,7 @@ from typing import Any
 from environment.errors import BadInput
 from environment.support.formatting import exact
 from environment.support.plain_values import plain_arguments
-from experiments.settings import what_ifs
+from experiments.settings import what_if_keys
 from experiments.settings.combining import merged
 from experiments.settings.headcounts import round_drawn
 from experiments.settings.keys import DAYS
@@ -156,7 +156,7 @@ def draw_scores(key: str, seed: int) -> tuple[float, ...]:
 
     The order depends only on the setting and the seed, so all cases agree, even a baseline that lacks other ranges.
     """
-    name, size = what_ifs.with_code(main_key(key)), DRAWS // STRATA
+    name, size = what_if_keys.with_code(main_key(key)), DRAWS // STRATA
 
     def shuffled(ranks: range | tuple[int, ...], purpose: str) -> list[int]:
         return sorted(

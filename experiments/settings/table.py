@@ -15,7 +15,7 @@ from environment.data import tables
 from environment.frameworks import framework as frameworks
 from environment.frameworks.text import describe_key
 from environment.parameters import ATTACK_LOSS, COMBINED, PARTNERS, VIOLATORS, Spec, devices_last, schema
-from experiments.settings import what_ifs
+from experiments.settings import what_if_keys, what_ifs
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import DAYS, INCENTIVE, UNDERLYING, VIOLATOR, plain_specs, stored_key
 from experiments.settings.violators import violator_at
@@ -101,7 +101,7 @@ def key_of(name: str, horizon: str = DAYS) -> str:
     >>> key_of("state.UK.strength"), key_of("russia"), key_of("days")
     ('state.GBR.strength', 'rules.russia', 'scenario.days')
     """
-    return what_ifs.with_code(stored_key(name, horizon))
+    return what_if_keys.with_code(stored_key(name, horizon))
 
 
 def parameters_of(name: str) -> frozenset[str]:
@@ -156,7 +156,7 @@ def spec_of(key: str) -> Spec | None:
     """Return the specification of a parameter, a numeric shorthand or a what-if; None for any other key."""
     if key == "reliability":
         return replace(schema()[PARTNERS[0]], key=key, meaning=COMBINED[key])
-    return schema().get(key) or plain_specs().get(key) or what_ifs.spec_of(key)
+    return schema().get(key) or plain_specs().get(key) or what_if_keys.spec_of(key)
 
 
 def bounds_of(name: str) -> Bounds | None:

@@ -41,7 +41,8 @@ def test_a_package_description_names_the_issue_of_each_option():
         "environment.support.spellings",
         "experiments.settings.keywords",
         "experiments.uncertainty.parameter_sets",
-        "experiments.settings.what_ifs",
+        "experiments.settings.coalition_members",
+        "experiments.settings.what_if_checks",
     ],
 )
 def test_docstring_examples_run(module):
