@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.quantity_results import ChartKind, QuantityResults
+from analysis.answers.charts.quantity_chart import ChartKind
+from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow
 from analysis.answers.several_quantities import SeveralQuantities

@@ -8,7 +8,7 @@ import pytest
 from analysis.answers.asking.old_values import old_values
 from analysis.answers.cases import Cases
 from analysis.answers.changes import ChangeResults
-from analysis.answers.quantity_results import WIDENED
+from analysis.answers.words.quantity_notes import WIDENED
 from analysis.documents.effect_summary import _differences_sentence
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate

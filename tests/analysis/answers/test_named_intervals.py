@@ -5,7 +5,7 @@ import pytest
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
-from analysis.answers.quantity_results import WIDENED
+from analysis.answers.words.quantity_notes import WIDENED
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.effects.mechanisms import NONE, attribute
 from analysis.estimation.estimators import level

@@ -8,7 +8,7 @@ import pandas as pd
 import pytest
 
 from analysis.answers.asking.leading_effect import LeadingEffect
-from analysis.answers.quantity_results import POORLY_KNOWN
+from analysis.answers.words.quantity_notes import POORLY_KNOWN
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.quantities import QUANTITIES, columns_needed
 from analysis.results import Results

@@ -17,6 +17,7 @@ import ceasefire
 from agents.russia import Russia
 from analysis.answers import breakdown
 from analysis.answers.asking import event_frame
+from analysis.answers.words.quantity_notes import QuantityNotes
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.event_counts import COUNTED_COLUMNS
 from analysis.storage import replays
@@ -334,7 +335,7 @@ def test_a_wrong_question_is_refused_before_any_replay(swept, replayed, asked, o
 
 
 def test_the_warning_about_rates_names_the_same_days_only_where_they_work(swept, monkeypatch):
-    monkeypatch.setattr(ceasefire.QuantityResults, "_survival_differs", True)
+    monkeypatch.setattr(QuantityNotes, "_survival_differs", True)
     names = "major_attacks", "tier_2_called", "cost"
     assert ["same_days=True" in repr(swept.about(name)) for name in names] == [True, True, False]
 

@@ -227,7 +227,7 @@ def test_the_smallest_of_several_percentages_is_the_smallest_change():
     results = toy_results(design, lambda point: costs[point["framework"], point["reliability"]], noise=0.01)
     about = results.about("incursions")
     [effects] = [each for each in about.factorial.stated if each[0].factor == 1]
-    assert "smallest change 30%, or 300" in about._words._in_brackets(effects)
+    assert "smallest change 30%, or 300" in about._subject.words._in_brackets(effects)
 
 
 def gains_in_talks(*cases):

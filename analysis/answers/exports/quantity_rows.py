@@ -1,0 +1,95 @@
+"""The rows that an answer about one quantity exports: its numbers, and its table of effects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.exports.number_rows import NumberRow, compared_rows, effect_rows, level_rows
+from analysis.answers.quantity_subject import QuantitySubject
+from analysis.answers.words.other_outcomes import WHOLE_RISK
+from analysis.effects.factorial import Effect, Factor, Factorial
+from analysis.estimation.reported import Estimate
+from experiments.settings.ranges import ends_of
+
+if TYPE_CHECKING:
+    pass
+
+
+EFFECT_COLUMNS = (
+    "factor", "where", "start", "end", "at_start", "at_end", "change", "low", "high", "mc_error", "p05", "p95", "clear",
+    "comparisons",
+)  # fmt: skip
+
+
+def number_rows(subject: QuantitySubject, further: Sequence[Factorial]) -> Iterator[NumberRow]:
+    """Yield the rows of ``answer.csv``, with those of any `further` quantities.
+
+    Effects come twice: measured from the reference cases of earlier releases, and then from those of the answer.
+    """
+    main_factorial = subject.factorial
+    factorials = [factorial for factorial in (main_factorial, *further) if factorial.known]
+    for factorial in factorials:
+        yield from compared_rows(factorial)
+        yield from effect_rows(factorial.as_stored, factorial.as_stored.listed)
+    if subject.measure.is_survival:
+        yield from _risk_rows(subject.experiment)
+    if subject.ranking:
+        yield from subject.ranking.numbers()
+    for factorial in factorials:
+        yield from effect_rows(factorial, factorial.listed)
+    if subject.lacks_percentages:
+        differences = main_factorial.in_own_units
+        yield from level_rows(differences)
+        yield from effect_rows(differences, differences.listed)
+    yield from subject.paragraph.numbers()
+    if main_factorial.gain.is_known:
+        first_baseline = next(iter(main_factorial.baselines))
+        yield from level_rows(main_factorial.selecting(baseline=first_baseline))
+
+
+def _risk_rows(experiment: Experiment) -> Iterator[NumberRow]:
+    """Yield the yearly risk of direct war and, for a long period, the risk within all of it."""
+    yield from level_rows(experiment.factorial("war_risk"))
+    if experiment.facts.risk_period:
+        yield from level_rows(experiment.factorial(WHOLE_RISK.name))
+
+
+def effects_frame(subject: QuantitySubject, by_case: bool) -> pd.DataFrame:
+    """Return the effect of each factor, followed by those of any ranges; see `QuantityResults.main_effects`."""
+    stored = subject.factorial.as_stored
+    effects = stored.listed if by_case else stored.effects
+    records = [effect_record(stored.layout.factors, effect) for effect in effects]
+    records += _range_records(subject)
+    return pd.DataFrame(records, columns=list(EFFECT_COLUMNS))
+
+
+def effect_record(factors: Sequence[Factor], effect: Effect) -> list[Any]:
+    """Return the entries of `EFFECT_COLUMNS` for the effect of one of a design's factors."""
+    factor = factors[effect.factor]
+    where = " ".join(factors[index].phrases[level] for index, level in effect.within.items())
+    levels = factor.values[effect.start], factor.values[effect.end]
+    means = effect.means[effect.start], effect.means[effect.end]
+    return [factor.key, where, *levels, *means, *_change_cells(effect.change)]
+
+
+def _range_records(subject: QuantitySubject) -> Iterator[list[Any]]:
+    """Yield the entries of `EFFECT_COLUMNS` for each of the user's ranges."""
+    ranking = subject.ranking
+    if not ranking:
+        return
+    for effect in ranking.effects:
+        where = subject.facts.at(ranking.point)
+        ends = ends_of(ranking.ranges[effect.key]) or ()
+        means = effect.at_low, effect.at_high
+        yield [effect.key, where, *ends, *means, *_change_cells(effect.change)]
+
+
+def _change_cells(change: Estimate) -> list[float | bool]:
+    """Return the entries of `EFFECT_COLUMNS` from "change" on."""
+    change = change.exported
+    numbers = [change.value, change.low, change.high, change.error, change.p05, change.p95]
+    return [*numbers, change.is_clear, change.comparisons]

@@ -1,0 +1,112 @@
+"""What an answer about one quantity describes. Its sentences, notes, tables and chart all read it."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.range_results import RangeResults, ranged_points
+from analysis.answers.words.factor_tables import FactorTables
+from analysis.answers.words.gap_words import words_for
+from analysis.answers.words.paragraph import Paragraph
+from environment.errors import BadInput
+
+if TYPE_CHECKING:
+    pass
+
+
+class QuantitySubject:
+    """One quantity over the design of an experiment. It raises `BadInput` if no design point has a value.
+
+    Attributes
+    ----------
+    baseline
+        The baseline that was asked for, if any.
+    factorial, measure
+        The estimates and effects of the quantity, and what it measures.
+    framework
+        The framework of all design points in words; empty if they differ or the quantity is a baseline's.
+    scope
+        That framework and the cases to which the question is restricted, as a phrase.
+    words, tables
+        The wording of the effects, and their tables.
+    """
+
+    def __init__(self, experiment: Experiment, quantity: str, baseline: str) -> None:
+        self.experiment = experiment
+        self.facts = experiment.facts
+        self.factors = experiment.layout.factors
+        self.baseline = baseline
+        self.factorial = experiment.factorial(quantity, baseline)
+        self.measure = self.factorial.measure
+        if not self.factorial.known:
+            raise BadInput("quantity", quantity, f"a quantity that these runs allow; {self.why_undefined}")
+        self.framework = self._only_framework()
+        framework_phrase = f"under {self.framework}" if self.framework else ""
+        self.scope = " ".join(filter(None, [framework_phrase, experiment.scope]))
+        self.words = words_for(self.factorial, self.scope)
+        self.tables = FactorTables(self.factorial, self.words, self.case_name)
+
+    def _only_framework(self) -> str:
+        frameworks = {self.facts.subject(point) for point in self.facts.table.points}
+        framework, *other_frameworks = frameworks
+        if other_frameworks or self.measure.selection.arm:
+            return ""
+        return framework
+
+    @property
+    def case_name(self) -> str:
+        """The name of the only case, for a table or a chart in which no setting varies."""
+        return self.measure.selection.arm or self.framework or self.experiment.scope
+
+    @cached_property
+    def paragraph(self) -> Paragraph:
+        """The statements that the answer can make."""
+        return Paragraph(self.experiment, self.factorial.in_own_units, self.scope)
+
+    @property
+    def why_undefined(self) -> str:
+        """Why the quantity has no value at the last design point that lacks one."""
+        cells = list(self.experiment.layout.cells.items())
+        for place, cell in reversed(cells):
+            if not self.factorial.is_reported(cell.table):
+                return "no agent reports it"
+            if place not in self.factorial.known:
+                return self.measure.why_unknown(cell.table, cell.point)
+        return "no run was completed"
+
+    @cached_property
+    def ranking(self) -> RangeResults | None:
+        """The ranking of the user's ranges at one design point; None if no point has both ranges and a value."""
+        facts = self.facts
+        cells_with_values = [self.experiment.layout.cells[place] for place in self.factorial.known]
+        points_with_values = {cell.point for cell in cells_with_values if cell.table is facts.table}
+        points = sorted(ranged_points(facts).keys() & points_with_values)
+        if not points:
+            return None
+        point = points[0]
+        if facts.axis and facts.named in points:  # prefer the point that the sentences describe
+            point = facts.named
+        return RangeResults(facts, self.measure.name, point, baseline=self.baseline)
+
+    @property
+    def ranges_alone(self) -> RangeResults | None:
+        """The ranking of the ranges if nothing else varies, in which case the table and the chart show it."""
+        if not self.factors and self.ranking and self.ranking.effects:
+            return self.ranking
+        return None
+
+    @property
+    def concerns_survival(self) -> bool:
+        """Whether the limits on survival apply to the quantity."""
+        return self.measure.quantity.share or self.measure.quantity.survival_role is not None
+
+    @property
+    def lacks_percentages(self) -> bool:
+        """Whether the quantity is a percentage of a poorly known baseline, so that sentences use its own units."""
+        return self.factorial.in_own_units is not self.factorial
+
+    def has_differences(self, paired: bool) -> bool:
+        """Return whether a chart shows differences: they are asked for, and there is something to compare."""
+        return paired and bool(self.factors or self.factorial.baselines)
