@@ -6,7 +6,9 @@ package values and the exercise each store their key.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Mapping
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from environment.parameters import DATA
@@ -70,6 +72,14 @@ class Key(NamedTuple):
             return "it has no key"
         changed = (name for name, now in self._asdict().items() if stored.get(name) != now)
         return next((REASONS[name] for name in changed if name not in ignored), "")
+
+
+def read_precomputed(path: Path) -> dict[str, Any]:
+    """Return the content of a precomputed JSON file, with its ``key``; empty if the file does not exist yet."""
+    if not path.is_file():
+        return {}
+    content: dict[str, Any] = json.loads(path.read_text("utf-8"))
+    return content
 
 
 def current_key(scenarios: Any, runs: int, seed: int = DEFAULT_SEED, probe: str | None = None) -> Key:

@@ -21,7 +21,7 @@ from environment.frameworks import framework as frameworks
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.designs.study_model import HEADLINE_RUNS
 from experiments.versioning.identity import SEMANTICS
-from experiments.versioning.outdated import Key, current_key, describe_study
+from experiments.versioning.outdated import Key, current_key, describe_study, read_precomputed
 from packaging_support.names import load_module
 
 FOLDER = Path(__file__).with_name("data")
@@ -81,7 +81,7 @@ def _key(study: Study) -> Key:
 def why_outdated(name: str) -> str:
     """Return why the precomputed briefing on a built-in framework is outdated; an empty string if it is current."""
     path = FOLDER / f"{name}.json"
-    stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    stored = read_precomputed(path)
     return _key(precomputed_study(name, RUNS)).why_outdated(stored.get("key"))
 
 

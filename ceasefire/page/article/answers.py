@@ -67,7 +67,7 @@ from experiments.uncertainty.parameter_sets import (
     replication_scenario,
 )
 from experiments.versioning.model_record import digest_of
-from experiments.versioning.outdated import Key, current_key, describe
+from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 QUICK = RUNS
 """Runs per arm for a visitor's own settings."""
@@ -290,7 +290,7 @@ def write_json(path: Path, content: Any) -> None:
 def why_outdated() -> str:
     """Return why the precomputed answers are outdated; an empty string if they are current."""
     path = DATA / "answers.json"
-    stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    stored = read_precomputed(path)
     return _key(RUNS).why_outdated(stored.get("key"))
 
 

@@ -26,7 +26,7 @@ from ceasefire.page.estimates import ARMS, RUNS, Known, arms_of, as_json, compar
 from ceasefire.page.request import CeasefireRequest
 from experiments.running.in_memory import RecentShards
 from experiments.storage.journal import journal, write_whole
-from experiments.versioning.outdated import Key, current_key, describe
+from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 RATES = {"attacks": ATTACKS, "lesser": "lesser"}
 OVER_SETS = {
@@ -83,7 +83,7 @@ def _key(runs: int) -> Key:
 
 def why_outdated(path: Path = ESTIMATES) -> str:
     """Return why the precomputed estimates are outdated; an empty string if they are current."""
-    stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    stored = read_precomputed(path)
     return _key(RUNS).why_outdated(stored.get("key"))
 
 

@@ -28,7 +28,7 @@ from experiments.designs.study import DEFAULT_SEED
 from experiments.running.in_memory import RecentShards
 from experiments.storage.journal import journal, write_whole
 from experiments.uncertainty.parameter_sets import replication_scenario
-from experiments.versioning.outdated import Key, current_key, describe
+from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 RELIABILITIES = (0.0, 0.1, 0.2, 0.3, ASSUMED_RELIABILITY, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1.0)
 """The simulated points. They are closer near 100%, where the curve for a disengaged United States is steep."""
@@ -87,14 +87,9 @@ def _key(runs: int, points: Mapping[str, Iterable[Any]] | None = None) -> Key:
     return current_key([scenarios, QUANTITIES, CANDIDATES, FIRMER_RELIABILITY], runs)
 
 
-def _read(path: Path) -> dict[str, Any]:
-    content: dict[str, Any] = json.loads(path.read_text("utf-8")) if path.is_file() else {}
-    return content
-
-
 def why_outdated(path: Path = FILE) -> str:
     """Return why the precomputed curves are outdated; an empty string if they are current."""
-    return _key(RUNS).why_outdated(_read(path).get("key"))
+    return _key(RUNS).why_outdated(read_precomputed(path).get("key"))
 
 
 def _name(stance: str, reliability: float) -> str:
@@ -103,7 +98,7 @@ def _name(stance: str, reliability: float) -> str:
 
 def _current_points(path: Path, runs: int) -> dict[str, Any]:
     """Return a file's points by `_name`, unless simulating them again would give other numbers."""
-    stored = _read(path)
+    stored = read_precomputed(path)
     if _key(runs, stored.get("curves")).why_outdated(stored.get("key")):
         return {}
     return {
