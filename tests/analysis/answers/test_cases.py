@@ -50,6 +50,17 @@ def test_a_lead_that_is_clear_between_two_cases_is_not_among_twenty():
     assert lead.corrected(19).high == pytest.approx(0.04 + 0.035 * 3.008 / 1.960, abs=1e-4)
 
 
+def test_a_case_beyond_the_runner_up_is_dismissed_only_after_allowing_for_all_cases():
+    levels = {"a": 0.75, "b": 0.74, "c": 0.70}
+    cases = {name: Case(name, Estimate(level, error=0.009)) for name, level in levels.items()}
+
+    def difference(first, second):
+        return Estimate.around(levels[first] - levels[second], 0.035)
+
+    assert Cases(cases, difference, count=2).rivals == ["b"]
+    assert Cases(cases, difference, count=20).rivals == ["b", "c"]
+
+
 def test_an_amount_needs_no_lead_of_a_whole_point_and_is_never_level():
     cases = {"a": Case("a", Estimate(0.009)), "b": Case("b", Estimate(0.004))}
     assert Cases(cases, lambda *_: Estimate(0.005, 0.002, 0.008, runs=400), are_shares=False).best == "a"

@@ -59,6 +59,12 @@ def test_a_curve_without_one_crossing_has_no_estimate(surpluses, status):
     assert solved(*surpluses)[:2] == (status, Estimate())
 
 
+def test_a_second_crossing_must_be_clear_for_all_tested_values_at_once():
+    """A margin of 1 widens to 1.27 for four values."""
+    assert solved(-9, 1.2, -9, 9).status == "reached"
+    assert solved(-9, 1.3, -9, 9).status == "crossed twice"
+
+
 @pytest.mark.parametrize("sign", [1, -1])
 def test_a_threshold_that_may_lie_near_one_end_is_bounded_on_the_other_side(sign):
     late, early = solved(sign * 5.5, sign * 0.5).estimate, solved(sign * 0.5, sign * 5.5).estimate

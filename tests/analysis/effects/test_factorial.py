@@ -52,6 +52,12 @@ def test_an_interaction_is_told_from_a_proportional_change(corner, is_proportion
     assert found.may_be_proportional == is_proportional
 
 
+def test_an_interaction_allows_for_every_pair_of_factors():
+    cube = {"parameters": SQUARE["parameters"] | {"verification.delay_hours": [6, 24]}}
+    results = toy_results(cube, lambda values: 10 + 40 * values["reliability"] * values["bad_faith"], runs=40)
+    assert results.about("incursions").factorial.interaction.difference.comparisons == 3
+
+
 @pytest.mark.parametrize(("middle", "turn"), [(25, 1), (15, 1), (21, None), (22.02, None)])
 def test_a_turn_must_be_clearly_beyond_both_ends(middle, turn):
     means = {1.0: 22, 0.0: 20, 0.5: middle}

@@ -144,3 +144,20 @@ def test_a_mean_and_its_change_need_ten_agreements(count):
 
 def test_a_mean_over_all_runs_has_no_count_to_show():
     assert QUANTITIES["held"].describe_count(lasting(3, 40)) == ""
+
+
+def test_the_case_with_fewer_agreements_gives_the_degrees_of_freedom():
+    change = difference(GAIN, agreeing([1.0, -1.0] * 4 + [0.0] * 4), agreeing([0.0] * 60))
+    assert change.high == pytest.approx(stats.t.ppf(0.975, 11) * change.error)
+
+
+def test_a_share_of_events_is_uncertain_by_three_events_of_the_case_with_fewer():
+    rarely_asked = arm(40, commitments_called=1, commitments_kept=1)
+    often_asked = arm(40, commitments_called=100, commitments_kept=np.resize([99, 100], 40))
+    assert ends(difference("kept", rarely_asked, often_asked)) == (0.005 - 3 / 40, 0.005 + 3 / 40)
+
+
+def test_a_contrast_of_percentages_measures_a_missed_run_against_the_lower_baseline():
+    frequent, rare = ([arm(40, violations_4=count), arm(40, violations_4=count)] for count in (8, 2))
+    margin = 3 * (8 / 40) / 2
+    assert ends(relative_contrast("incursions-change", [frequent], [rare])) == (-margin, margin)
