@@ -20,9 +20,10 @@ from typing import NamedTuple
 import numpy as np
 from scipy import stats
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Floats
 from analysis.estimation.estimators import difference, level
-from analysis.estimation.quantities import ATTACKS, HOLDS, QUANTITIES, Arm
+from analysis.estimation.quantities import ATTACKS, HOLDS, QUANTITIES
 from benchmarks.common import Figures, finish, say_machine
 from experiments.compiled import simulate_many
 from experiments.settings.scenario import Scenario, resolve, without_partners

@@ -18,8 +18,9 @@ from typing import TYPE_CHECKING
 import numpy as np
 from scipy import linalg, stats
 
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Floats, Paired
-from analysis.estimation.quantities import ATTACKS, HOLDS, QUANTITIES, WAR, Arm
+from analysis.estimation.quantities import ATTACKS, HOLDS, QUANTITIES, WAR
 from environment.errors import BadInput
 from environment.support.user_files import write_file
 from experiments.compiled import simulate_many
