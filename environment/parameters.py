@@ -77,6 +77,13 @@ class Spec:
         extra = "" if self.unset is None else f", or {self.unset:g}: not set"
         return f"a {kind} from {self.min:.10g} to {self.max:.10g} ({self.unit}){extra}"
 
+    @property
+    def plausible_range(self) -> str:
+        """The range of the evidence, as in "0.2 to 0.8"; empty if there is none or it is a single value."""
+        if self.low is None or self.high is None or self.low >= self.high:
+            return ""
+        return f"{self.low:.10g} to {self.high:.10g}"
+
     def sentence(self) -> str:
         """Return a multi-line description of the parameter: its value, unit, meaning, range, status and source."""
         lines = [
@@ -84,8 +91,8 @@ class Spec:
             f"  {self.meaning}",
             f"  allowed: {self.allowed}",
         ]
-        if self.low is not None and self.high is not None and self.low < self.high:
-            lines.append(f"  range of the evidence: {self.low:.10g} to {self.high:.10g}")
+        if self.plausible_range:
+            lines.append(f"  range of the evidence: {self.plausible_range}")
         return "\n".join([*lines, f"  {self.status}; source: {self.source}"])
 
 

@@ -294,7 +294,8 @@ def tiers_of_partners(study: Study, provenance: Mapping[str, Any], point: int) -
     The provenance records the framework of the first design point. Other frameworks are read again, unless another
     model version made the runs, whose built-in frameworks may have had other tiers.
     """
-    from experiments.settings.scenario import asks_partners, partner_tiers
+    from environment.frameworks.guarantee import asks_partners
+    from experiments.settings.scenario import partner_tiers
     from experiments.sweep import scenario_at
 
     first, own = (_choice_of_tiers(study, each) for each in (0, point))

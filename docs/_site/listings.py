@@ -91,9 +91,7 @@ def described(groups: Mapping[str, Mapping[str, Spec]]) -> Iterator[str]:
     for group, specs in groups.items():
         yield f"## {group}"
         for key, spec in specs.items():
-            plausible = (
-                "" if spec.low == spec.high else f" Plausible range: {spec.low:.10g} to {spec.high:.10g}."
-            )
+            plausible = f" Plausible range: {spec.plausible_range}." if spec.plausible_range else ""
             details = f"Allowed: {spec.allowed}.{plausible} Source: {spec.source.rstrip('.')}."
             yield (
                 f"`{key} = {spec.value!r}` ({spec.status})\\\n"
