@@ -23,8 +23,10 @@ from pathlib import Path
 from typing import Any
 
 from analysis.answers.without_effect import asked_keys, deciding_rules, scenario_notes, simulated_settings
+from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
-from analysis.estimation.quantities import LASTS, YEAR, describe_period
+from analysis.estimation.quantities import LASTS
+from analysis.estimation.quantity_text import describe_period
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.storage.atomic_folder import place_whole
@@ -65,7 +67,7 @@ from experiments.uncertainty.parameter_sets import (
     replication_scenario,
 )
 from experiments.versioning.model_record import digest_of
-from experiments.versioning.outdated import Key, current_key, describe
+from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 QUICK = RUNS
 """Runs per arm for a visitor's own settings."""
@@ -288,7 +290,7 @@ def write_json(path: Path, content: Any) -> None:
 def why_outdated() -> str:
     """Return why the precomputed answers are outdated; an empty string if they are current."""
     path = DATA / "answers.json"
-    stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    stored = read_precomputed(path)
     return _key(RUNS).why_outdated(stored.get("key"))
 
 

@@ -8,7 +8,7 @@ import pandas as pd
 import pytest
 
 from analysis.answers.asking.leading_effect import LeadingEffect
-from analysis.answers.quantity_results import POORLY_KNOWN
+from analysis.answers.words.quantity_notes import POORLY_KNOWN
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.quantities import QUANTITIES, columns_needed
 from analysis.results import Results
@@ -52,6 +52,11 @@ def test_a_claim_says_when_fewer_than_ten_runs_had_an_event(count, flag):
     for claim in (about.sentences()[0], about.finding()):
         assert "falls" in claim
         assert re.findall(r"(?:none|only \d+) of \d+ runs had any", claim) == ([flag] if flag else [])
+
+
+def test_a_change_between_two_rare_cases_names_the_rarer():
+    about = counted({INCURSIONS: having(9, each=5)}, {INCURSIONS: having(2)}).about("incursions")
+    assert about.factorial.stated[0][0].change.few_runs == (2, RUNS)
 
 
 def test_an_undecided_change_claims_nothing_and_has_no_flag():
