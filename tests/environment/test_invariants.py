@@ -23,7 +23,6 @@ from environment.state import CONFIRMED, RETALIATION, UNAUTHORISED
 from environment.talks.sentences import TALKS_DESCRIPTIONS
 from experiments.compose import compose
 from experiments.settings.scenario import resolve, without_response
-from tests.support.corrections import up_to_rounding
 from tests.support.scripted_runs import (
     FRAMEWORKS,
     LEVELS,
@@ -608,7 +607,7 @@ def test_zero_reliability_equals_monitoring_only_except_that_tiers_are_called(fr
     run, other = (run_to_end(compose(s, seed)) for s in (scenario, without_response(scenario)))
     assert _physical(run) == _physical(other) and run.outcomes["tiers_called"] > 0
     for name, value in other.outcomes.items():
-        assert name.startswith(COUNTED_BY_THE_PROTOCOL) or run.outcomes[name] == up_to_rounding(value), name
+        assert name.startswith(COUNTED_BY_THE_PROTOCOL) or run.outcomes[name] == value, name
 
 
 def test_whether_a_party_is_bound_does_not_change_how_its_breach_is_verified():

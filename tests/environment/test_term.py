@@ -15,7 +15,6 @@ from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.settings.scenario import resolve, without_partners, without_response
 from tests.environment.test_golden import SETTINGS
-from tests.support.corrections import up_to_rounding
 from tests.support.scripted_runs import begins, ceases, hours, play, sees
 
 LAPSES, ENTERS = Event.FRAMEWORK_LAPSES, Event.FRAMEWORK_IN_FORCE
@@ -131,8 +130,7 @@ def test_a_term_of_zero_days_that_leaves_no_tier_equals_observe_only_draw_for_dr
         others, expected = engine.run(without_response(scenario), 7, replication)
         assert rows == others and len(rows) > 100
         of_tiers = [name for name in outcomes if name.startswith(("tier_", "remembered_"))]
-        same = {name: up_to_rounding(value) for name, value in expected.items()}
-        assert {k: v for k, v in outcomes.items() if k not in of_tiers} == same
+        assert {k: v for k, v in outcomes.items() if k not in of_tiers} == expected
         assert not any(outcomes[name] for name in of_tiers)
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import numpy as np
-import pytest
 
 from experiments import compiled
 from experiments.settings.scenario import Scenario
@@ -20,11 +19,6 @@ BLOCK = 4
 
 def log_of(scenario: Scenario, replication: int, seed: int = 1) -> bytes:
     return compiled.run_to_array(scenario, seed, replication)[0].tobytes()
-
-
-def up_to_rounding(outcome):
-    """Return what equals an outcome but for the last digits, which differ between plans with and without forecasts."""
-    return pytest.approx(outcome, rel=1e-12, abs=1e-12) if isinstance(outcome, float) else outcome
 
 
 def survival_by_block(scenario: Scenario, runs: int, seed: int = 1) -> np.ndarray:
