@@ -4,7 +4,9 @@ import pytest
 from click.testing import CliRunner
 
 from analysis.answers.changes import ChangeResults
+from analysis.estimation.reported import Estimate
 from ceasefire import BadInput, Results, compare, main, sweep
+from ceasefire.api.margin import _margin_of
 from tests.support.command_line import printed
 
 pytestmark = pytest.mark.usefixtures("unrendered")
@@ -66,3 +68,16 @@ def test_a_margin_that_cannot_be_used_is_refused_before_anything_is_written(call
     with pytest.raises(BadInput, match=r"^margin"):
         call()
     assert not [*tmp_path.iterdir()]
+
+
+@pytest.mark.parametrize(
+    ("estimate", "points"),
+    [
+        (Estimate(0.5, 0.42, 0.58, error=0.01, runs=400), 8.0),
+        (Estimate(0.5, 0.49, 0.51, error=0.05, runs=400), 9.8),
+        (Estimate(0.0, 0.0, 0.0, error=0.0, runs=100), 3.0),
+    ],
+    ids=["interval", "error", "three runs"],
+)
+def test_the_margin_is_the_widest_of_its_three_measures(estimate, points):
+    assert _margin_of(estimate) == pytest.approx(points, abs=0.01)

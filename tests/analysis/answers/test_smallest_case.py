@@ -1,4 +1,4 @@
-"""Where cases differ in their number of runs, an answer states the smallest number."""
+"""Where cases differ in their runs or periods, an answer uses the extreme that its statement needs."""
 
 from analysis.estimation.estimate_table import FIRST_CASE
 from analysis.estimation.reported import Estimate, FewRuns
@@ -8,6 +8,7 @@ from analysis.wording.phrases import few_runs
 from experiments.talks.setting import resolve_talks
 from tests.support.fixed_runs import fixed_sweep
 from tests.support.invented_results import exact_sweep, invented, ranked, with_target
+from tests.support.toy_designs import toy_results
 
 
 def shortened(results, point, runs):
@@ -50,3 +51,12 @@ def test_one_case_with_few_runs_to_value_a_package_gets_the_warning():
     usual = resolve_talks().values
     (warning,) = setting_warnings(usual, {**usual, "worth.runs": 8})
     assert "only 8 runs" in warning
+
+
+def test_a_withdrawal_counts_as_a_change_if_the_longest_period_reaches_it():
+    design = {"parameters": {"scenario.days": [100, 730], "state.USA.withdrawal_day": [400, 800]}}
+    toy = toy_results(design, lambda values: 20)
+    runs = toy.runs.assign(days_survived=toy.runs["scenario.days"])
+    wording = Results.from_runs(toy.study, runs).wording
+    assert not wording.is_as_reported("state.USA.withdrawal_day", 400)
+    assert wording.is_as_reported("state.USA.withdrawal_day", 800)

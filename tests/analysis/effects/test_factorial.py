@@ -87,3 +87,12 @@ def test_two_cases_are_compared_in_the_given_order():
     [effect] = results.about("cost").main_effects().itertuples()
     assert (effect.start, effect.end) == ("conditional", "committed")
     assert effect.change == pytest.approx(-10, abs=0.5)
+
+
+def test_the_changes_of_a_table_are_as_wide_as_the_stated_effect():
+    grid = {"parameters": {"reliability": [0.0, 0.5, 1.0], "bad_faith": [0.0, 1.0]}}
+    factorial = toy_results(grid, additive, runs=40).about("incursions").factorial
+    (stated,) = (cases[0] for cases in factorial.stated if cases[0].factor == 0)
+    assert stated.comparisons > 1
+    changes = [change for place, change in factorial.changes(0, 0).items() if place[0] != 0]
+    assert [change.comparisons for change in changes] == [stated.comparisons] * 4
