@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from analysis.evidence import other_ceasefires, pattern_runs, patterns, signs
+from analysis.evidence import enforcers, other_ceasefires, pattern_runs, patterns, signs
 from ceasefire.publishing.paper.plan import LEARNING, SIGNS, VALIDATION, PaperResults, study_file
 from environment.support.platforms import shell_split
 from environment.support.toml_files import read_toml
@@ -51,13 +51,13 @@ def cited_digest(results: PaperResults, name: str) -> str:
 
 
 def _validation() -> Any:
-    """Describe the targets and the scenarios that are compared with them."""
+    """Describe the targets, the record of enforcers and the scenarios that are compared with them."""
     targets = [
         {name: {field: row[field] for field in row if field not in PROSE} for name, row in table.items()}
         for table in (read_toml(patterns.FILE), other_ceasefires.cases())
     ]
     groups = pattern_runs.tasks(1, DEFAULT_SEED).items()
-    return [targets, {name: describe(runs[0][0]) for name, runs in groups}]
+    return [targets, enforcers.coded_values(), {name: describe(runs[0][0]) for name, runs in groups}]
 
 
 def _directional_tests() -> Any:
