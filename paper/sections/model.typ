@@ -85,9 +85,9 @@ probability is #ppct("response.fights_usa"), and in the tier that it leads, nobo
 whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, most of which were not. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
-A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: our one precedent, NATO's response to Russian drones over Poland @devdiscourse2025, suggests #sourced("precedent") in all.
+A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: past enforcers often took days to fire (@sec-validation), and NATO's response to Russian drones over Poland @devdiscourse2025 suggests #sourced("precedent") in all.
 
-Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of a tier's full strength arrives within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war. For a small coalition, #ppct("beliefs.enough_of_few") of its own strength suffices.
+Russia's initial belief in a response does not come from the plan's text. It expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war. It learns from how often #ppct("beliefs.force_that_counts") of all partners' strength arrives.
 The shorter wait is the time from the third tier's call to a collapse. It also governs the second tier, for which the same reasoning would give twice as long.
 Russia first expects each tier at its deadline and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It updates both beliefs as responses arrive or fail to.
 

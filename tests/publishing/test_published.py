@@ -88,6 +88,19 @@ def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper
     assert written == kept
 
 
+@pytest.mark.slow
+def test_the_validation_page_has_the_comparisons_that_the_committed_estimates_give(
+    paper, copied, monkeypatch
+):
+    monkeypatch.setattr(findings, "_page_files", lambda *_: {})
+    page = (ROOT / "docs/validation.md").read_text("utf-8")
+    emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", page)
+    beside = copied.home.with_name("validation.md")
+    beside.write_text(emptied, "utf-8")
+    findings.publish(paper, copied, "", copied.home.with_suffix(".md"), None)
+    assert parts == 2 and beside.read_text("utf-8") == page, STORED
+
+
 def _files(folder: Path) -> list[Path]:
     return [path.relative_to(folder) for path in folder.rglob("*.*") if not path.name.startswith(".")]
 
@@ -161,6 +174,9 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("abstract-attacks", "deterrence.attacks-relative.18.0.41", 0.1),
         ("violations-slight", "violations.level.1", -20),
         ("patterns", "validation.forces", 0.2),
+        ("allies", "validation.fire_lesser", 0.05),
+        ("allies", "validation.fire_major", 0.3),
+        ("enforcers-verdict", "validation.enforcers.fired", 0.5),
         ("abstract-history", "history.contribution.both.as-assumed", 0.03),
         ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
         ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
