@@ -64,7 +64,10 @@ At each review, Russia compares a new war with the peace. It renounces the cease
 $ "logit" Q_t = lambda [ (1 - delta) thin w thin rho_t - (D_t - F_t) - Omega_t ], quad D_t = sum_n b_(n t) thin K_n . $ <eq-renounce>
 The value of war $w$ is a hidden trait, drawn uniformly in each run from an assumed range (#prange("abrogation.war_value")). The army's readiness $rho_t$ falls with fighting and recovers with rest. Ukraine's strength denies Russia the
 share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, including
-the risk of direct war. $F_t$ is the cost that Russia avoids by acting before the force is fully deployed @powell2006. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations, and grows as the cease-fire consolidates. The precision $lambda$ is assumed.
+the risk of direct war. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations, and grows as the cease-fire consolidates. The precision $lambda$ is assumed.
+$F_t$ is a _closing window_ @powell2006, the cost that Russia avoids by going to war before the protection is complete:
+$ F_t = h / (h + d) dot e^(-(h + d) tau) / (1 + (h + d) \/ gamma) dot (D^* - D_t). $ <eq-window>
+Here $h$ is the rate at which Russia expects an unenforced peace to end, $d$ is its discount rate, $tau$ is the time until the guarantee is signed, $gamma$ is the rate at which the force builds up, and $D^*$ is the deterrent of the full force.
 
 If Russia signs in _bad faith_, under pressure or to gain a pause @werner2005, then $Omega_t$ is zero. _Good faith_ means only that the peace has a value, which a new war may still exceed.
 

@@ -8,6 +8,8 @@ This section tests the first finding, the partners' contribution to one-year sur
 
 *Two further assumptions.* #claim("earns-change") #claim("quote-faith") #claim("month") #claim("month-change")
 
+*Separate partners.* #claim("separate")
+
 #fig("assumptions", [The partners' contribution when one assumption is changed. The grey line and band show the default assumptions. Rows are sorted by spread, which depends on the chosen ranges. #how("assumptions")]) <fig-assumptions>
 
 #if there("all-assumptions") [*All assumptions together.* #claim("whole-lead") #claim("whole") #claim("deterrence-varied") #claim("whole-change")]
