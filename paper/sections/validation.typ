@@ -14,7 +14,7 @@ the model's values of these targets with Gaussian processes, sample the posterio
   After seeing that result we changed the measure to exchanges of fire, since the record counts force that was used.
 
   *Past enforcers.* A language model coded breaches of lines that a third party had publicly promised to enforce (#raw("analysis/evidence/enforcer_record/")). The intervals of this record resample whole conflicts. #claim("enforcers") #claim("enforcers-lesser") #claim("enforcers-verdict")
-  We fitted nothing to it. The list is incomplete, and includes fire after an attack had ended, which the model lacks. In none of its major attacks did a guarantor fire on a nuclear power's own forces.
+  We fitted nothing to it. The list is incomplete, and includes fire after an attack had ended, which the model lacks. In none of its major attacks did a guarantor fire on a nuclear power's own forces. #claim("never-fire")
 
   #figure(
     {

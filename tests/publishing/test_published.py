@@ -177,6 +177,8 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("firmness-lead", "help-in-war.versus.holds.without.reliable", 0.04),
         ("monitoring-lead", "monitoring.versus.holds.no-monitors.defaults", 0.05),
         ("drivers-lead", "contribution-drivers.total.reliability", 0.2),
+        ("separate", "partners.versus.holds.as-one", 0.03),
+        ("us-lead", "united-states.posterior.added.without", -0.02),
         ("arming-lead", "arming.break-even", 0.1),
     ],
 )

@@ -19,10 +19,7 @@ from ceasefire.publishing.paper.terms_chart import TERMS, plot_worth, terms_find
 from ceasefire.publishing.paper.treaty_figures import charts_of, plot_concessions
 from ceasefire.publishing.paper.varied_terms import varied_term_numbers
 
-OPTIONS = {
-    "line": ("agreed_line_withdrawal", "agreed_line_zone", "agreed_line_current", "no_agreement"),
-    "army": ("agreed_army_600", "agreed_army_800", "agreed_army_uncapped", "no_agreement"),
-}
+OPTIONS = ("agreed_line_withdrawal", "agreed_line_zone", "agreed_line_current", "no_agreement")
 SHARES = {
     "firm": {"none": (0, 10, 0, 90), "on-kyiv-only": (20, 30, 0, 50), "on-both-sides": (5, 50, 0, 45)},
     "flexible": {"none": (2, 8, 50, 40), "on-kyiv-only": (4, 26, 35, 35), "on-both-sides": (1, 9, 60, 30)},
@@ -31,12 +28,6 @@ SHARES = {
 
 def invented(values):
     return registry(number(name, x, low=x - 0.01, high=x + 0.01) for name, x in values.items())
-
-
-def plotted(plot, values):
-    panels = Figure().subplots(1, 2)
-    list(plot(panels, invented(values)))
-    return panels
 
 
 def term_numbers(**changes_and_losses):
@@ -120,18 +111,18 @@ def test_the_numbers_of_a_term_are_those_of_its_answer(decides, tmp_path):
 
 def test_the_options_of_each_case_are_stacked_to_all_talks():
     shares = {
-        f"pressure.{stance}-{issue}.{option}.{case}": percent / 100
-        for issue, options in OPTIONS.items()
+        f"pressure.{stance}-line.{option}.{case}": percent / 100
         for stance, cases in SHARES.items()
         for case, percents in cases.items()
-        for option, percent in zip(options, percents, strict=True)
+        for option, percent in zip(OPTIONS, percents, strict=True)
     }
-    line, _ = plotted(plot_concessions, shares)
+    line = Figure().subplots()
+    list(plot_concessions([line], invented(shares)))
     bars = {stack.get_label(): stack for stack in line.containers}
     row = [label.get_text() for label in line.get_yticklabels()].index("pressure on Kyiv")
     assert (bars["ceded"][row].get_x(), bars["ceded"][row].get_width()) == pytest.approx((0, 0.2))
     assert bars["demilitarised"][row].get_x() == pytest.approx(0.2)
-    assert [bar.get_width() for bar in bars["kept"]] == pytest.approx([0, 0, 0, 0.5, 0.35, 0.6])
+    assert [bar.get_width() for bar in bars["kept by Ukraine"]] == pytest.approx([0, 0, 0, 0.5, 0.35, 0.6])
     assert [bar.get_x() + bar.get_width() for bar in bars["no deal"]] == pytest.approx([1] * 6)
 
 

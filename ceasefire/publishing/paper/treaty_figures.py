@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import product
 from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
@@ -11,123 +12,127 @@ from analysis.figures.colours import BLACK, COMPROMISE, Colour
 from analysis.figures.frame import in_percent
 from analysis.formats.named_numbers import name_of, printed
 from analysis.talks.terms_chart import LEAST_LABELLED, NO_DEAL_COLOUR
-from ceasefire.publishing.paper.claims import as_markdown, studies_of
+from ceasefire.publishing.paper.claims import as_markdown, judge, load_claims, sentence, studies_of
 from ceasefire.publishing.paper.figures import plain_files, titled_picture
 from ceasefire.publishing.paper.finding_tables import TEXTS
-from ceasefire.publishing.paper.plan import PRESSURE
+from ceasefire.publishing.paper.plan import PRESSURE, PRESSURE_CHECKS, SOURCES
 from ceasefire.publishing.paper.terms_chart import Numbers, plot_worth, terms_finding
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
-STANCES = ("firm", "flexible")
-PRESSURES = {"none": "no pressure", "on Kyiv only": "pressure on Kyiv", "on both sides": "equal pressure"}
-"""The label of each case of the study "pressure"."""
-OPTION_COLOURS = (Colour.RUSSIA.value, COMPROMISE, Colour.UKRAINE.dark)
-ISSUES = {
-    "line": (
-        "The rest of Donetsk oblast",
-        {"withdrawal": "ceded", "zone": "demilitarised", "current": "kept"},
-    ),
-    "army": ("The cap on Ukraine's army", {"600": "600,000", "800": "800,000", "uncapped": "no cap"}),
+STANCES = {
+    "firm": "Firm Russia: by assumption, it never lets Ukraine keep that land",
+    "flexible": "Flexible Russia: it does not insist on that land, and crosses its red lines at a cost",
 }
-"""The title of each charted issue, and the labels of its options from the best for Russia to the best for Ukraine."""
+PRESSURES = {"none": "no pressure", "on Kyiv only": "pressure on Kyiv", "on both sides": "equal pressure"}
+"""The label of each stance and of each case of the study "pressure"."""
+OUTCOMES = {
+    "agreed_line_withdrawal": ("ceded", Colour.RUSSIA.value),
+    "agreed_line_zone": ("demilitarised", COMPROMISE),
+    "agreed_line_current": ("kept by Ukraine", Colour.UKRAINE.dark),
+    "no_agreement": ("no deal", NO_DEAL_COLOUR),
+}
+"""The label and colour of each outcome for the rest of Donetsk oblast."""
+
+
+def pressure_finding(numbers: Numbers) -> str:
+    """Return the chart's title, which is the verdict of the finding on pressure."""
+    verdict = judge(load_claims(SOURCES), numbers)["pressure-lead"]
+    return sentence(verdict, numbers).removesuffix(".")
 
 
 def plot_concessions(panels: Sequence[Axes], numbers: Numbers) -> Iterator[str]:
-    """Plot the share of talks that end with each option of two issues, by Russia's stance and the pressure."""
-    cases = [(stance, pressure) for stance in STANCES for pressure in PRESSURES]
-    rows = [place + 0.8 * STANCES.index(stance) for place, (stance, _) in enumerate(cases)]
-    for axes, (issue, (title, options)) in zip(panels, ISSUES.items(), strict=True):
-        labels = {f"agreed_{issue}_{option}": label for option, label in options.items()}
-        labels["no_agreement"] = "no deal"
-        starts = np.zeros(len(cases))
-        for (quantity, label), colour in zip(labels.items(), (*OPTION_COLOURS, NO_DEAL_COLOUR), strict=True):
-            shares = [
-                numbers[name_of(PRESSURE, f"{stance}-{issue}", quantity, case)] for stance, case in cases
-            ]
-            widths = np.array([share.value for share in shares])
-            percentages = [printed(share)["percent"] for share in shares]
-            bars = axes.barh(rows, widths, 0.85, starts, color=colour, ec="white", lw=0.5, label=label)
-            texts = np.where(widths >= LEAST_LABELLED, percentages, "")
-            ink = "white" if colour == Colour.RUSSIA else BLACK
-            axes.bar_label(bars, texts, label_type="center", color=ink, size=8)
-            starts += widths
-            yield f"{title}, {label}: {', '.join(percentages)}%"
-        _frame_concessions(axes, title, rows)
+    """Plot the share of talks that end with each of the `OUTCOMES`, by Russia's stance and the pressure."""
+    (axes,) = panels
+    cases = [*product(STANCES, PRESSURES)]
+    rows = [place + 0.8 * (place // len(PRESSURES)) for place in range(len(cases))]
+    starts = np.zeros(len(cases))
+    for quantity, (label, colour) in OUTCOMES.items():
+        shares = [numbers[name_of(PRESSURE, f"{stance}-line", quantity, case)] for stance, case in cases]
+        widths = np.array([share.value for share in shares])
+        percentages = [printed(share)["percent"] for share in shares]
+        bars = axes.barh(rows, widths, 0.85, starts, color=colour, ec="white", lw=0.5, label=label)
+        texts = np.where(widths >= LEAST_LABELLED, percentages, "")
+        ink = "white" if colour == Colour.RUSSIA else BLACK
+        axes.bar_label(bars, texts, label_type="center", color=ink, size=8)
+        starts += widths
+        yield f"{label}: {', '.join(percentages)}%"
+    _frame_concessions(axes, rows)
 
 
-def _frame_concessions(axes: Axes, title: str, rows: Sequence[float]) -> None:
-    for stance, first_row in zip(STANCES, rows[:: len(PRESSURES)], strict=True):
-        axes.text(0, first_row - 0.55, f"{stance} Russia", style="italic", size=8)
+def _frame_concessions(axes: Axes, rows: Sequence[float]) -> None:
+    for label, first_row in zip(STANCES.values(), rows[:: len(PRESSURES)], strict=True):
+        axes.text(0, first_row - 0.6, label, style="italic", size=8)
     axes.set_yticks(rows, [*PRESSURES.values()] * len(STANCES), size=8)
-    axes.set(xlim=(0, 1), ylim=(rows[-1] + 0.6, -1.2), xlabel="share of all talks")
-    spacing = {"columnspacing": 0.9, "handlelength": 1.0, "handletextpad": 0.4, "borderpad": 0}
+    axes.set(xlim=(0, 1), ylim=(rows[-1] + 0.6, -1.3), xlabel="share of all talks")
     axes.legend(
+        title="The rest of Donetsk oblast",
+        alignment="left",
         loc="lower left",
         bbox_to_anchor=(0, 1),
-        ncols=4,
+        ncols=len(OUTCOMES),
         frameon=False,
         fontsize=8,
         borderaxespad=0,
-        **spacing,
+        borderpad=0,
     )
-    axes.set_title(title, loc="left", pad=16)
     in_percent(axes.xaxis)
     axes.tick_params(axis="y", length=0)
     axes.spines["left"].set_visible(False)
 
 
 class CitedChart(NamedTuple):
-    """A chart of two panels with shared rows. The paper prints it plain, and the findings with a title and caption.
+    """A chart whose panels share their rows. The paper's files have it plain, and the findings with a title and caption.
 
     Attributes
     ----------
     name
-        The name of its files, and of its texts under ``[charts]`` in findings.toml.
+        The name of its files, and of its caption under ``[charts]`` in findings.toml.
     steps
-        The steps whose numbers it plots.
+        The steps whose numbers it plots, or needs for its title.
     widths, height
         The relative widths of the panels, and their height in inches.
     finding
-        A function that words the title, if findings.toml has none.
+        A function that words the title.
     """
 
     name: str
     steps: tuple[str, ...]
     plot: Callable[[Sequence[Axes], Numbers], Iterator[str]]
-    widths: tuple[float, float]
+    widths: tuple[float, ...]
     height: float
-    finding: Callable[[Numbers], str] | None = None
+    finding: Callable[[Numbers], str]
 
     def paper_files(self, numbers: Numbers) -> dict[str, bytes]:
         """Return the plain chart's SVG, PNG and PDF files by name."""
-        title = self._title(numbers)
+        title = self.finding(numbers)
         return plain_files(self.name, title, self.height, lambda figure: self._draw(figure, numbers))
 
     def picture(self, numbers: Numbers) -> bytes:
         """Return the chart with its title and caption as a PNG file."""
-        title = self._title(numbers)
-        caption = self._text("caption", numbers)
+        title = self.finding(numbers)
+        caption = as_markdown(TEXTS["charts"][self.name]["caption"], numbers)
         height = self.height + 1.3
         return titled_picture(self.name, title, caption, height, lambda figure: self._draw(figure, numbers))
 
-    def _title(self, numbers: Numbers) -> str:
-        return self.finding(numbers) if self.finding else self._text("title", numbers)
-
-    def _text(self, part: str, numbers: Numbers) -> str:
-        return as_markdown(TEXTS["charts"][self.name][part], numbers)
-
     def _draw(self, figure: Figure, numbers: Numbers) -> Iterator[str]:
-        spacing = {"wspace": 0.05}
-        panels = figure.subplots(1, 2, width_ratios=self.widths, sharey=True, gridspec_kw=spacing)
+        grid = figure.add_gridspec(1, len(self.widths), width_ratios=self.widths, wspace=0.05)
+        (panels,) = grid.subplots(sharey=True, squeeze=False)
         return self.plot([*panels], numbers)
 
 
 CHARTS = (
     CitedChart("treaty", ("treaty",), plot_worth, widths=(1.0, 1.9), height=3.4, finding=terms_finding),
-    CitedChart(PRESSURE, (PRESSURE,), plot_concessions, widths=(1.0, 1.0), height=2.3),
+    CitedChart(
+        PRESSURE,
+        (PRESSURE, *PRESSURE_CHECKS),
+        plot_concessions,
+        widths=(1.0,),
+        height=2.8,
+        finding=pressure_finding,
+    ),
 )
 
 
