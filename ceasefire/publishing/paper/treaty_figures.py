@@ -84,7 +84,7 @@ def _frame_concessions(axes: Axes, rows: Sequence[float]) -> None:
 
 
 class CitedChart(NamedTuple):
-    """A chart whose panels share their rows. The paper's files have it plain, and the findings with a title and caption.
+    """A chart whose panels share their rows. It is plain in the paper, and has a title and caption in the findings.
 
     Attributes
     ----------
