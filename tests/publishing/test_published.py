@@ -179,6 +179,14 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("drivers-lead", "contribution-drivers.total.reliability", 0.2),
         ("separate", "partners.versus.holds.as-one", 0.03),
         ("us-lead", "united-states.posterior.added.without", -0.02),
+        ("treaty-lead", "varied-army.losses", -0.1),
+        ("treaty-lead", "treaty-five-years.versus.lasts.us-late", 0.05),
+        ("treaty-review", "treaty.late-rare-reviews", -0.05),
+        (
+            "pressure-lead",
+            "pressure-second-seed.flexible-line.agreed_line_withdrawal.on-both-sides.change",
+            0.05,
+        ),
         ("arming-lead", "arming.break-even", 0.1),
     ],
 )
