@@ -90,9 +90,9 @@ conditional and disengaged. Conditional backing lasts only while Ukraine is in g
 
 A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: past enforcers often took days to fire (@sec-validation), and NATO's response to Russian drones over Poland @devdiscourse2025 suggests #sourced("precedent") in all.
 
-Russia's initial belief in a response does not come from the plan's text. It expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war. It learns from how often #ppct("beliefs.force_that_counts") of all partners' strength arrives.
-The shorter wait is the time from the third tier's call to a collapse. It also governs the second tier, for which the same reasoning would give twice as long.
-Russia first expects each tier at its deadline and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It updates both beliefs as responses arrive or fail to.
+Russia's initial belief in a response does not come from the plan's text. It expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
+The shorter wait is the time from the third tier's call to a collapse, and we use it for the second tier too.
+Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives.
 
 == Outcomes and uncertainty
 

@@ -6,7 +6,7 @@ This section tests the first finding, the partners' contribution to one-year sur
 
 *One assumption at a time.* @fig-assumptions moves selected assumptions to the ends of their ranges. #claim("assumptions")
 
-*Two further assumptions.* #claim("earns-change") #claim("quote-faith") #claim("month") #claim("month-change")
+*Further assumptions.* #claim("earns-change") #claim("quote-faith") #claim("month") #claim("month-change")
 
 *Separate partners.* #claim("separate")
 

@@ -33,7 +33,7 @@ the model's values of these targets with Gaussian processes, sample the posterio
       )
     },
     kind: table, placement: auto,
-    caption: [Patterns that were not fitted, but were consulted. The plan is compared with armed peacekeepers, and met that pattern only after the model was revised. Parameters that are not calibrated have their default values.
+    caption: [Patterns that were not fitted, but were consulted. The plan is compared with armed peacekeepers, and met that pattern only after the model was revised. With _no framework_, there are no monitors either. Parameters that are not calibrated have their default values.
       #if data.tables.validation.rows.any(row => row.last() == "touched" and row.any(cell => cell.starts-with("held"))) [
         _Touched_ means that the model's interval overlaps the historical range, but its estimate lies outside.]],
   ) <tab-patterns>
