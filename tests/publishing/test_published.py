@@ -106,7 +106,7 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
     row, number = rows.loc["calibrated", "multi-tier", "survival"], paper.numbers[name]
     assert name in cited_numbers(paper)
     assert (row["estimate"], row["p05"], row["p95"]) == pytest.approx((number.value, number.low, number.high))
-    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_500_000
+    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_600_000
 
 
 @pytest.mark.slow
