@@ -22,8 +22,8 @@
 = Conclusion
 
 #if supported("argument") [
-  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe, the more so the sooner Russia expects forces, and leaves the total nearly unchanged#if supported("violations-lead") [, although incursions rise]. #if supported("deterrence-varied") [With all assumptions varied, the partners still raise survival on average, but prevent few attacks unless they are fast.] The decision to return to war responds to something else:
-  what Russia expects that war to cost and to achieve. If Russia signs in good faith, each of two premises supports a part of the gain: that partners would act much faster than states have in past crises, and that Russia would expect their help in an open war.
+  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe, the more so the sooner Russia expects forces, and leaves the total nearly unchanged#if supported("violations-lead") [, although incursions rise]. #if supported("deterrence-varied") [With most assumptions varied, the partners still raise survival on average, but prevent few attacks unless they are fast.] The decision to return to war responds to something else:
+  what Russia expects that war to cost and to achieve. If Russia signs in good faith and the guarantee starts at once, each of two premises supports a part of the gain: that partners would act much faster than states have in past crises, and that Russia would expect their help in an open war.
   Neither is established, and acting on either carries a risk of direct war. Evidence on these premises would be worth more than further precision in the simulation.
 ] else [#claim("argument")]
 

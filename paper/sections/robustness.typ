@@ -12,7 +12,7 @@ This section tests the first finding, the partners' contribution to one-year sur
 
 #fig("assumptions", [The partners' contribution when one assumption is changed. The grey line and band show the default assumptions. Rows are sorted by spread, which depends on the chosen ranges. #how("assumptions")]) <fig-assumptions>
 
-#if there("all-assumptions") [*All assumptions together.* #claim("whole-lead") #claim("whole") #claim("deterrence-varied") #claim("whole-change")]
+#if there("all-assumptions") [*Many assumptions together.* #claim("whole-lead") #claim("whole") #claim("deterrence-varied") #claim("whole-change")]
 
 #if there("learning") [*A Russia that learns.* #claim("learning") #claim("learning-change")]
 
