@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 import numpy as np
 from scipy import stats
 
-from analysis.evidence.partner_record import force_share, prompt_share
+from analysis.evidence.partner_record import force_share, lesser_fire_share, major_fire_share, prompt_share
 from analysis.evidence.pattern_runs import EARLY_DAYS, Results, Runs
 from analysis.survival.weibull import fit_weibull
 
@@ -124,6 +124,8 @@ MEASURES: Mapping[str, tuple[Estimator, tuple[str, ...]]] = {
     "prompt_response": (prompt_share, ("responses",)),
     "force_lesser": (lambda runs: force_share(runs, is_major=False), ("responses",)),
     "force_major": (lambda runs: force_share(runs, is_major=True), ("responses",)),
+    "fire_lesser": (lesser_fire_share, ("responses",)),
+    "fire_major": (major_fire_share, ("responses",)),
 }
 """For each pattern, its estimator and the names of the groups of runs that are passed to it."""
 

@@ -86,7 +86,7 @@ def solve(
     """
     # The solver needs Numba, so it is not imported with the other public names.
     from analysis.answers.without_effect import announce_unused_settings
-    from analysis.wording.limits import announce_warnings
+    from analysis.wording.limits import SHARED_STRENGTH, announce_warnings
     from analysis.wording.setting_words import describe_setup
     from ceasefire.solvers.exact.pipeline import simulated_check, solve_framework, with_game
     from ceasefire.solvers.exact.result import SolveResult
@@ -99,7 +99,8 @@ def solve(
     values = merged_settings(settings, keywords)
     scenarios = _scenarios(framework if isinstance(framework, list | tuple) else [framework], values)
     announce_unused_settings(*(full for full, _ in scenarios))
-    announce_warnings(*(full for full, _ in scenarios))
+    # The solution itself names the earlier rule, which the solver cannot switch off.
+    announce_warnings(*(full for full, _ in scenarios), omitted=[SHARED_STRENGTH])
     if runs:
         warm()
     results = []

@@ -8,7 +8,7 @@ from itertools import batched
 from typing import Any, Literal, overload
 
 from analysis.answers.exports.call import records_call
-from analysis.evidence import other_ceasefires, pattern_runs, patterns
+from analysis.evidence import enforcers, other_ceasefires, pattern_runs, patterns
 from analysis.evidence.direction_result import DirectionValidation
 from analysis.evidence.pattern_result import PatternValidation, sizes_per_draw
 from analysis.evidence.signs import PAIRS, Task, judge_signs, load_signs, signs, simulate_outcomes
@@ -65,7 +65,8 @@ def validate(
     Parameters
     ----------
     check : {"patterns", "directions"}
-        ``"patterns"`` compares the model with the target ranges from the evidence and with other cease-fires.
+        ``"patterns"`` compares the model with the target ranges from the evidence, with other cease-fires and with
+        past enforcers.
         ``"directions"`` tests whether each setting moves the model in the direction that theory expects.
     file : str or path, optional
         A TOML file of your own predictions, for ``"directions"``. By default the built-in predictions.
@@ -140,14 +141,16 @@ def _patterns(runs: int, draws: int, seed: int, mapped: Map) -> PatternValidatio
             progress.update(len(records))
     each = mapped(patterns.estimate_at_draw, [(draw, *sizes_per_draw(runs), seed) for draw in chosen])
     drawn = list(counted(each, len(chosen), "posterior", "draw"))
+    table = patterns.patterns_table(results, drawn, seed)
     return PatternValidation(
-        patterns.patterns_table(results, drawn, seed),
+        table,
         other_ceasefires.cases_table(results),
         patterns.effects_at(results),
         patterns.effects_at(results, "partners"),
         runs,
         len(chosen),
         seed,
+        enforcers.enforcers_table(results, table, seed),
     )
 
 

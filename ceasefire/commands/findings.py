@@ -26,6 +26,7 @@ from ceasefire.publishing.findings import (
     findings_page,
     study_figures,
     with_headline,
+    with_validation_figures,
 )
 from ceasefire.publishing.findings_downloads import (
     SUPPLEMENT,
@@ -38,7 +39,7 @@ from ceasefire.publishing.paper import committed
 from ceasefire.publishing.paper.archive import write_paper
 from ceasefire.publishing.paper.claims import refuse_unsupported
 from ceasefire.publishing.paper.committed import CommittedEstimates
-from ceasefire.publishing.paper.plan import STUDIES, PaperResults, load_plan
+from ceasefire.publishing.paper.plan import STUDIES, VALIDATION, PaperResults, load_plan
 from ceasefire.publishing.paper.treaty_figures import charts_of
 from ceasefire.publishing.paper.working_paper import Paper, build_paper, build_parts
 from environment.errors import BadInput, CeasefireError
@@ -60,6 +61,8 @@ from experiments.versioning.model_record import recorded
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
 """The two files that are written next to the findings page instead of into its subfolder."""
+VALIDATION_PAGE = "validation.md"
+"""The page of the manual, beside the published findings, that quotes the results of the validation."""
 REGENERATE = "ceasefire findings --all --out docs/findings.md --readme README.md"
 
 type Readme = tuple[Path, str]
@@ -199,6 +202,8 @@ def publish(
         print(findings_page(paper, command), end="")
     else:
         _write_page(page, _page_files(paper, estimates, command, page))
+        if _is_published(page) and estimates.is_stored(VALIDATION):
+            _update_validation(page.with_name(VALIDATION_PAGE), paper)
         print(f"Findings: {page}\nFigure: {page.parent / FIGURE}")
         if PAPER in paper.files:
             print(f"Paper: {page.parent / PAPER}")
@@ -209,7 +214,7 @@ def publish(
 
 def _write_page(page: Path, files: dict[str, bytes]) -> None:
     """Write the page and the files beside it. These are our own only where the project publishes its findings."""
-    if same_file(page.parent / _subfolder(page), committed.FOLDER):
+    if _is_published(page):
         write_files(page.parent, files, "--out")
         return
     check_files(page.parent, files, "--out")
@@ -219,6 +224,15 @@ def _write_page(page: Path, files: dict[str, bytes]) -> None:
     )
     export_to(page.parent, {name: data for name, data in files.items() if name != page.name}, "--out", kind)
     write_file(page, files[page.name], "--out")  # the user has named it, so it may be replaced
+
+
+def _is_published(page: Path) -> bool:
+    return same_file(page.parent / _subfolder(page), committed.FOLDER)
+
+
+def _update_validation(page: Path, paper: Paper) -> None:
+    if page.is_file():  # an installed package has the findings, but no manual
+        write_file(page, with_validation_figures(page.read_text("utf-8"), paper), "--out")
 
 
 def _subfolder(page: Path) -> str:

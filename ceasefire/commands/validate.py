@@ -27,7 +27,7 @@ def patterns_command(
     everything: bool = False,
 ) -> None:
     """Compare the model with the patterns. The parameters are the options of ``ceasefire validate``."""
-    output = Output(form, out, [*table_names("patterns", "other-ceasefires"), "provenance.json"])
+    output = Output(form, out, [*table_names("patterns", "other-ceasefires", "enforcers"), "provenance.json"])
     with shared("validate", workers) as pool:
         result = validate(runs=runs, draws=draws, seed=seed, workers=pool.map)
     rest = "the posterior intervals and the other cease-fires"

@@ -142,11 +142,17 @@ def _study(comparison: Study, step: str, **design: Any) -> Study:
     return study
 
 
+def assumption_ranges(model_version: int | None = None) -> dict[str, Span]:
+    """Return the range of every assumption that a what-if can vary."""
+    ranges: dict[str, Span] = read_sample({"method": ASSUMPTIONS}, OPTION, model_version)["keys"]
+    ranges[ARMY_EXPONENT] = (schema()[ARMY_EXPONENT].low, schema()[ARMY_EXPONENT].high)
+    return ranges
+
+
 def _open_ranges(scenarios: Sequence[Scenario]) -> dict[str, Span]:
     """Return the range of every assumption that none of the scenarios sets."""
     version = scenarios[0].model_version
-    ranges: dict[str, Span] = read_sample({"method": ASSUMPTIONS}, OPTION, version)["keys"]
-    ranges[ARMY_EXPONENT] = (schema()[ARMY_EXPONENT].low, schema()[ARMY_EXPONENT].high)
+    ranges = assumption_ranges(version)
     held = {key for scenario in scenarios for key in _set_keys(scenario)} - {*calibrated_keys(version)}
     for field in ORDERED_FIELDS:  # a drawn level of violation could overtake one that is held
         levels = {key for key in ranges if key.startswith("ladder.") and key.endswith(f".{field}")}

@@ -9,8 +9,8 @@
   They do little where a government has come to prefer war, as #cite(<werner2005>, form: "prose") argue, unless they change what that war would bring. Studies of duration that pool both endings may therefore average a large effect
   with none. Coding collapses and renunciations as competing risks would test this.
 
-  For those who draft a guarantee, the two parts make different demands. The timely response must come while Russia still reckons with it, although sanctions and arms can provide part of it. Help in an open war can be slow, but Russia must believe in it. Reports of the plan dwell on
-  deadlines, yet in the model speed does not deter a renunciation. A reader who doubts, with #cite(<charap2025>, form: "prose"), that partners would fight should give more weight to the results without help in an open war.
+  For those who draft a guarantee, the two parts make different demands. The timely response must come while Russia still reckons with it, although sanctions and arms can provide part of it. Help in an open war is assumed to count even if it is slow, but Russia must believe in it. The
+  deadlines on which reports of the plan dwell then do little to deter a renunciation. A reader who doubts, with #cite(<charap2025>, form: "prose"), that partners would fight should give more weight to the results without help in an open war.
   Those results remove wartime sanctions and arms too, but still assume that partners send combat forces against some breaches. Ukraine's own strength bears on the same decision as the guarantee, and does not depend on a promise.
 
   For those who would judge a cease-fire in force, the number of violations is a poor test. In the model it is about the same with and without partners, so continued shelling would not show that the plan had failed.
@@ -22,8 +22,8 @@
 = Conclusion
 
 #if supported("argument") [
-  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe if Russia expects forces soon, and leaves the total nearly unchanged. #if supported("deterrence-varied") [With all assumptions varied, the partners still raise survival on average, but prevent few attacks unless they are fast.] The decision to return to war responds to something else:
-  what Russia expects that war to cost and to achieve. If Russia signs in good faith, each of two premises supports a part of the gain: that partners would act much faster than states have in past crises, and that Russia would expect their help in an open war.
+  Does an agreed response to cease-fire violations deter them? In our model it deters some of the most severe, the more so the sooner Russia expects forces, and leaves the total nearly unchanged#if supported("violations-lead") [, although incursions rise]. #if supported("deterrence-varied") [With most assumptions varied, the partners still raise survival on average, but prevent few attacks unless they are fast.] The decision to return to war responds to something else:
+  what Russia expects that war to cost and to achieve. If Russia signs in good faith and the guarantee starts at once, each of two premises supports a part of the gain: that partners would act much faster than states have in past crises, and that Russia would expect their help in an open war.
   Neither is established, and acting on either carries a risk of direct war. Evidence on these premises would be worth more than further precision in the simulation.
 ] else [#claim("argument")]
 

@@ -6,10 +6,9 @@
 balance of collapses and renunciations, and with it the share of each part of the plan, is weakly constrained. Several values were chosen after seeing results, including the timing of the strategic reviews, the value of fire during an
 incursion, the limit on how much earlier breaches rally the partners, and the value of US backing to Ukraine. The plan itself is known only from press reports, which differ. The assumed values and all reviews of this work are _model-labelled_, meaning judged by a language model. No expert has reviewed them.
 
-*The usual intervals cover only the calibrated parameters.* Their ends are estimated from four runs per parameter set and can be off by several points (@tab-who-earns). Major attacks fall in nearly all parameter sets, although their interval in @fig-parts reaches zero. If Russia may or may not sign in bad faith, the lower end for survival is about
-five points too high, so we give none for that case. The means have simulation error too. #claim("quote-sample")
+*The usual intervals cover only the calibrated parameters.* Their ends are estimated from four runs per parameter set and can be off by several points (@tab-who-earns). We give none if Russia may or may not sign in bad faith, because its lower end would be too high. The means have simulation error too. #claim("quote-sample")
 
-*Ukraine's role is narrow.* Its strength does not deter a renunciation, except in @sec-arming and one case of @sec-treaty. It cannot provoke Russia into a new war or drag its partners into one, and its restraint under a guarantee is assumed. The model therefore says nothing about
+*Ukraine's role is narrow.* Its strength does not deter a renunciation, except in @sec-arming and where @sec-treaty varies that assumption. It cannot provoke Russia into a new war or drag its partners into one, and its restraint under a guarantee is assumed. The model therefore says nothing about
 moral hazard or entrapment @snyder1984. Ukraine hardly ever renounces a cease-fire, even under daily strikes, so one can last in name only.
 
 *Reputation and foresight are weak.* Whether partners responded to one attack hardly changes later survival.

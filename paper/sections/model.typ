@@ -64,7 +64,10 @@ At each review, Russia compares a new war with the peace. It renounces the cease
 $ "logit" Q_t = lambda [ (1 - delta) thin w thin rho_t - (D_t - F_t) - Omega_t ], quad D_t = sum_n b_(n t) thin K_n . $ <eq-renounce>
 The value of war $w$ is a hidden trait, drawn uniformly in each run from an assumed range (#prange("abrogation.war_value")). The army's readiness $rho_t$ falls with fighting and recovers with rest. Ukraine's strength denies Russia the
 share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, including
-the risk of direct war. $F_t$ is the cost that Russia avoids by acting before the force is fully deployed @powell2006. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations, and grows as the cease-fire consolidates. The precision $lambda$ is assumed.
+the risk of direct war. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations, and grows as the cease-fire consolidates. The precision $lambda$ is assumed.
+$F_t$ is a _closing window_ @powell2006, the cost that Russia avoids by going to war before the protection is complete:
+$ F_t = h / (h + d) dot e^(-(h + d) tau) / (1 + (h + d) \/ gamma) dot (D^* - D_t). $ <eq-window>
+Here $h$ is the rate at which Russia expects an unenforced peace to end, $d$ is its discount rate, $tau$ is the time until the guarantee is signed, $gamma$ is the rate at which the force builds up, and $D^*$ is the deterrent of the full force.
 
 If Russia signs in _bad faith_, under pressure or to gain a pause @werner2005, then $Omega_t$ is zero. _Good faith_ means only that the peace has a value, which a new war may still exceed.
 
@@ -85,11 +88,11 @@ probability is #ppct("response.fights_usa"), and in the tier that it leads, nobo
 whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, most of which were not. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
-A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: our one precedent, NATO's response to Russian drones over Poland @devdiscourse2025, suggests #sourced("precedent") in all.
+A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: past enforcers often took days to fire (@sec-validation), and NATO's response to Russian drones over Poland @devdiscourse2025 suggests #sourced("precedent") in all.
 
-Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of a tier's full strength arrives within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war. For a small coalition, #ppct("beliefs.enough_of_few") of its own strength suffices.
-The shorter wait is the time from the third tier's call to a collapse. It also governs the second tier, for which the same reasoning would give twice as long.
-Russia first expects each tier at its deadline and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It updates both beliefs as responses arrive or fail to.
+Russia's initial belief in a response does not come from the plan's text. It expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
+The shorter wait is the time from the third tier's call to a collapse, and we use it for the second tier too.
+Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives.
 
 == Outcomes and uncertainty
 

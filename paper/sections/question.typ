@@ -16,5 +16,5 @@ Historical data cannot answer this directly. We know of no cease-fire with such 
 assigned at random, since peacekeepers are sent where peace is hard to keep @fortna2004. We therefore use a simulation, in which we can remove one part and hold everything else constant.
 It cannot establish what Russia would do. It can show what follows from explicit assumptions, and on which of them a policy argument depends.
 
-#strong(claim("argument")) #if supported("deterrence-lead") [A slow response deters few attacks.] The first three findings (@sec-findings) establish what is deterred, and by what. The next three apply the distinction to
-firmer commitments, better monitoring and a stronger Ukraine. The rest concern the treaty's terms. @sec-validation compares the model with the evidence, @sec-robustness varies its assumptions, and @sec-discussion discusses implications and limits.
+#strong(claim("argument")) #if supported("deterrence-lead") [A slow response deters fewer attacks.] The first three findings (@sec-findings) establish what is deterred, and by what. The next three apply the distinction to
+firmer commitments, better monitoring and a stronger Ukraine. The last concerns the treaty's terms. @sec-validation compares the model with the evidence, @sec-robustness varies its assumptions, and @sec-discussion discusses implications and limits.

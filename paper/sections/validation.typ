@@ -10,7 +10,11 @@ the model's values of these targets with Gaussian processes, sample the posterio
 #if there("validation") [
   *Held-out patterns.* #claim("patterns") @tab-patterns lists the held-out patterns. The test is not blind. An earlier version of the model
   did not match the historical effect of armed peacekeepers, and we then added mechanisms that we knew would change that result. We also consulted the
-  patterns on survival before making Russia's value of a new war a hidden trait. The partners in the model are faster and use force more often than past allies, none of whom had agreed a response in advance. #claim("deadlines-force")
+  patterns on survival before making Russia's value of a new war a hidden trait. #claim("allies") Their forces are assumed to engage only a major attack. We first counted the combat forces that partners send, which missed both targets on force from above.
+  After seeing that result we changed the measure to exchanges of fire, since the record counts force that was used.
+
+  *Past enforcers.* A language model coded breaches of lines that a third party had publicly promised to enforce (#raw("analysis/evidence/enforcer_record/")). The intervals of this record resample whole conflicts. #claim("enforcers") #claim("enforcers-lesser") #claim("enforcers-verdict")
+  We fitted nothing to it. The list is incomplete, and includes fire after an attack had ended, which the model lacks. In none of its major attacks did a guarantor fire on a nuclear power's own forces. #claim("never-fire")
 
   #figure(
     {
@@ -29,7 +33,7 @@ the model's values of these targets with Gaussian processes, sample the posterio
       )
     },
     kind: table, placement: auto,
-    caption: [Patterns that were not fitted, but were consulted. The plan is compared with armed peacekeepers, and met that pattern only after the model was revised. Parameters that are not calibrated have their default values.
+    caption: [Patterns that were not fitted, but were consulted. The plan is compared with armed peacekeepers, and met that pattern only after the model was revised. With _no framework_, there are no monitors either. Parameters that are not calibrated have their default values.
       #if data.tables.validation.rows.any(row => row.last() == "touched" and row.any(cell => cell.starts-with("held"))) [
         _Touched_ means that the model's interval overlaps the historical range, but its estimate lies outside.]],
   ) <tab-patterns>

@@ -16,6 +16,7 @@ from environment.log import Event
 from environment.model import CeasefireModel
 from experiments.compose import compose
 from experiments.settings.scenario import Scenario, resolve
+from tests.support.corrections import EARLIER_STRENGTH
 from tests.support.scripted_runs import own_parties
 from tests.theory.theory_worlds import IN_PLACE, NEVER, ONE_CHOICE, STILL, situation, tier
 
@@ -120,8 +121,8 @@ def test_beliefs_of_zero_or_one_are_never_updated(tmp_path, credibility, mean):
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc", "article-5", "two-sided"])
 @pytest.mark.parametrize("credibility", [0.5, 1.0, 1.4])
-def test_the_prior_mean_is_the_computed_probability_times_credibility(framework, credibility):
-    scenario = resolve(framework, settings={"beliefs.credibility": credibility})
+def test_the_earlier_rules_prior_mean_is_the_computed_probability_times_credibility(framework, credibility):
+    scenario = resolve(framework, settings=EARLIER_STRENGTH | {"beliefs.credibility": credibility})
     run = compose(scenario, 1, 0)
     for side in (0, 1):
         computed = tier_probabilities(scenario.world, side).full

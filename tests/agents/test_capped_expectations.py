@@ -12,10 +12,10 @@ from agents.reasoning.belief_view import expected_answer
 from environment.parties import Outlook, Situation
 from experiments.compose import compose
 from experiments.settings.scenario import resolve
-from tests.support.corrections import UNCORRECTED
 
 OPPORTUNITY = Situation(0.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.0, 1.0, 0.5)
 PROMISES = list(product(["none", "decline", "support", "force"], ["decline", "support", "force"]))
+UNCAPPED = {"doctrine.caps_force": 0}
 
 
 def russia_under(settings):
@@ -29,7 +29,7 @@ def test_a_discredited_promise_of_support_does_not_raise_the_share_expected_to_f
         record["discredit"] = 1.0
         return before, expected_answer(record, 1, True, 0.0)[1]
 
-    before, after = shares(UNCORRECTED)
+    before, after = shares(UNCAPPED)
     assert after > 3 * before
     assert shares({}) == (before, before)
 
@@ -40,7 +40,7 @@ def test_a_discredited_promise_of_force_loses_as_much_as_without_the_cap():
         record["discredit"] = 0.5
         return expected_answer(record, 2, True, 0.0)
 
-    assert expectation({}) == expectation(UNCORRECTED)
+    assert expectation({}) == expectation(UNCAPPED)
 
 
 def expectations(russia, discredit):
@@ -73,5 +73,5 @@ def test_no_expectation_rises_with_the_loss_of_credibility(lesser, major):
 
 
 def test_without_the_cap_a_lost_promise_to_decline_raises_the_expected_response():
-    russia = russia_under(UNCORRECTED | {"doctrine.lesser": "decline", "doctrine.major": "force"})
+    russia = russia_under(UNCAPPED | {"doctrine.lesser": "decline", "doctrine.major": "force"})
     assert np.any(expectations(russia, 1.0) > expectations(russia, 0.0) + 0.05)

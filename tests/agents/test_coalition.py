@@ -16,12 +16,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy import special, stats
 
+from agents.reasoning.ladder import ATTACK
 from agents.reasoning.reliability import by_one_draw, tier_probabilities
 from agents.reasoning.strength import reaches, strength_distribution, strength_in_step
 from agents.reasoning.versions_9_to_12.probabilities import promise
 from environment.data import tables
 from environment.engine.compiled_scenario import RUSSIA
 from environment.log import FIRST_STATE, Event
+from environment.parties import AT_START
 from environment.rules.slow import backing, decayed, next_stance, will_after_step
 from environment.rules.tiers import (
     BREACH,
@@ -271,8 +273,9 @@ def test_the_risk_of_war_lowers_the_delivery_probability_of_partner_tiers():
 
     def promised(**settings: float) -> tuple[float, ...]:
         given = {key.replace("__", "."): value for key, value in settings.items()}
-        by_level = tier_probabilities(resolve("multi-tier", settings=given).world).by_level
-        return tuple(of_tier[-1] for of_tier in by_level)
+        expected = tier_probabilities(resolve("multi-tier", settings=given).world)
+        of_partners = (by_stance[AT_START][ATTACK] for by_stance in expected.forecasts[1:])
+        return expected.by_level[0][ATTACK], *(each.chance * each.strength for each in of_partners)
 
     likely, unlikely = promised(war__per_exchange=0.09), promised(war__per_exchange=0.02)
     assert likely[0] == unlikely[0]

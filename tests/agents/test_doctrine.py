@@ -13,6 +13,7 @@ from environment.parties import CALLED, CAME, COMING, Situation
 from experiments import compiled
 from experiments.compose import compose
 from experiments.settings.scenario import resolve, settings_without_partners, without_partners
+from tests.support.corrections import EARLIER_STRENGTH
 from tests.support.scripted_runs import begins, ceases, play, sees
 
 NO_TROOPS = {state.name for state in tables.states() if state.rules_out_troops}
@@ -76,11 +77,23 @@ def test_a_doctrine_binds_neither_a_disengaged_united_states_nor_a_state_that_ne
 
 
 def test_russia_s_first_belief_mixes_the_promise_with_what_partners_usually_do():
-    usual = tier_probabilities(resolve().world).full[2]
-    certain = tier_probabilities(resolve(settings={"reliability": 1.0}).world).full[2]
+    usual = tier_probabilities(resolve(settings=EARLIER_STRENGTH).world).full[2]
+    certain = tier_probabilities(resolve(settings=EARLIER_STRENGTH | {"reliability": 1.0}).world).full[2]
     for option, if_kept in (("decline", 0.0), ("force", certain)):
-        record = russia(doctrine__major=option, doctrine__credibility=0.6).record
+        record = russia(doctrine__major=option, doctrine__credibility=0.6, **EARLIER_STRENGTH).record
         assert expected_answer(record, 2, MAJOR, 0.0)[0] == pytest.approx(0.6 * if_kept + 0.4 * usual)
+
+
+@pytest.mark.parametrize("option", ["decline", "force"])
+def test_the_forecast_mixes_the_promise_with_what_partners_usually_do(option):
+    def mean_strength(credibility):
+        scenario = resolve(settings={"doctrine.major": option, "doctrine.credibility": credibility})
+        forecast = tier_probabilities(scenario.world).forecasts[2][-1][5]
+        return forecast.chance * forecast.strength
+
+    doubted, believed = mean_strength(0.2), mean_strength(0.8)
+    assert doubted != pytest.approx(believed)
+    assert mean_strength(0.5) == pytest.approx((doubted + believed) / 2)
 
 
 def test_russia_anticipates_the_promise_and_not_the_conduct():
@@ -123,9 +136,13 @@ def test_declining_a_lesser_violation_as_promised_costs_no_credit_for_major_atta
     assert expected_answer(after, 1, MAJOR, 140.0) == expected_answer(before, 1, MAJOR, 0.0)
 
 
-def test_a_promise_to_decline_does_not_freeze_russia_s_belief():
-    _, before, after = scripted({"doctrine.major": "decline", "conduct.major": "force"})
-    assert expected_answer(after, 2, MAJOR, 140.0)[0] > expected_answer(before, 2, MAJOR, 0.0)[0] + 0.05
+@pytest.mark.parametrize(
+    ("rule", "least_rise"), [({}, 0.01), (EARLIER_STRENGTH, 0.05)], ids=["trust", "Beta"]
+)
+def test_a_promise_to_decline_does_not_freeze_russia_s_belief(rule, least_rise):
+    """Trust multiplies the small forecast, so one response moves it less than it moves a Beta belief."""
+    _, before, after = scripted({"doctrine.major": "decline", "conduct.major": "force"} | rule)
+    assert expected_answer(after, 2, MAJOR, 140.0)[0] > expected_answer(before, 2, MAJOR, 0.0)[0] + least_rise
 
 
 def test_during_an_attack_russia_values_the_response_that_has_arrived():

@@ -1,5 +1,6 @@
 """Check that each tier is delivered in simulations as often as Russia expects (R16).
 
+These are the probabilities of the earlier rule. ``tests/relations/test_foresight.py`` checks the forecasts.
 `agents.reasoning.reliability` computes the probabilities, and `environment.events` simulates the responses
 independently. Each run has one scripted violation, which calls each tier once. Fatigue and doubt are switched off,
 because Russia cannot observe them directly.
@@ -20,6 +21,7 @@ from environment.parties import CAME, COMING, WILL_NOT, Situation
 from experiments.compiled import delivery_probabilities, simulate_many
 from experiments.compose import compose
 from experiments.settings.scenario import resolve
+from tests.support.corrections import EARLIER_STRENGTH
 
 RUNS, LEVEL = 4000, 1e-5
 """The sample size and significance level, which detect a difference of four percentage points."""
@@ -49,7 +51,12 @@ def drawn(number, **changes):
         "halting.protected_hours": 240,
         "endings.collapse_hours": 240,
     }
-    return resolve(RESPONDING[number % len(RESPONDING)], "certain", settings | NOT_SHOWN | changes, days=7)
+    return resolve(
+        RESPONDING[number % len(RESPONDING)],
+        "certain",
+        settings | NOT_SHOWN | EARLIER_STRENGTH | changes,
+        days=7,
+    )
 
 
 def expected_by_level(scenario):

@@ -12,6 +12,7 @@ from experiments import compiled
 from experiments.compose import compose
 from experiments.settings.scenario import resolve, without_partners
 from experiments.uncertainty.parameter_sets import over_sets
+from tests.support.corrections import EARLIER_STRENGTH
 from tests.support.scripted_runs import begins, play
 
 WAIT = "beliefs.waits_in_war_hours"
@@ -69,9 +70,8 @@ def test_a_force_that_came_before_the_collapse_is_not_counted_again():
 def test_the_response_to_war_comes_as_often_as_russia_expects():
     """2,000 runs detect a difference of five percentage points. With the short wait the tiers would rarely come."""
     constant = {"cohesion.fatigue": 0, "us.returns_per_year": 0, "reliability": 0.6, "cohesion.in_step": 0.5}
-    scenario = resolve(
-        scenario="certain", settings=SLOW | RENOUNCES | constant | {WAIT: 400.0, "script.level": 0}
-    )
+    settings = SLOW | RENOUNCES | constant | {WAIT: 400.0, "script.level": 0}
+    scenario = resolve(scenario="certain", settings=EARLIER_STRENGTH | settings)
     runs = compiled.simulate_many(scenario, 3, range(2000))
     for tier in (2, 3):
         expected = tier_probabilities(scenario.world).at_war[-1][tier - 1][-1]

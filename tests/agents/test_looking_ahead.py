@@ -50,7 +50,9 @@ def test_r37_window_equals_the_discounted_rise_in_the_cost_of_war():
 @pytest.mark.slow
 @pytest.mark.parametrize("stance", STANCES)
 def test_expected_responses_to_war_match_the_simulation(stance):
-    scenario = resolve("multi-tier", settings={**RENOUNCES, "us.initial_stance": stance})
+    """These are the probabilities of the earlier rule. ``tests/relations/test_foresight.py`` checks the forecasts."""
+    settings = {**RENOUNCES, "us.initial_stance": stance, "response.by_measure": 0}
+    scenario = resolve("multi-tier", settings=settings)
     runs = simulate_many(scenario, 5, range(2000))
     came = np.asarray(runs["answers"], float)[np.array(runs["ending"]) == "abrogation"]
     at_war = tier_probabilities(scenario.world).at_war[STANCES.index(stance)]

@@ -10,6 +10,7 @@ from experiments.compose import compose
 from experiments.settings.scenario import resolve
 from tests.agents.test_beliefs import HOUR, observations, russia, scripted
 from tests.environment.test_golden import SETTINGS
+from tests.support.corrections import EARLIER_STRENGTH
 
 AGAINST_RUSSIA = {"carried.kept.tier_2": 5.0, "carried.failed.tier_2": 2.0, "carried.failed.tier_3": 0.5}
 AGAINST_UKRAINE = {"carried.against_ukraine.kept.tier_1": 3.0, "carried.against_ukraine.failed.tier_2": 7.0}
@@ -17,7 +18,7 @@ AGAINST_UKRAINE = {"carried.against_ukraine.kept.tier_1": 3.0, "carried.against_
 
 def test_initial_beliefs_combine_the_prior_with_carried_counts():
     settings = AGAINST_RUSSIA | AGAINST_UKRAINE | {"reliability": 0.6, "reliability.ukraine": 0.6}
-    run = compose(resolve("two-sided", settings=settings), 1, 0)
+    run = compose(resolve("two-sided", settings=EARLIER_STRENGTH | settings), 1, 0)
     ukraine = run.parties.leaderships[1]
     against_russia = [(0.0, 0.0), (5.0, 2.0), (0.0, 0.5)]
     against_ukraine = [(3.0, 0.0), (0.0, 7.0), (0.0, 0.0)]
@@ -33,7 +34,9 @@ def test_initial_beliefs_combine_the_prior_with_carried_counts():
 
 
 def test_carried_counts_decay_to_the_prior():
-    run = compose(resolve(settings=AGAINST_RUSSIA | {"beliefs.half_life_days": 30.0}), 1, 0)
+    run = compose(
+        resolve(settings=EARLIER_STRENGTH | AGAINST_RUSSIA | {"beliefs.half_life_days": 30.0}), 1, 0
+    )
     beliefs = russia(run).beliefs
     a, b = beliefs.prior[1]
     for days, left in ((30.0, 0.5), (90.0, 0.125)):
@@ -46,7 +49,7 @@ def test_a_prior_of_zero_or_one_ignores_carried_counts(reliability):
     carried = {f"carried.{kind}.tier_{k}": 9.0 for kind in ("kept", "failed") for k in range(1, 5)}
     settings = carried | {"reliability": reliability, "reliability.ukraine": reliability}
     settings |= {f"response.{kind}_mean_hours": 0.0 for kind in ("preagreed", "local", "adhoc")}
-    run = compose(resolve("multi-tier", settings=settings), 1, 0)
+    run = compose(resolve("multi-tier", settings=EARLIER_STRENGTH | settings), 1, 0)
     for tier in range(3):
         assert russia(run).beliefs.prior[tier][0 if reliability == 0.0 else 1] == 0.0
         assert russia(run).beliefs.mean(tier, 0.0) == reliability
@@ -109,15 +112,17 @@ def test_remembered_counts_equal_the_belief_counts_minus_the_prior(framework):
     assert compared >= 4 and learned >= 3
 
 
-def test_carrying_the_final_counts_into_a_new_run_preserves_beliefs():
-    first = compose(resolve("multi-tier", settings=SETTINGS), 7, 0)
+@pytest.mark.parametrize("rule", [{"us.changes_per_year": 0}, EARLIER_STRENGTH], ids=["trust", "Beta"])
+def test_carrying_the_final_counts_into_a_new_run_preserves_beliefs(rule):
+    """Trust takes the carried calls as due under the initial US stance, so it needs that stance to be constant."""
+    first = compose(resolve("multi-tier", settings=SETTINGS | rule), 7, 0)
     outcomes = first.run()
     carried = {
         f"carried.{kind}.tier_{k}": outcomes[f"remembered_{kind}_{k}"]
         for kind in ("kept", "failed", "delay") for k in (1, 2, 3)
     }  # fmt: skip
     assert all(any(carried[f"carried.{kind}.tier_{k}"] for k in (1, 2, 3)) for kind in ("kept", "delay"))
-    second = compose(resolve("multi-tier", settings=SETTINGS | carried), 7, 1)
+    second = compose(resolve("multi-tier", settings=SETTINGS | rule | carried), 7, 1)
     for tier in range(3):
         before = russia(first).belief(tier, first.now / HOUR)
         assert russia(second).belief(tier, 0.0) == pytest.approx(before, rel=1e-12)

@@ -35,7 +35,9 @@ PLAIN = {
 @pytest.mark.parametrize("per_exchange", [0.0, 0.036])
 def test_the_advantage_of_persisting_matches_a_direct_calculation(per_exchange):
     """After the last tier is called (72 h) come reviews at 96 and 120 h and the tail: 24 + 24 + 48 h of m - 2 each."""
-    scenario = resolve("multi-tier", settings=PLAIN | {"reliability": 0.5, "war.per_exchange": per_exchange})
+    earlier_rule = {"response.by_measure": 0}  # test_forecasts.py checks the default against Russia's plan
+    settings = PLAIN | earlier_rule | {"reliability": 0.5, "war.per_exchange": per_exchange}
+    scenario = resolve("multi-tier", settings=settings)
     russia = compose(scenario, keep_log=False).parties.leaderships[RUSSIA]
     odds = tier_probabilities(scenario.world)
     p, strength = odds.full[2] * 0.9**2, odds.strength  # its deadline is two days after its call

@@ -2,6 +2,7 @@
 
 import pytest
 
+from agents.reasoning.delivery import OPEN_WAR
 from agents.reasoning.ladder import ATTACK
 from agents.reasoning.reliability import full_probabilities, tier_probabilities
 from agents.reasoning.versions_9_to_12.probabilities import fighting_shares
@@ -84,7 +85,8 @@ def test_r16_russia_expects_nothing_of_the_last_tier_only_while_the_united_state
     promised = tier_probabilities(absent.world)
     assert promised.full == full_probabilities(absent.world)
     assert promised.full[2] == 0.0 < full_probabilities(leading.world)[2]
-    assert max(promised.at_war[DISENGAGED][2]) == 0.0 < max(promised.at_war[CONDITIONAL][2])
+    in_war = [by_level[OPEN_WAR].chance for by_level in promised.forecasts[2]]
+    assert in_war[DISENGAGED] == 0.0 < in_war[CONDITIONAL]
 
     def expected(run, stance):
         return run.parties.leaderships[RUSSIA].expects(2, 0.0, 1.0, True, stance)

@@ -112,7 +112,8 @@ def test_the_initial_us_stance_changes_the_delivery_probability(framework):
 
 def test_without_the_united_states_partners_are_less_willing():
     alone = {"framework__tier_2__called": ["GBR"], "response__without_us": 1.0, "cohesion__will": 0.0,
-             "cohesion__exposure": 0.0, "response__preagreed_mean_hours": 0.0}  # fmt: skip
+             "cohesion__exposure": 0.0, "response__preagreed_mean_hours": 0.0,
+             "beliefs__force_that_counts": 0.05}  # fmt: skip
     backed, left = (
         tier_probabilities(world(framework__us__participates=x, **alone)).full[1] for x in (True, False)
     )
@@ -152,7 +153,8 @@ def risks(**settings: Any) -> Any:
 
 
 def test_the_violator_expects_the_simulated_risk_of_war():
-    table, found = risks(**ALL_FIGHT)
+    """This is the table of the earlier rule. ``tests/relations/test_foresight.py`` checks the forecasts."""
+    table, found = risks(**ALL_FIGHT, response__by_measure=0)
     strength = tier_probabilities(found).strength[2]
     assert 0.4 < strength < 1.0
     drawn = war_probability(found.p.war_per_exchange, 1.0, strength, 1.0)
@@ -234,7 +236,7 @@ def test_a_tier_that_could_be_called_only_after_the_collapse_does_not_deter_an_a
             "ladder__expanded_attack__loss": 0.5, "endings__collapse_hours": 120.0,
             "framework__tier_3__deadline_hours": 192.0, "reply__harm": 0.0,
             "reply__relief": 0.0, "reply__standing": 99.0,
-            "framework__case__quiet_hours": 1.0}  # fmt: skip
+            "framework__case__quiet_hours": 1.0, "payoff__peace_ends": 0.0}  # fmt: skip
 
     def attacks(opens: float, reliability: float) -> list[float]:
         hours = {"framework__tier_3__opens_hours": opens, "framework__tier_3__expected_hours": opens + 24.0}

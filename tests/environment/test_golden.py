@@ -16,6 +16,7 @@ import pytest
 
 from environment.frameworks import framework as frameworks
 from tests.support import fingerprints
+from tests.support.configurations import WITH_DEFAULT_RULES
 from tests.support.scripted_runs import simulate
 
 FOLDER = Path(__file__).parents[1] / "golden"
@@ -105,7 +106,8 @@ def test_the_event_log_matches_the_golden_transcript(framework):
 
 
 @pytest.mark.parametrize(
-    "numbers", [range(40), pytest.param(range(40, fingerprints.COUNT), marks=pytest.mark.slow)]
+    "numbers",
+    [range(40), WITH_DEFAULT_RULES[:40], pytest.param(fingerprints.NUMBERS[40:], marks=pytest.mark.slow)],
 )
 def test_random_configurations_match_their_stored_fingerprints(numbers):
     written = {n: text for n, text in fingerprints.written().items() if n in numbers}

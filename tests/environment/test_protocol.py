@@ -448,7 +448,9 @@ def test_p55_a_quorum_sends_all_who_are_willing_or_nobody():
     for seed in range(1, 13):
         run = play(begins(0), seed=seed, **INDEPENDENT | quorum)
         willing = run.find(DECIDED, tier=2, x=1)
-        reached = sum(r.y for r in willing) >= 0.5 * run.model.world.tiers.weight[RUSSIA][1]
+        world = run.model.world
+        requested = sum(world.weight[state] for state in world.tiers.called[RUSSIA][1])
+        reached = sum(r.y for r in willing) >= 0.5 * requested
         assert {r.actor for r in run.find(ARRIVED, tier=2)} == {r.actor for r in willing if reached}
         outcomes.add(reached)
     assert outcomes == {True, False}
@@ -533,8 +535,9 @@ def test_p64_an_earlier_breach_affects_responses_only_if_its_record_survives():
 
 
 def test_p65_a_tier_that_needs_deployed_forces_is_weaker_before_deployment():
-    early = play(begins(0), framework__deployment__half_life_days=90)
-    ready = play(begins(0), framework__deployment__half_life_days=0)
+    """The earlier rule lowers the strength that arrives. ``test_measures.py`` checks each measure's own deployment."""
+    early = play(begins(0), framework__deployment__half_life_days=90, response__by_measure=0)
+    ready = play(begins(0), framework__deployment__half_life_days=0, response__by_measure=0)
     assert sum(r.x for r in early.find(ARRIVED, tier=2)) < sum(r.x for r in ready.find(ARRIVED, tier=2))
     assert [r.x for r in early.find(ARRIVED, tier=1)] == [r.x for r in ready.find(ARRIVED, tier=1)]
 

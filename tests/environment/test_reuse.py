@@ -76,7 +76,7 @@ def test_tables_independent_of_calibrated_parameters_are_computed_once(monkeypat
         monkeypatch.setattr(module, name, lambda *args, f=function, n=name: calls.append(n) or f(*args))
     for block in range(3):
         packed(replication_scenario(scenario, 1, BLOCK * block))
-    assert calls == ["TierTable", "_risks", "_risks"]  # during the cease-fire, and in an open war
+    assert calls == ["TierTable", "_risks"]
 
 
 def test_a_reused_function_runs_again_when_a_nested_call_reads_a_changed_value():

@@ -1,4 +1,7 @@
-"""A tier's effect depends on the strength of those who come (R15)."""
+"""A tier's effect depends on the strength of those who come (R15).
+
+`tiers_of` and `scripted` have the rule of model version 12. ``test_measures.py`` tests the default rule likewise.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ from environment.log import Event
 from experiments import compiled
 from experiments.settings.reduced import reduced
 from experiments.settings.scenario import resolve
-from tests.support.corrections import UNCORRECTED, change, survival_by_block
+from tests.support.corrections import EARLIER_STRENGTH, UNCORRECTED, change, survival_by_block
 from tests.support.scripted_runs import DENIAL, begins, intervene, play, sees
 from tests.support.tiers import long_except
 
@@ -32,7 +35,7 @@ def members(states):
 
 
 def tiers_of(settings, framework="multi-tier"):
-    return resolve(framework, settings=settings).world.tiers
+    return resolve(framework, settings=EARLIER_STRENGTH | settings).world.tiers
 
 
 def test_a_tier_is_measured_against_the_coalition_and_the_united_states_if_it_asks_it():
@@ -58,7 +61,7 @@ def test_the_absence_of_one_small_state_hardly_moves_the_substantial_force(usual
 
 
 def scripted(settings, *acts):
-    keywords = {key.replace(".", "__"): value for key, value in settings.items()}
+    keywords = {key.replace(".", "__"): value for key, value in (EARLIER_STRENGTH | settings).items()}
     return play(begins(0, level=2), *acts, **keywords)
 
 
@@ -111,6 +114,8 @@ def random_case(number):
 @pytest.mark.parametrize("number", long_except(range(60), *range(8)))
 def test_both_ways_of_naming_a_coalition_give_the_same_runs(number):
     framework, states, settings = random_case(number)
+    if framework == "forward-tripwire":  # by default, its force on the line shrinks with the members
+        settings |= EARLIER_STRENGTH
     asked, present = (resolve(framework, settings=settings | naming(states)) for naming in (called, members))
     responses = 0
     for replication in range(4):

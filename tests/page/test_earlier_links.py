@@ -85,3 +85,18 @@ def test_an_export_gives_one_message_and_keeps_the_link(context, tmp_path):
             assert page.url.endswith(link) and page.locator("#answer").is_visible()
         page = open_page(context.new_page(), f"{address}#seat=usa&v=3&game=1-0")
         assert "another version of the model" in page.inner_text("#seat-status")
+
+
+@pytest.mark.slow
+def test_the_links_of_release_1_3_0_keep_their_versions(context, served):
+    lines = (RELEASED / "stored-1.3.0" / "links.txt").read_text("utf-8").splitlines()
+    talks, replay, question = (f"{served.address}#{line.partition('#')[2]}" for line in lines)
+    page = open_page(context.new_page(), talks)
+    page.wait_for_selector("#negotiation code:has-text('--set model_version=11')")
+    page = open_page(context.new_page(), replay)
+    assert "model version 12" in page.inner_text("#which") and not page.inner_text("#notice")
+    page = context.new_page()
+    with page.expect_request("**/api/ask") as asked:
+        open_page(page, question)
+    expected = {"troops": 60000, "army": 600000, "scenario.days": 10, "model_version": 12}
+    assert asked.value.post_data_json["settings"] == expected

@@ -55,7 +55,7 @@ def test_inconclusive_results_give_inconclusive_sentences(kind):
 
 
 def test_the_headline_gives_the_contribution_with_its_named_interval_and_both_levels():
-    pattern = r"In the model, .* from 65% .* to 65%: 20 percentage points \(90% interval 10 to 30\)\."
+    pattern = r"In the model, .* from 65% .* to 65%: about 20 percentage points \(90% interval 10 to 30\)\."
     assert re.fullmatch(pattern, made_paper("helps").text("quote"))
     assert made_paper("unknown").text("quote").endswith("5 percentage points (too few runs for an interval).")
 
@@ -79,7 +79,7 @@ def sentence_with(claim: str, **ends: tuple[float, float]) -> str:
 def test_a_mean_contribution_is_stated_even_if_some_parameter_sets_have_none():
     ends = {"frameworks_posterior_added_multi_tier": (-0.004, 0.32)}
     text = sentence_with("quote", **ends, frameworks_partners_add_marginally=(0.08, 0.14))
-    assert ": 16 percentage points" in text and "(90% interval 0 to 32)" in text
+    assert ": about 16 percentage points" in text and "(90% interval 0 to 32)" in text
 
 
 def test_the_first_case_with_a_true_condition_is_printed():

@@ -35,12 +35,15 @@ from ceasefire.publishing.findings import (
     findings_page,
     with_headline,
 )
-from ceasefire.publishing.paper.plan import PaperResults, load_plan
+from ceasefire.publishing.paper.plan import VARIED_TERMS, PaperResults, load_plan
+from ceasefire.publishing.paper.step_keys import step_key
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, RunFailed
 from experiments.designs.study import load_study
+from experiments.settings.scenario import resolve
 from experiments.talks import shipped as worth
 from experiments.versioning import identity, outdated
+from experiments.versioning.model_record import values_of
 from tests.support.command_line import ceasefire
 from tests.support.made_numbers import CLAIMS, made_paper
 
@@ -341,11 +344,39 @@ def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
 
 def test_every_study_of_the_paper_has_the_runs_of_the_headline():
     headline = comparison((), {})
+    exceptions = {"large-sample": (10 * headline.runs, headline.seed), "treaty-five-years": (1000, 2)}
     for name, each in load_plan().studies.items():
         study = load_study(ROOT / each.source if each.study.endswith(".toml") else each.study)
-        runs = 10 * headline.runs if name == "large-sample" else headline.runs
+        runs, seed = exceptions.get(name, (headline.runs, headline.seed))
         assert (study.name, each.runs, study.runs) == (name, runs, runs)
-        assert (study.seed, study.precision, study.fixed_parameters) == (headline.seed, None, False)
+        assert (study.seed, study.precision, study.fixed_parameters) == (seed, None, False)
+
+
+def test_a_study_is_simulated_with_the_seed_of_its_file_and_keeps_it_in_its_key(tmp_path):
+    results = PaperResults(load_plan(), tmp_path, seed=7)
+    seeds = [step_key(results, name, probe="").seed for name in ("doubts", "treaty", "treaty-five-years")]
+    assert seeds == [7, 1, 2]
+
+
+@pytest.mark.slow
+def test_the_checks_of_the_treaty_repeat_its_cases():
+    plan = load_plan()
+    treaty, longer = (plan.studies[name].load() for name in ("treaty", "treaty-five-years"))
+    assert all(treaty.named["case"][case] == own for case, own in longer.named["case"].items())
+    for case, step in VARIED_TERMS.items():
+        key, value = re.search(r"--change (\S+)=(\S+)", plan.other_results[step].command).groups()
+        framework, settings = treaty.settings_at({"case": case})
+        changed, expected = resolve(settings={key: value}), resolve(framework, settings=settings)
+        assert values_of(changed) == values_of(expected) != values_of(resolve()), case
+
+
+def test_halved_pressure_differs_from_the_built_in_study_only_in_the_penalty():
+    halved, whole = load_study(ROOT / "paper" / "pressure-halved.toml"), load_study("pressure")
+    assert len(halved.rows()) == 4
+    for row in halved.rows():
+        framework, settings = whole.settings_at(row)
+        settings["talks.pressure"] /= 2
+        assert halved.settings_at(row) == (framework, settings)
 
 
 def test_the_papers_talks_are_a_subset_of_the_built_in_study():

@@ -45,7 +45,14 @@ from ceasefire.publishing.paper.claims import (
     refuse_unsupported,
 )
 from ceasefire.publishing.paper.paper_numbers import likely_numbers, study_numbers
-from ceasefire.publishing.paper.plan import SOURCES, VARIED_ASSUMPTIONS, PaperResults, load_plan
+from ceasefire.publishing.paper.plan import (
+    PRESSURE_CHECKS,
+    SOURCES,
+    VARIED_ASSUMPTIONS,
+    VARIED_TERMS,
+    PaperResults,
+    load_plan,
+)
 from ceasefire.publishing.paper.questions import answers_file, store_answers
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
 from ceasefire.publishing.paper.table_numbers import main_drivers, other_numbers
@@ -79,7 +86,11 @@ OTHER_RESULTS = {
     "observers,P4,rate ratio,0.8,1,rate ratio,0.95,0.88,1.03,0.97,0.8,1.1,held out,inside\n"
     "shape,P4,shape,0.35,0.75,shape,0.7,0.6,0.8,0.7,0.6,1,held out,inside\n"
     "alive_1826,P4,alive after five years,0.09,0.36,share,0.29,0.22,0.34,,,,held out,inside\n"
-    "strong,P2,first days,-0.95,-0.82,share,-0.73,-0.74,-0.72,,,,by construction,outside\n",
+    "strong,P2,first days,-0.95,-0.82,share,-0.73,-0.74,-0.72,,,,by construction,outside\n"
+    "prompt_response,P7,prompt,0.21,0.445,share,0.7,0.68,0.72,,,,held out,outside\n"
+    "force_major,P7,sent,0.117,0.546,share,0.7,0.66,0.77,,,,not a test,not compared\n"
+    "fire_lesser,P7,lesser,0.033,0.108,share,0,0,0,,,,held out,outside\n"
+    "fire_major,P7,major,0.117,0.546,share,0.4,0.3,0.5,,,,held out,inside\n",
     "signs": "name,outcome,expected,violator,difference,low,high,verdict\n"
     "one,violence,falls,marginally,-2,-3,-1,as expected\ntwo,violence,rises,strongly,-8,-12,-5,WRONG\n",
     "commitment": f"parameter,value,runs,{','.join(f'{n},{n}_low,{n}_high' for n in TALKS)}\n"
@@ -96,7 +107,9 @@ OTHER_RESULTS = {
     "effect,,b.two,0.1,0,0.2,0.15,0.05,0.3,2,0.3,3.2\neffect,,a.one,0.5,0.4,0.6,0.7,0.6,0.8,1,0.3,3.2\n",
 }
 """Invented CSV results of validation, talks and sensitivity analysis, which would be slow to simulate."""
-OTHER_RESULTS |= dict.fromkeys(("talks-second-seed", "pressure"), OTHER_RESULTS["commitment"])
+OTHER_RESULTS |= dict.fromkeys(
+    ("talks-second-seed", "pressure", *PRESSURE_CHECKS), OTHER_RESULTS["commitment"]
+)
 OTHER_RESULTS["contribution-drivers"] = (SOURCES.parent / "docs/findings/contribution-drivers.csv").read_text(
     "utf-8"
 )
@@ -136,9 +149,15 @@ def home(tmp_path_factory):
     for name, text in OTHER_RESULTS.items():
         (folder / name).mkdir()
         (folder / name / plan.other_results[name].file).write_text(text, encoding="utf-8")
-    for name in (*VARIED_ASSUMPTIONS, "pressure"):
+    for name in (*VARIED_ASSUMPTIONS, "pressure", *PRESSURE_CHECKS):
         shutil.copy(SOURCES.parent / "docs/findings" / answers_file(name), folder / name)
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
+    shutil.copy(SOURCES.parent / "docs/findings/enforcers.csv", folder / "validation")
+    for name in VARIED_TERMS.values():
+        (folder / name).mkdir()
+        shutil.copy(
+            SOURCES.parent / f"docs/findings/{name}.csv", folder / name / plan.other_results[name].file
+        )
     endings = (
         "ending,difference,low,high,median_day\ncollapse,-0.1,-0.2,0,\nrenounced_by_russia,0.3,0.2,0.4,14\n"
     )
@@ -302,9 +321,9 @@ def test_the_archive_has_every_run_that_the_numbers_rest_on(built, results, tmp_
 def test_results_of_other_commands_are_read(built):
     text = {name: each.text for name, each in built.numbers.items()}
     assert (text["validation.rows"], text["validation.inside"], text["validation.held-out-inside"]) == (
-        "6",
+        "9",
+        "5",
         "4",
-        "3",
     )
     assert (text["validation.recorded"], text["validation.strong"]) == ("644", "-0.73")
     assert [text[f"signs.{name}"] for name in ("tests", "right", "wrong")] == ["2", "1", "1"]
@@ -379,7 +398,12 @@ def test_the_manifest_lists_every_file_with_its_digest(built, results):
         name: hashlib.sha256(data).hexdigest() for name, data in built.files.items() if name != MANIFEST
     }
     assert manifest["files"] == listed
-    assert set(manifest["results"]) == {*results.plan.studies, *OTHER_RESULTS, "learning"}
+    assert set(manifest["results"]) == {
+        *results.plan.studies,
+        *OTHER_RESULTS,
+        *VARIED_TERMS.values(),
+        "learning",
+    }
 
 
 def test_numbers_are_listed_with_their_source_and_command(built):
@@ -819,6 +843,7 @@ def test_every_claim_is_made_in_the_paper_its_supplement_or_on_the_findings_page
     for finding in PAGE["findings"]:
         made |= {f"{finding['name']}-lead", *finding["claims"], *finding.get("change", ())}
     made |= {name for note in PAGE["notes"].values() for name in note["claims"]}
+    made |= {name for part in PAGE["validation"].values() for name in part["claims"]}
     assert made | set(main_claims()) == set(load_claims(SOURCES))
 
 

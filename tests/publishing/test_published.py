@@ -12,7 +12,6 @@ from pathlib import Path
 import pandas as pd
 import pytest
 from matplotlib.figure import Figure
-from packaging.version import Version
 
 from ceasefire.api.sweeps import sweep
 from ceasefire.commands import findings, regeneration
@@ -38,22 +37,6 @@ from tests.support.stored_sweeps import rendering_nothing
 
 PUBLISHED = CommittedEstimates(load_plan(), committed.FOLDER)
 STORED = "run `ceasefire findings --stored --out docs/findings.md --readme README.md`"
-
-CORRECTING_RELEASE = Version("1.3.0")
-EUROPE = "Europe's last tier is measured against the whole coalition, and no longer against the states that it asks"
-BLUFF = "a broken promise can no longer raise the response that Russia expects"
-CORRECTED = {
-    "bluff.doubted": BLUFF,
-    "bluff.gain": BLUFF,
-    "bluff.lasts.bluff": BLUFF,
-    "bluff.shortfall": BLUFF,
-    "bluff.whole-risk.bluff": BLUFF,
-    "backing.lasts.without": EUROPE,
-    "backing.without": EUROPE,
-    "united-states.posterior.holds.without": EUROPE,
-    "united-states.posterior.war.without": EUROPE,
-}
-"""The cited values of earlier releases that model version 12 corrects, each with its reason."""
 
 
 @pytest.fixture(scope="module")
@@ -88,6 +71,19 @@ def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper
     assert written == kept
 
 
+@pytest.mark.slow
+def test_the_validation_page_has_the_comparisons_that_the_committed_estimates_give(
+    paper, copied, monkeypatch
+):
+    monkeypatch.setattr(findings, "_page_files", lambda *_: {})
+    page = (ROOT / "docs/validation.md").read_text("utf-8")
+    emptied, parts = re.subn(r"(?s)(<!-- (\w+ figures) -->).*(<!-- end of \2 -->)", r"\1\3", page)
+    beside = copied.home.with_name("validation.md")
+    beside.write_text(emptied, "utf-8")
+    findings.publish(paper, copied, "", copied.home.with_suffix(".md"), None)
+    assert parts == 2 and beside.read_text("utf-8") == page, STORED
+
+
 def _files(folder: Path) -> list[Path]:
     return [path.relative_to(folder) for path in folder.rglob("*.*") if not path.name.startswith(".")]
 
@@ -110,7 +106,7 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
     row, number = rows.loc["calibrated", "multi-tier", "survival"], paper.numbers[name]
     assert name in cited_numbers(paper)
     assert (row["estimate"], row["p05"], row["p95"]) == pytest.approx((number.value, number.low, number.high))
-    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_500_000
+    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_600_000
 
 
 @pytest.mark.slow
@@ -119,9 +115,9 @@ def test_released_numbers_tables_downloads_and_anchors_still_exist(paper, releas
     released, now = published_by(release), published_now(PUBLISHED, paper)
     for kind in ("numbers", "tables", "anchors"):
         assert {*released[kind]} <= {*now[kind]}, kind
-    changed = {name for name, then in released["cited"].items() if now["cited"][name] != pytest.approx(then)}
-    is_corrected = Version(release) < CORRECTING_RELEASE
-    assert changed == (CORRECTED.keys() if is_corrected else set())
+    assert released["cited"].keys() <= now["cited"].keys()
+    if released.get("model") == now["model"]:  # the records of releases up to 1.3.0 name no model version
+        assert {name: now["cited"][name] for name in released["cited"]} == pytest.approx(released["cited"])
     assert [name for name in released["files"] if not (ROOT / "docs" / name).is_file()] == []
     assert len({*now["anchors"]}) == len(now["anchors"])
 
@@ -161,6 +157,9 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("abstract-attacks", "deterrence.attacks-relative.18.0.41", 0.1),
         ("violations-slight", "violations.level.1", -20),
         ("patterns", "validation.forces", 0.2),
+        ("allies", "validation.fire_lesser", 0.05),
+        ("allies", "validation.fire_major", 0.3),
+        ("enforcers-verdict", "validation.enforcers.fired", 0.5),
         ("abstract-history", "history.contribution.both.as-assumed", 0.03),
         ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
         ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
@@ -178,6 +177,16 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("firmness-lead", "help-in-war.versus.holds.without.reliable", 0.04),
         ("monitoring-lead", "monitoring.versus.holds.no-monitors.defaults", 0.05),
         ("drivers-lead", "contribution-drivers.total.reliability", 0.2),
+        ("separate", "partners.versus.holds.as-one", 0.03),
+        ("us-lead", "united-states.posterior.added.without", -0.02),
+        ("treaty-lead", "varied-army.losses", -0.1),
+        ("treaty-lead", "treaty-five-years.versus.lasts.us-late", 0.05),
+        ("treaty-review", "treaty.late-rare-reviews", -0.05),
+        (
+            "pressure-lead",
+            "pressure-second-seed.flexible-line.agreed_line_withdrawal.on-both-sides.change",
+            0.05,
+        ),
         ("arming-lead", "arming.break-even", 0.1),
     ],
 )

@@ -19,6 +19,7 @@ from ceasefire.publishing.paper.exhibits import paper_tables
 from ceasefire.publishing.paper.plan import load_plan
 from ceasefire.publishing.paper.working_paper import build_parts
 from environment.engine.sources import ROOT
+from experiments.versioning.identity import SEMANTICS
 
 FILE = "findings.json.xz"
 RECORDED_RELEASES = sorted(path.parent.name for path in Path(__file__).parent.glob(f"*/{FILE}"))
@@ -28,6 +29,7 @@ def published_now(estimates, paper):
     """Return the findings' anchors, files and cited values, and the names of the paper's numbers and tables."""
     page = (ROOT / "docs/findings.md").read_text("utf-8")
     return {
+        "model": SEMANTICS,
         "anchors": [*map(anchor, re.findall(r"(?m)^#+ (.*)", page)), *re.findall(r'<a id="([^"]+)"', page)],
         "files": sorted({*re.findall(r"\]\(([^):]+\.(?:csv|png))\)", page)}),
         "cited": pd.read_csv(committed.FOLDER / "numbers.csv", index_col="name")["estimate"].to_dict(),

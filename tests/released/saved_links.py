@@ -74,11 +74,13 @@ def talks(model):
     return [[row[-1] for row in found["terms"]], replies, last["Russia"], last["Ukraine"]]
 
 
-def seat(_):
-    """Return the screens of a link of game version 4, which names its model itself, if the first option is chosen."""
+def seat(model):
+    """Return the screens of a link whose game version names its model, if the second option is always chosen."""
+    from ceasefire.game.records import LATEST, VERSION
     from ceasefire.page.tools.seat import play
 
-    request, screens = {"seat": "russia", "game_version": 4, "framework": EUROPE, "choices": []}, []
+    version = LATEST[model["model_version"]] if model else VERSION
+    request, screens = {"seat": "russia", "game_version": version, "framework": EUROPE, "choices": []}, []
     while "decision" in (screen := play(request)):
         screens.append(screen["decision"]["when"])
         request["choices"].append(screen["decision"]["options"][1]["key"])

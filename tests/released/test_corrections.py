@@ -7,7 +7,7 @@ import pytest
 from environment.frameworks.framework import shipped
 from experiments.settings.scenario import resolve
 from experiments.versioning.probe import BUSY
-from tests.support.corrections import CORRECTED, UNCORRECTED, log_of
+from tests.support.corrections import CORRECTED, EARLIER_STRENGTH, UNCORRECTED, log_of
 
 
 @pytest.mark.slow
@@ -17,4 +17,4 @@ def test_only_europes_framework_has_other_event_logs(framework):
         scenarios = [resolve(framework, settings=settings | switches) for settings in ({}, BUSY)]
         return [log_of(scenario, replication) for scenario in scenarios for replication in range(20)]
 
-    assert (logs(CORRECTED) != logs(UNCORRECTED)) == (framework == "multi-tier-europe")
+    assert (logs(CORRECTED | EARLIER_STRENGTH) != logs(UNCORRECTED)) == (framework == "multi-tier-europe")

@@ -22,7 +22,9 @@ KINDS = {
     "what-if": "ChangeResults",
     "copied": "ChangeResults",
     "two-frameworks": "ChangeResults",
+    "coalition": "ChangeResults",
     "sobol": "SampledResults",
+    "pressure": "TalksResults",
     "talks": "TalksResults",
 }
 ESTIMATES = {
@@ -34,6 +36,9 @@ ESTIMATES = {
     "talks": ("agreed", [0.25, 0.625, 0.25, 0.5, 0, 0]),
     "matched": ("survival", [0.8513, 0.8582, 0.8602, 0.8603, 0.8888, 0.9389, 0.9641, 0.9096]),
     "two-frameworks": ("survival", [0.8975, 0.8442, 0.8432, 0.8420]),
+    "treaty": ("survival", [0.790676, 0.842942, 0.790739, 0.893748]),
+    "coalition": ("survival", [0.844942, 0.842877]),
+    "pressure": ("agreed_line", [0, 0.5, 0.25, 0.166667, 0, 0, 0.75, 0.333333]),
 }
 """What the release that wrote each folder answered about it."""
 

@@ -5,7 +5,6 @@ lead, a short term or a small coalition, whose rules version 12 corrects. ``chec
 release wrote for ``europe`` with 16 runs, and for ``talks`` with 22.
 """
 
-import hashlib
 import json
 import shlex
 import shutil
@@ -36,6 +35,7 @@ from experiments.talks.worth import PackageValues
 from experiments.uncertainty.parameter_sets import replication_scenario
 from experiments.versioning import probe
 from experiments.versioning.identity import SEMANTICS
+from tests.released.folders import SMALL, checksums, short_digest
 from tests.support import command_line
 from tests.support.command_line import printed
 from tests.support.small_sweep import run_here
@@ -50,7 +50,6 @@ DRAWN = [
     ("baseline", {"payoff.beside_attack": 0.5}, "935f6a21ff7a9f43"),
 ]
 DESIGNS = {"reliability": "a0e8a2c7db8a64f0", "term": "b3c020b38bceac5f", "two-sided": "e0d680c070815d70"}
-SMALL = {"workers": 1, "figures": False, "progress": False}
 EUROPE = {"framework": "multi-tier-europe", "incentive": "high", "days": 40, **SMALL}
 TERM = {"entry.term_days": 20}
 IN_PARTS = shlex.split(
@@ -66,17 +65,6 @@ def folders(tmp_path, monkeypatch, unrendered):
         archive.extractall(tmp_path, filter="data")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
-
-
-def checksums(name):
-    shards = (path for path in Path(name).rglob("*.parquet") if path.parent.name in ("runs", "baselines"))
-    return {
-        path.relative_to(name).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest() for path in shards
-    }
-
-
-def short_digest(text):
-    return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
 def interrupt(name, shards):

@@ -578,6 +578,7 @@ EFFECTS = {
     "semantics-10": [0.241, 0.656, 0.672],
     "semantics-11": [0.241, 0.656, 0.672],
     "semantics-12": [0.241, 0.656, 0.672],
+    "semantics-13": [0.241, 0.659, 0.666],
 }
 """Effects on violence at reliability 0, .5 and 1, as the version that made each folder printed them."""
 

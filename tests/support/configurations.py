@@ -49,11 +49,15 @@ LATER = tuple(key for key in later_parameters(10) if key in schema())
 OF_SETS = tuple(key for key in LATER if key.startswith("sets."))
 """Those of them that concern the parameter sets. Other scenarios get them than get the rest."""
 OF_FORECASTS = ("response.by_measure", "verification.updates_cases")
-"""The switches of the rules that follow model version 12. A fourth group of scenarios gets them."""
+"""The switches of the rules of model version 13. A fourth group of scenarios draws them."""
 SWITCHED_OFF = tuple(key for key in later_parameters(11) if key in schema() and key not in OF_FORECASTS)
 """The others that were added to the frozen model version 11. A third group of scenarios gets them."""
 FIRST_WITH_LATER = 230
 """The first scenario that can have later rules. Earlier ones have stored fingerprints or expose planted faults."""
+FIRST_WITH_DEFAULT_RULES = 400
+"""Before this scenario, `OF_FORECASTS` are off unless they are drawn, so that the rules of version 12 stay covered."""
+WITH_DEFAULT_RULES = range(MEMBERS * FIRST_WITH_DEFAULT_RULES, MEMBERS * (FIRST_WITH_DEFAULT_RULES + 100))
+"""The first configurations with the default rules."""
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -256,6 +260,8 @@ def _group(index: int) -> _Group:
     if index >= FIRST_WITH_LATER and index % 4 == 2:
         later = _with_forecasts(index, shipped_values(framework) if clauses is None else clauses)
         settings |= later | (FLEETING if FLEETING.items() <= settings.items() else {})
+    if index < FIRST_WITH_DEFAULT_RULES:
+        settings = dict.fromkeys(OF_FORECASTS, 0) | settings
     return _Group(framework, clauses, scenario, settings, days, profiles)
 
 

@@ -1,4 +1,4 @@
-"""The switches that give the default rules or those of model version 11, and helpers for testing them."""
+"""The switches that give the default rules or those of earlier model versions, and helpers for testing them."""
 
 from __future__ import annotations
 
@@ -8,8 +8,11 @@ from experiments import compiled
 from experiments.settings.scenario import Scenario
 from experiments.uncertainty.parameter_sets import over_sets
 
-CORRECTED = {"response.by_strength": 1, "entry.partners_only": 1, "doctrine.caps_force": 1}
-UNCORRECTED = dict.fromkeys(CORRECTED, 0)
+EARLIER_STRENGTH = {"response.by_measure": 0}
+"""The rule of model versions 9 to 12, under which a tier has one strength."""
+SWITCHES = ("response.by_strength", "entry.partners_only", "doctrine.caps_force")
+CORRECTED = dict.fromkeys(SWITCHES, 1)
+UNCORRECTED = dict.fromkeys(SWITCHES, 0) | EARLIER_STRENGTH
 BLOCK = 4
 """The number of runs that share a parameter set, which is the independent unit."""
 

@@ -14,10 +14,12 @@ from typing import Any
 import numpy as np
 
 from environment.errors import BadInput
-from tests.support.configurations import configuration, scenario_of
+from tests.support.configurations import WITH_DEFAULT_RULES, configuration, scenario_of
 
 FILE = Path(__file__).parents[1] / "golden" / "fingerprints.json"
 COUNT = 600
+NUMBERS = [*range(COUNT), *WITH_DEFAULT_RULES]
+"""The first `COUNT` configurations have the rules of model version 12, and the others the default rules."""
 WHOLE = 10
 """Fields of a row that are whole numbers; the rest may differ in its last digit between machines."""
 

@@ -21,7 +21,7 @@ def main() -> None:
     for framework in shipped():
         path_of(framework).write_text("\n".join(transcript(framework)) + "\n", encoding="utf-8", newline="\n")
         print(path_of(framework))
-    fingerprints.write(fingerprints.found(range(fingerprints.COUNT)))
+    fingerprints.write(fingerprints.found(fingerprints.NUMBERS))
     print(fingerprints.FILE)
 
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
+from environment.frameworks.framework import load_measures
 from environment.log import Event, lines
 from experiments import compiled as engine
 from experiments.compose import compose
@@ -36,7 +37,28 @@ BOTH_WAYS = (1, -1)
 MESA_DAYS = 60
 """Longest run of the Mesa engine here."""
 BY_STRENGTH = {"response.by_strength": 1, "measures.punishment": 232 / 26, "measures.denial": 232 / 26}
-"""The default rule, with measures that make up for Britain's having 26 of the coalition's 232 points."""
+"""The rule of version 12, with measures that make up for Britain's having 26 of the coalition's 232 points."""
+BY_MEASURE = {
+    "response.by_measure": 1,
+    "beliefs.force_that_counts": 0.05,
+    "measures.punishment": 332 / 26,
+    "measures.denial": 332 / 26,
+    **{
+        f"measures.{name}.{effect}": getattr(measure, effect).value * 232 / 332
+        for name, measure in load_measures().items()
+        for effect in ("punishment", "denial")
+        if not measure.sized_with_us.value
+    },
+}
+"""The default rule, with measures that make up for Britain's share of the 332 or 232 points of their size."""
+OF_BETA_BELIEF = "T12-run"
+"""The one threshold that is about the earlier rule's learning, which trust in a forecast replaces."""
+THRESHOLDS = [
+    pytest.param(oracle, rule, id=f"{oracle.name}-{name}")
+    for name, rule in {"full effect": {}, "by strength": BY_STRENGTH, "by measure": BY_MEASURE}.items()
+    for oracle in EXACT
+    if len(oracle.worlds) == 2 and (oracle.name, rule) != (OF_BETA_BELIEF, BY_MEASURE)
+]
 
 
 def names(oracle: Oracle) -> str:
@@ -112,8 +134,7 @@ def test_both_engines_give_identical_logs_in_the_simplified_scenarios(oracle):
             assert len(rows) > 2, "something must happen"
 
 
-@pytest.mark.parametrize("rule", [{}, BY_STRENGTH], ids=["full effect", "by strength"])
-@pytest.mark.parametrize("oracle", [o for o in EXACT if len(o.worlds) == 2], ids=names)
+@pytest.mark.parametrize(("oracle", "rule"), THRESHOLDS)
 def test_the_mesa_engine_changes_its_choice_within_two_percent_of_a_threshold(oracle, rule):
     choices = []
     for world in oracle.worlds:

@@ -146,7 +146,9 @@ STILL: dict[str, Any] = {
     "cohesion.solidarity": 0,
     "cohesion.fatigue": 0,
     "cohesion.fatigue_per_month": 0,
-    "response.by_strength": 0,  # the one state of `tier` stands for all partners, with the measures' full effect
+    # Under these earlier rules, the one state of `tier` stands for all partners, with the measures' full effect.
+    "response.by_measure": 0,
+    "response.by_strength": 0,
     "response.asks_again": 0,
     "response.fights": 1,
     "response.fights_no_troops": 1,

@@ -47,7 +47,7 @@ class AssumptionWords:
 
     @property
     def _rounded_share(self) -> float:
-        return round(SHARE_STEP * round(self._varied.share(self._sign).value / SHARE_STEP), 2)
+        return rounded_share(self._varied.share(self._sign).value)
 
     @property
     def _stays_small(self) -> bool:
@@ -155,6 +155,11 @@ class AssumptionWords:
                 )
             quantity = f"{change}, at the high end minus at the low end"
             yield NumberRow(assumption, quantity, POINTS, ends.difference, is_change=True)
+
+
+def rounded_share(share: float) -> float:
+    """Return a share of the sets of assumptions, rounded to a multiple of `SHARE_STEP`."""
+    return round(SHARE_STEP * round(share / SHARE_STEP), 2)
 
 
 def _name(ends: AtEnds) -> str:

@@ -71,8 +71,8 @@ HINTS = {
     "partners": "Each partner’s chance of responding to a typical breach.",
     "arrival_hours": "From any partner’s decision until its help arrives, on average. 18 hours is optimistic, "
     "and Russia is assumed to disregard forces that take over 48.",
-    "us": "If left to Europe, the others respond without the US, also in the plan’s US step. That step is then "
-    "measured against Europe’s own strength, which favours Europe. US sensors still monitor.",
+    "us": "If left to Europe, the others respond without the US, also in the plan’s US step. "
+    "US sensors still monitor.",
     "tempted": "How often a major attack pays. “Calibrated” fits past cease-fires.",
     "bad_faith": "The chance that Russia signs only to gain a pause.",
 }

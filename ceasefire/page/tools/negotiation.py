@@ -10,6 +10,7 @@ from analysis.estimation.reported import ENDS
 from analysis.talks.answer import (
     answer_sentences,
     assumption_notes,
+    setting_warnings,
     terms_rows,
     without_given_guarantee,
 )
@@ -60,7 +61,7 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
         "answer": answer_sentences(
             setting.space, negotiation, without_given_guarantee(setting, worth, negotiation)
         ),
-        "notes": assumption_notes(setting, name_setting=False),
+        "notes": [*setting_warnings(setting.values), *assumption_notes(setting, name_setting=False)],
         "terms": terms_rows(setting.space, negotiation),
         "proposals": proposals(demands),
         "finding": demands.finding(),

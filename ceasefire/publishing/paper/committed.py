@@ -22,8 +22,10 @@ from ceasefire.publishing.paper.committed_study import CommittedStudy
 from ceasefire.publishing.paper.plan import (
     CONTRIBUTION_DRIVERS,
     PRESSURE,
+    PRESSURE_CHECKS,
     SECOND_TALKS,
     VARIED_ASSUMPTIONS,
+    VARIED_TERMS,
     PaperResults,
 )
 from ceasefire.publishing.paper.step_keys import cited_digest, step_key
@@ -89,6 +91,8 @@ class CommittedEstimates(PaperResults):
             CONTRIBUTION_DRIVERS,
             SECOND_TALKS,
             PRESSURE,
+            *PRESSURE_CHECKS,
+            *VARIED_TERMS.values(),
         )
         return self.home / f"{name}.csv" if is_named_after_step else super().file(name)
 

@@ -12,6 +12,7 @@ import pandas as pd
 
 from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.evidence.patterns import NOT_COMPARED
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
 from analysis.formats.point_columns import Row
 from analysis.formats.table_files import JOIN, cell
@@ -51,7 +52,7 @@ MOST_DRIVERS = 12
 """The number of parameters listed in the table of sensitivity indices."""
 DIMENSIONLESS_UNITS = ("share", "ratio", "rate ratio", "shape")
 """Dimensionless units, which are not printed."""
-MET = {"inside": "met", "touches": "touched", "outside": "missed"}
+MET = {"inside": "met", "touches": "touched", "outside": "missed", NOT_COMPARED: NOT_COMPARED}
 
 
 def with_interval(number: NamedEstimate, percent: bool = False) -> str:

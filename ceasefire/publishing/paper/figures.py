@@ -161,7 +161,7 @@ def _deterrence(panels: Sequence[Axes], stored: Results, mechanisms: Results | N
 def _other_waits(axes: Axes, mechanisms: Results) -> Seen:
     """Mark the fall in major attacks at one arrival time if Russia waits less long, or longer, for a force."""
     points = []
-    for case, marker, offset in (("short-wait", "v", (-7, 0)), ("long-wait", "^", (7, 0))):
+    for case, marker, offset in (("short-wait", "v", (-16, -12)), ("long-wait", "^", (16, 16))):
         settings = mechanisms.study.named["case"][case]
         row = SELECTIONS["attacks-relative"].row(
             mechanisms.table, point_at(mechanisms, {"case": case}, "figure")
@@ -170,8 +170,23 @@ def _other_waits(axes: Axes, mechanisms: Results) -> Seen:
         label = f"if Russia waits {settings['beliefs.waits_hours']:g} hours"
         axes.plot(*point, marker, color=Colour.PLAN, mfc="white", ms=6, zorder=3)
         side = "left" if offset[0] > 0 else "right"
+        leader = {
+            "arrowstyle": "-",
+            "color": Colour.PLAN,
+            "lw": 0.6,
+            "shrinkB": 4,
+            "relpos": (float(side == "right"), 0.5),
+        }
         axes.annotate(
-            label, point, offset, textcoords="offset points", color=Colour.PLAN, ha=side, va="center", size=8
+            label,
+            point,
+            offset,
+            textcoords="offset points",
+            arrowprops=leader,
+            color=Colour.PLAN,
+            ha=side,
+            va="center",
+            size=8,
         )
         points.append(point)
         yield f"{label}: {point[1]:.0%} at {point[0]:g} hours"

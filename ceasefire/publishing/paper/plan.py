@@ -31,6 +31,10 @@ VALIDATION, SIGNS, TALKS = "validation", "signs", "commitment"
 DRIVERS, ALL_ASSUMPTIONS, LEARNING = "drivers", "all-assumptions", "learning"
 SECOND_TALKS = "talks-second-seed"
 PRESSURE = "pressure"
+PRESSURE_CHECKS = ("pressure-second-seed", "pressure-halved")
+"""The talks of `PRESSURE` with other random numbers, and with half the pressure."""
+VARIED_TERMS = {case: f"varied-{case}" for case in ("more-troops", "line", "army", "few", "us-late")}
+"""For each main case of the study "treaty", the step that repeats it under other assumptions."""
 CONTRIBUTION_DRIVERS = "contribution-drivers"
 VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-motives")
 """The studies that vary all assumptions, or all but one or two."""
@@ -40,6 +44,8 @@ OTHERS = (
     TALKS,
     SECOND_TALKS,
     PRESSURE,
+    *PRESSURE_CHECKS,
+    *VARIED_TERMS.values(),
     DRIVERS,
     CONTRIBUTION_DRIVERS,
     *VARIED_ASSUMPTIONS,
@@ -251,7 +257,7 @@ class PaperResults:
     runs
         The limit on runs per design point for a reduced paper, or None for the full paper.
     seed
-        The seed of the four main `STUDIES`. All others have the default seed.
+        The seed of the four main `STUDIES`. Any other has the seed of its file, or the default seed.
     """
 
     plan: PaperPlan
@@ -269,8 +275,10 @@ class PaperResults:
 
     def study(self, name: str) -> Study:
         """Return a sweep's study as it is to be simulated."""
-        seed, arms = self.seed if name in STUDIES else DEFAULT_SEED, NESTED if self._is_split(name) else None
         study = self.plan.studies[name].load()
+        own_seed = DEFAULT_SEED if study.seed is None else study.seed
+        seed = self.seed if name in STUDIES else own_seed
+        arms = NESTED if self._is_split(name) else None
         return override(study, "command line", runs=self.runs_of(name), seed=seed, arms=arms)
 
     def open(self, name: str) -> Results:

@@ -61,7 +61,7 @@ SELECTIONS: Mapping[str, Selection] = {
         for key in (NO_ATTACK, "collapsed", "renounced", "prefers-war", "cost", *BY_PREFERENCE)
     },
     "contribution": Selection(HOLDS, UKRAINE_ALONE),
-    **{f"{key}-added": Selection(key, UKRAINE_ALONE) for key in (*RATES, "collapsed", "renounced")},
+    **{f"{key}-added": Selection(key, UKRAINE_ALONE) for key in (*RATES, LASTS, "collapsed", "renounced")},
     **{f"{key}-relative": Selection(f"{key}-change", UKRAINE_ALONE) for key in RATES},
     **{
         f"{key}-ukraine-alone": Selection(key, arm=UKRAINE_ALONE)

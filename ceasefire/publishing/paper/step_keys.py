@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from analysis.evidence import other_ceasefires, pattern_runs, patterns, signs
+from analysis.evidence import enforcers, other_ceasefires, pattern_runs, patterns, signs
 from ceasefire.publishing.paper.plan import LEARNING, SIGNS, VALIDATION, PaperResults, study_file
 from environment.support.platforms import shell_split
 from environment.support.toml_files import read_toml
+from experiments.designs.assumption_studies import assumption_ranges
 from experiments.designs.study import DEFAULT_SEED, load_study
 from experiments.settings.scenario import resolve, without_partners, without_response
 from experiments.versioning.model_record import digest_of
@@ -29,6 +30,8 @@ def step_key(results: PaperResults, name: str, probe: str | None = None) -> Key:
     words = shell_split(results.at_default().command(name))[1:]
     if words[0] == "sweep":
         scenarios = describe_study(load_study(study_file(words[1].removeprefix("paper/"))))
+    elif words[0] == "compare":
+        scenarios = [describe(resolve()), assumption_ranges()]
     else:
         scenarios = SCENARIOS[name]()
     command = results.plan.other_results[name].command
@@ -48,13 +51,13 @@ def cited_digest(results: PaperResults, name: str) -> str:
 
 
 def _validation() -> Any:
-    """Describe the targets and the scenarios that are compared with them."""
+    """Describe the targets, the record of enforcers and the scenarios that are compared with them."""
     targets = [
         {name: {field: row[field] for field in row if field not in PROSE} for name, row in table.items()}
         for table in (read_toml(patterns.FILE), other_ceasefires.cases())
     ]
     groups = pattern_runs.tasks(1, DEFAULT_SEED).items()
-    return [targets, {name: describe(runs[0][0]) for name, runs in groups}]
+    return [targets, enforcers.coded_values(), {name: describe(runs[0][0]) for name, runs in groups}]
 
 
 def _directional_tests() -> Any:
@@ -75,4 +78,4 @@ SCENARIOS: Mapping[str, Callable[[], Any]] = {
     SIGNS: _directional_tests,
     LEARNING: _learning,
 }
-"""For each step that is not a sweep, a function that describes what it simulates."""
+"""For each step that is neither a sweep nor a comparison, a function that describes what it simulates."""

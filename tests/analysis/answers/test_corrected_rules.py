@@ -9,10 +9,10 @@ import pytest
 import ceasefire
 from analysis.answers.without_effect import study_notes
 from analysis.wording import limits
-from analysis.wording.limits import scenario_warnings
+from analysis.wording.limits import SHARED_STRENGTH, scenario_warnings
 from ceasefire import Study
-from experiments.settings.scenario import resolve
-from tests.support.corrections import UNCORRECTED
+from experiments.settings.scenario import resolve, resolve_with_ranges
+from tests.support.corrections import EARLIER_STRENGTH, UNCORRECTED
 
 ESTONIA = {"framework.tier_2.called": "EST"}
 SHORT_TERM = {"entry.term_days": 20}
@@ -21,21 +21,41 @@ OLD_RULES = [limits.FEW_STATES, limits.EARLY_EXPIRY, limits.UNCAPPED_FORCE]
 
 
 @pytest.mark.parametrize(
-    ("framework", "settings", "old_notes", "new_notes"),
+    ("framework", "settings", "of_11", "of_12"),
     [
         ("multi-tier", {}, [], []),
-        ("multi-tier", ESTONIA, [limits.FEW_STATES], [limits.SMALL_COALITION]),
-        ("multi-tier", {"state.FRA.takes_part": 0}, [], []),
+        ("multi-tier", ESTONIA, [limits.FEW_STATES], [SHARED_STRENGTH, limits.SMALL_COALITION]),
+        ("multi-tier", {"state.FRA.takes_part": 0}, [SHARED_STRENGTH], [SHARED_STRENGTH]),
         ("multi-tier", SHORT_TERM, [limits.EARLY_EXPIRY], []),
-        ("multi-tier-europe", {}, [], [limits.COALITION_AS_MEASURE]),
+        ("multi-tier-europe", {}, [SHARED_STRENGTH], [SHARED_STRENGTH, limits.COALITION_AS_MEASURE]),
         ("forward-tripwire", {}, [limits.FORCE_ON_LINE], [limits.FORCE_ON_LINE]),
         ("forward-tripwire", {"tripwire.in_war": 1}, [], []),
         ("ukraine-acts", {}, [], []),
     ],
 )
-def test_a_scenario_has_the_notes_of_its_rules(framework, settings, old_notes, new_notes):
-    assert scenario_warnings(resolve(framework, settings=settings | UNCORRECTED)) == old_notes
-    assert scenario_warnings(resolve(framework, settings=settings)) == new_notes
+def test_a_scenario_has_the_notes_of_its_rules(framework, settings, of_11, of_12):
+    assert scenario_warnings(resolve(framework, settings=settings | UNCORRECTED)) == of_11
+    assert scenario_warnings(resolve(framework, settings=settings | EARLIER_STRENGTH)) == of_12
+    current = [note for note in of_12 if note == limits.FORCE_ON_LINE]
+    assert scenario_warnings(resolve(framework, settings=settings)) == current
+
+
+@pytest.mark.parametrize(
+    ("settings", "warns"),
+    [
+        ({"reliability": 0.41, "reliability.ukraine": 0.5, "troops": 60_000, "arrival_hours": 72}, False),
+        ({"schedule.a.day": 9, "schedule.a.us.stance": "committed"}, False),
+        ({"reliability.coalition": 0}, True),
+        ({"reliability.tier_3": 1}, True),
+        ({"reliability": "0.2..0.62"}, True),
+        ({"state.USA.withdrawal_day": 90}, True),
+        ({"state.DEU.strength": 60}, True),
+        ({"framework.tier_3.measures.Russia": ["coordinated_strikes", "reassurance_force_land"]}, True),
+    ],
+)
+def test_version_12_warns_if_states_reliabilities_or_measures_are_not_those_of_the_plan(settings, warns):
+    scenario = resolve_with_ranges(settings=settings | {"model_version": 12})
+    assert (SHARED_STRENGTH in scenario_warnings(scenario)) == warns
 
 
 @pytest.mark.parametrize("version", [9, 10, 11])

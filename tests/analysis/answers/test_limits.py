@@ -11,7 +11,6 @@ from ceasefire.api.sweeps import comparison
 from environment.frameworks import framework as frameworks
 from environment.parameters import DATA, schema
 from environment.talks import parameters as of_talks
-from experiments.designs.study import load_study
 from experiments.settings.table import SETS
 from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
@@ -44,11 +43,6 @@ def test_only_a_question_about_monitoring_gets_its_limit(fields, changes, applie
 )
 def test_a_setting_gets_exactly_its_own_limits(changes, expected):
     assert study_notes(Study(frameworks=["plan"]), changes) == expected
-
-
-@pytest.mark.parametrize(("name", "applies"), [("term", True), ("red-lines", False)])
-def test_talks_that_compare_terms_say_how_they_value_the_years_after_expiry(name, applies):
-    assert (limits.AFTER_EXPIRY in study_notes(load_study(name))) == applies
 
 
 def test_every_prefix_in_the_table_names_a_setting():

@@ -33,7 +33,7 @@ FACTORS = {
 }
 SETTINGS = [
     ({}, None),
-    ({"framework.tier_1.called": "EST", "response.by_strength": 0}, FEW_STATES),
+    ({"framework.tier_1.called": "EST", "response.by_strength": 0, "response.by_measure": 0}, FEW_STATES),
     ({"entry.term_days": 20, "entry.partners_only": 0}, EARLY_EXPIRY),
     ({"entry.term_days": 800}, POSTPONED_WAR),
     ({"verification.delay_hours": 48}, MONITORING_LIMIT),

@@ -15,6 +15,7 @@ from analysis.wording.limits import (
     FEW_STATES,
     FORCE_ON_LINE,
     POSTPONED_WAR,
+    SHARED_STRENGTH,
     SIGNATURE_TRANSLATION,
     SMALL_COALITION,
     scenario_warnings,
@@ -28,12 +29,12 @@ from environment.parameters import DATA
 from experiments.settings.scenario import resolve, resolve_with_ranges, shipped
 from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
-from tests.support.corrections import UNCORRECTED
+from tests.support.corrections import EARLIER_STRENGTH, UNCORRECTED
 
 CALLED, TERM = "framework.tier_2.called", "entry.term_days"
 SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
 EARLIER_TRAPS = {
-    "one state, earlier rule": ({CALLED: "EST", "response.by_strength": 0}, FEW_STATES),
+    "one state, earlier rule": ({CALLED: "EST", "response.by_strength": 0} | EARLIER_STRENGTH, FEW_STATES),
     "30 days, earlier rule": ({TERM: 30, "entry.partners_only": 0}, EARLY_EXPIRY),
 }
 TRAPS = {"two years": ({TERM: 730}, POSTPONED_WAR), **EARLIER_TRAPS}
@@ -52,7 +53,7 @@ def chart_has(warning, axes):
 
 
 def test_built_in_frameworks_and_scenarios_have_no_warning():
-    assert scenario_warnings(*map(resolve, frameworks.shipped())) == [COALITION_AS_MEASURE, FORCE_ON_LINE]
+    assert scenario_warnings(*map(resolve, frameworks.shipped())) == [FORCE_ON_LINE]
     assert scenario_warnings(*(resolve(scenario=name) for name in shipped())) == []
 
 
@@ -62,8 +63,8 @@ def test_built_in_frameworks_and_scenarios_have_no_warning():
         ({CALLED: "GBR,FRA,USA"}, [FEW_STATES]),
         ({"framework.tier_3.called": "usa"}, [FEW_STATES]),
         ({CALLED: SMALLEST}, [FEW_STATES]),
-        ({CALLED: "europe"}, []),
-        ({"state.DEU.takes_part": 0}, []),
+        ({CALLED: "europe"}, [SHARED_STRENGTH]),
+        ({"state.DEU.takes_part": 0}, [SHARED_STRENGTH]),
         ({TERM: 0}, [EARLY_EXPIRY]),
         ({TERM: 364}, [EARLY_EXPIRY]),
         ({TERM: 365}, [POSTPONED_WAR]),
@@ -83,15 +84,17 @@ def test_built_in_frameworks_and_scenarios_have_no_warning():
 )
 def test_the_resolved_scenario_decides(settings, expected):
     assert scenario_warnings(resolve_with_ranges(settings=UNCORRECTED | settings)) == expected
-    by_default = [
-        note for note in scenario_warnings(resolve_with_ranges(settings=settings)) if note != SMALL_COALITION
+    by_default = scenario_warnings(resolve_with_ranges(settings=settings))
+    assert by_default == [
+        note for note in expected if note not in (FEW_STATES, EARLY_EXPIRY, SHARED_STRENGTH)
     ]
-    assert by_default == [note for note in expected if note not in (FEW_STATES, EARLY_EXPIRY)]
 
 
-def test_a_comparison_with_europes_framework_says_how_its_response_is_measured():
-    assert study_warnings(comparison(("plan", "multi-tier-europe"), {})) == [COALITION_AS_MEASURE]
-    whole_alliance = {"framework.tier_3.called": "europe,usa", "state.USA.takes_part": 0}
+def test_a_comparison_with_europes_framework_says_how_the_earlier_rule_measures_its_response():
+    compared = "plan", "multi-tier-europe"
+    assert study_warnings(comparison(compared, {})) == []
+    assert study_warnings(comparison(compared, EARLIER_STRENGTH)) == [SHARED_STRENGTH, COALITION_AS_MEASURE]
+    whole_alliance = EARLIER_STRENGTH | {"framework.tier_3.called": "europe,usa", "state.USA.takes_part": 0}
     assert COALITION_AS_MEASURE not in study_warnings(comparison(("multi-tier-europe",), whole_alliance))
 
 
@@ -106,7 +109,9 @@ def test_files_and_large_designs_are_covered(tmp_path):
         ("plan", str(tmp_path / "mine.toml")), {"model_version": 11}, str(tmp_path / "short.toml")
     )
     assert study_warnings(study) == [FEW_STATES, EARLY_EXPIRY]
-    assert has(SMALL_COALITION, command("frameworks", "check", str(tmp_path / "mine.toml")).output)
+    on_line = PLAN_FILE.replace("on_line = { value = false", "on_line = { value = true")
+    (tmp_path / "on-line.toml").write_text(on_line, "utf-8")
+    assert has(FORCE_ON_LINE, command("frameworks", "check", str(tmp_path / "on-line.toml")).output)
     sample = {"method": "latin-hypercube", "size": 8, "keys": {TERM: [10, 300]}}
     assert study_warnings(ceasefire.Study(sample=sample)) == []
     assert study_warnings(ceasefire.Study(sample=sample, settings=UNCORRECTED)) == [EARLY_EXPIRY]
@@ -115,9 +120,8 @@ def test_files_and_large_designs_are_covered(tmp_path):
 @pytest.mark.parametrize(
     ("query", "expected"),
     [
-        (CALLED, [SMALL_COALITION, COALITION_AS_MEASURE]),
-        ("called", [SMALL_COALITION, COALITION_AS_MEASURE]),
-        ("coalition_members", [SMALL_COALITION]),
+        (CALLED, []),
+        ("coalition_members", []),
         (TERM, [POSTPONED_WAR]),
         ("entry", [POSTPONED_WAR]),
         ("reliability", []),
@@ -205,7 +209,7 @@ def test_the_remedy_for_an_early_expiry_leaves_ukraine_acting(tmp_path, monkeypa
 def test_a_proposal_of_design_warns(monkeypatch):
     pytest.importorskip("pymoo")
     result = ceasefire.design(budget=2, draws=0, simulated=True, runs=2, days=30, workers=1, progress=False)
-    for called, expected in (("coalition", False), ("usa", True)):
-        monkeypatch.setattr(type(result.search), "proposed", resolve(settings={CALLED: called}).framework)
+    for name, expected in (("multi-tier", False), ("forward-tripwire", True)):
+        monkeypatch.setattr(type(result.search), "proposed", frameworks.load(name))
         found = replace(result, search=replace(result.search, improvement=None))
-        assert has(SMALL_COALITION, found) == has(SMALL_COALITION, found.details()) == expected
+        assert has(FORCE_ON_LINE, found) == has(FORCE_ON_LINE, found.details()) == expected

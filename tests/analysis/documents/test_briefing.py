@@ -492,11 +492,14 @@ def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[
     return printed["texts"][0], cells
 
 
-@pytest.mark.parametrize(("framework", "has_europe"), [("multi-tier", True), ("ad-hoc", False)])
-def test_the_variants_say_how_europes_response_is_measured(framework, has_europe):
+@pytest.mark.parametrize(
+    ("framework", "version", "has_note"),
+    [("multi-tier", 12, True), ("ad-hoc", 12, False), ("multi-tier", 13, False)],
+)
+def test_the_variants_say_how_the_earlier_rule_measures_europes_response(framework, version, has_note):
     rows = {("holds", "marginally", AGREED): row_of(0.5, 0.4, 0.6)}
-    measured = Selection(annex_studies(framework, {}, 100, 1)["variants"], rows)
-    assert ("the coalition's own strength" in " ".join(annex_table("variants", measured).texts)) == has_europe
+    measured = Selection(annex_studies(framework, {"model_version": version}, 100, 1)["variants"], rows)
+    assert ("the coalition's own strength" in " ".join(annex_table("variants", measured).texts)) == has_note
 
 
 def test_changes_show_their_sign_and_unknown_ones_a_dash():

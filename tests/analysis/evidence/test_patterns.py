@@ -41,7 +41,7 @@ from experiments.uncertainty.parameter_sets import replication_scenario
 from experiments.uncertainty.posterior import draws
 from tests.support.command_line import ceasefire
 
-USES = {"fitted", "held out", "implied", "by construction"}
+USES = {"fitted", "held out", "implied", "by construction", "not a test"}
 
 
 def test_a_censored_median_is_that_of_the_exponential():
@@ -152,12 +152,14 @@ def test_the_speed_and_force_of_partners_are_read_from_a_scripted_attack():
     prompt = measured()
     assert prompt["prompt_response"] == prompt["force_major"] == 1.0 and math.isnan(prompt["force_lesser"])
     assert measured(**{"response.preagreed_minimum_hours": 60.0})["prompt_response"] == 0.0
-    assert measured(**{"conduct.major": "support"})["force_major"] == 0.0
+    assert prompt["fire_major"] == 1.0 and math.isnan(prompt["fire_lesser"])
+    supported = measured(**{"conduct.major": "support"})
+    assert supported["force_major"] == supported["fire_major"] == 0.0
 
 
 def test_ukraine_is_not_counted_among_the_partners():
     (record,) = _responses(resolve("ukraine-acts", "certain", days=20), 1)
-    assert record["responses"] == [(True, False, [])]
+    assert record["responses"] == [(True, False, False, [])]
 
 
 def test_the_verdict_depends_on_the_estimate_and_its_interval():
@@ -198,12 +200,17 @@ def test_validate_writes_its_tables(tmp_path):
     with (tmp_path / "patterns.csv").open(encoding="utf-8") as file:
         rows = list(csv.DictReader(file))
     assert [row["name"] for row in rows] == list(targets())
+    assert [row["name"] for row in rows if row["verdict"] == "not compared"] == [
+        "force_lesser",
+        "force_major",
+    ]
+    rows = [row for row in rows if row["use"] != "not a test"]
     assert {row["verdict"] for row in rows if row["ours"]} <= {"inside", "touches", "outside"}
     assert {row["verdict"] for row in rows if not row["ours"]} <= {"unknown"}  # four runs may say nothing
     recorded = next(p for p in said["patterns"] if p["name"] == "recorded")
     assert float(rows[0]["ours"]) == pytest.approx(recorded["ours"], rel=1e-5) and rows[0]["post_high"]
     assert json.loads((tmp_path / "provenance.json").read_text("utf-8"))["seed"] == 1
-    for name in ("patterns", "other-ceasefires"):
+    for name in ("patterns", "other-ceasefires", "enforcers"):
         table = pd.read_csv(tmp_path / f"{name}.csv")
         assert len(pd.read_stata(tmp_path / f"{name}.dta")) == len(table) > 0
         assert (tmp_path / f"{name}.xlsx").stat().st_size > 5000

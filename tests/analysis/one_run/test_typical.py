@@ -39,7 +39,8 @@ def test_every_chart_says_once_that_it_is_not_a_forecast(results):
 
 
 def test_local_action_does_not_follow_a_violation_that_is_over():
-    story = " ".join(ceasefire.run("snapback", reliability=0, replication=1847, days=45).story.split())
+    run = ceasefire.run("snapback", reliability=0, replication=1847, days=45, model_version=12)
+    story = " ".join(run.story.split())
     assert (
         "halted at hour 6 by return fire" in story
         and "hour 30 (due by hour 24), against renewed fire" in story

@@ -6,8 +6,6 @@ import pytest
 
 import ceasefire
 from analysis.wording.limits import (
-    COALITION_AS_MEASURE,
-    SMALL_COALITION,
     UNITED_STATES_STAYS,
     scenario_warnings,
 )
@@ -92,13 +90,10 @@ def test_a_warning_gives_the_members_strength_and_who_never_fights():
 
 
 def test_the_united_states_is_said_to_take_part_only_if_it_does():
-    assert scenario_warnings(resolve(settings={KEY: "UK"}))[1:] == [UNITED_STATES_STAYS, SMALL_COALITION]
-    assert scenario_warnings(resolve(settings={KEY: "UK", "state.USA.takes_part": 0}))[1:] == [
-        SMALL_COALITION
-    ]
-    assert scenario_warnings(resolve(settings={KEY: "UK,US"}))[1:] == [SMALL_COALITION]
-    european = resolve("multi-tier-europe", settings={KEY: "UK"})
-    assert scenario_warnings(european)[1:] == [SMALL_COALITION, COALITION_AS_MEASURE]
+    assert scenario_warnings(resolve(settings={KEY: "UK"}))[1:] == [UNITED_STATES_STAYS]
+    assert scenario_warnings(resolve(settings={KEY: "UK", "state.USA.takes_part": 0}))[1:] == []
+    assert scenario_warnings(resolve(settings={KEY: "UK,US"}))[1:] == []
+    assert scenario_warnings(resolve("multi-tier-europe", settings={KEY: "UK"}))[1:] == []
 
 
 @pytest.mark.parametrize("words", [("talks", "--set"), ("solve", "--set"), ("sweep", "--vary")])

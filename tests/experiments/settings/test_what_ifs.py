@@ -202,13 +202,18 @@ def test_r39_expectations_after_a_change_equal_those_with_it_from_the_start(name
     assert expectations(scheduled, DAY) == expectations(from_start, DAY) != expectations(usual, DAY)
 
 
-def test_r39_what_was_learned_before_a_change_is_kept():
-    scheduled, from_start = map(quiet_model, CHANGES["reliability"])
+@pytest.mark.parametrize("by_measure", [0, 1])
+def test_r39_what_was_learned_before_a_change_is_kept(by_measure):
+    """Trust also depends on what was due before the change, so only a Beta belief equals that of the other model."""
+    rule = {"response.by_measure": by_measure}
+    scheduled, from_start = (quiet_model(settings | rule) for settings in CHANGES["reliability"])
     for model in (scheduled, from_start):
         model.run_until(24)
         model.parties.leaderships[0].learns(1, True, 24.0)
-    untaught = quiet_model(CHANGES["reliability"][1])
-    assert expectations(scheduled, DAY) == pytest.approx(expectations(from_start, DAY), rel=1e-12)
+    untaught = quiet_model(CHANGES["reliability"][1] | rule)
+    assert by_measure or expectations(scheduled, DAY) == pytest.approx(
+        expectations(from_start, DAY), rel=1e-12
+    )
     assert expectations(scheduled, DAY) != pytest.approx(expectations(untaught, DAY), rel=1e-3)
 
 

@@ -58,6 +58,8 @@ class Known:
 
 PROMISED = Known(0.3, 0.05, 0.12, 0.2, 30.0)
 BARE = Known(0.9, 0.01, 0.35, 0.5, 0.0)
+CONSTANT_RATES = {"talks.consistent_expectations": 0}
+"""The earlier valuation, which assumes processes like these. ``test_later_years.py`` checks the default."""
 
 
 def theory(rho: float, term: float | None) -> Floats:
@@ -91,7 +93,7 @@ def test_package_outcomes_match_the_integrals_of_a_known_process():
     The half per cent is what is known of the method: flows are discounted to the middle of a run (0.1%), and half an
     ending is added to a rate (0.1%).
     """
-    setting = setting_of(weight__ukraine__discount=0.25, weight__us__discount=0.02)
+    setting = setting_of(weight__ukraine__discount=0.25, weight__us__discount=0.02, **CONSTANT_RATES)
     rng = np.random.default_rng(17)
     tables = np.stack([PackageValues(setting, hook(rng, 3_000)).table() for _ in range(30)])
     mean, error = tables.mean(axis=0), tables.std(axis=0, ddof=1) / math.sqrt(30)
@@ -109,7 +111,7 @@ def test_package_outcomes_match_the_integrals_of_a_known_process():
 
 def test_a_shorter_guarantee_makes_renewed_war_more_likely():
     """The chance that the war returns falls with the term, and the order does not depend on the draws."""
-    setting = setting_of()
+    setting = setting_of(**CONSTANT_RATES)
     table = PackageValues(setting, hook(np.random.default_rng(1), 4_000)).table()
     returns = {package_words(c)["term"]: table[0, k, 2] for k, c in enumerate(setting.space.codes.tolist())}
     assert returns["0"] > returns["5"] > returns["15"] > returns["30"] >= returns["50"]
@@ -232,9 +234,11 @@ def test_no_scenario_is_simulated_twice():
     worth = PackageValues(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
     worth.table()
     digests = [scenario.digest() for scenario in simulate.asked]
-    assert len(set(digests)) == len(digests) == 8  # bare: 3 armies; plan: 3 places, 2 more armies
+    assert (
+        len(set(digests)) == len(digests) == 11
+    )  # bare: 3 armies; plan: 3 places, 2 more armies; expired: 3
     worth.table()
-    assert len(simulate.asked) == 8
+    assert len(simulate.asked) == 11
 
 
 def test_without_guarantees_nothing_with_a_response_may_be_agreed():

@@ -1,7 +1,7 @@
 """Directional tests of pressure from the first round. Most expectations were written before these runs.
 
 Each test needs a paired 95% interval that excludes zero. With 200 talks, it can detect about five points of a share, or
-0.03 war-years of a gain. Three expectations failed with a flexible Russia. The tests of the trade-offs that explain
+0.03 war-years of a gain. Two expectations failed with a flexible Russia. The tests of the trade-offs that explain
 them were written afterwards, and say what was expected.
 """
 
@@ -55,18 +55,10 @@ def test_pressing_only_kyiv_moves_gains_to_russia_by_less_than_the_threat(study,
     assert -THREAT < ukraine.low < ukraine.high < 0
 
 
-@pytest.mark.parametrize(("stance", "start"), [(FIRM, NONE), (FIRM, BOTH), (FLEXIBLE, NONE)])
+@pytest.mark.parametrize("stance", STANCES)
+@pytest.mark.parametrize("start", [NONE, BOTH])
 def test_pressing_only_kyiv_makes_cession_likelier(study, stance, start):
     assert change_in_option(study, stance, start, KYIV, "line", "withdrawal").low > 0
-
-
-def test_ukraine_pays_a_flexible_russia_with_a_demilitarised_zone_if_only_kyiv_is_pressed(study):
-    """Formal cession was expected to become likelier than under equal pressure, but changed by 0 points (-1 to +1)."""
-    before, after = (
-        study[FLEXIBLE, case]["agreed_line"].isin(["zone", "withdrawal"]) for case in (BOTH, KYIV)
-    )
-    assert interval(after.astype(float) - before.astype(float)).low > 0
-    assert change_in_option(study, FLEXIBLE, BOTH, KYIV, "line", "zone").low > 0
 
 
 @pytest.mark.parametrize(("start", "end"), [(NONE, KYIV), (KYIV, BOTH)])

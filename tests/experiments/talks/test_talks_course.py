@@ -322,7 +322,10 @@ def test_trust_follows_from_the_memory_when_new_talks_are_considered():
 
 def test_memories_of_absent_tiers_decay_but_are_not_erased():
     terms = (("multi-tier", "15"), ("article-5", "15"), ("observe-only", "0"))
-    plan, one, bare = (ceasefire(setting_of(SHORT), code_of({"guarantee": g, "term": t})) for g, t in terms)
+    setting = setting_of(
+        SHORT | {"response.by_measure": 0}
+    )  # whose beliefs have a closed form in the counts alone
+    plan, one, bare = (ceasefire(setting, code_of({"guarantee": g, "term": t})) for g, t in terms)
     memory, seen = Memory(), {"stance_at_end": 1}
     half = round(plan.values["beliefs.half_life_days"] * DAY)
     memory.learn(

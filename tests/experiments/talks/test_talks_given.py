@@ -69,7 +69,8 @@ def test_with_troops_the_cease_fire_is_the_given_framework_and_without_them_it_i
     assert {rear, none} <= set(setting.space.codes.tolist()) and options(setting, "guarantee") == {framework}
     whole = resolve(framework, settings={"entry.term_days": 18262.0})
     assert ceasefire_of(setting, rear).digest() == whole.digest()
-    assert any(whole.world.tiers.deployed) and not any(ceasefire_of(setting, none).world.tiers.deployed)
+    assert any(whole.world.tiers.needs_deployment)
+    assert not any(ceasefire_of(setting, none).world.tiers.needs_deployment)
 
 
 @pytest.mark.parametrize(

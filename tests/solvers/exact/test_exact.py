@@ -29,7 +29,7 @@ from environment.frameworks.framework import shipped
 from environment.parties import STOP
 from experiments.compiled import results, run
 from experiments.compose import compose
-from experiments.settings.reduced import ALL_FIGHT, reduced
+from experiments.settings.reduced import ALL_FIGHT, EARLIER_RULE, reduced
 from experiments.settings.scenario import Scenario, resolve
 from tests.support.command_line import printed
 from tests.support.tiers import long_except
@@ -398,7 +398,9 @@ def test_a_missing_or_invalid_policy_file_is_refused(tmp_path):
 def test_the_reduced_scenario_keeps_the_response_probabilities_under_every_us_stance(stance):
     """States that decide together need a reliability that is adjusted to the US stance."""
     settings = {"us.initial_stance": stance, "reliability.tier_2": 0.22, "us.leads_disengaged": 1}
-    full, small = (f("multi-tier", settings=settings | ALL_FIGHT).world for f in (resolve, reduced))
+    full, small = (
+        f("multi-tier", settings=settings | ALL_FIGHT | EARLIER_RULE).world for f in (resolve, reduced)
+    )
     assert tier_probabilities(small).full[1:] == pytest.approx(tier_probabilities(full).full[1:])
     if stance == "conditional":
         assert shared_reliability(small, 1) == pytest.approx(tier_probabilities(full).full[1])

@@ -31,7 +31,7 @@ from environment.errors import BadInput
 from environment.parties import Situation
 from environment.rules.incidents import opportunity_value
 from experiments.compose import compose
-from experiments.settings.reduced import ALL_FIGHT
+from experiments.settings.reduced import ALL_FIGHT, EARLIER_RULE
 from experiments.settings.scenario import Scenario, resolve
 
 FRAMEWORKS = ("multi-tier", "ad-hoc", "article-5", "forward-tripwire", "observe-only")
@@ -58,6 +58,7 @@ def scenario(framework: str = "multi-tier", **settings: object) -> Scenario:
             "ladder.deep_strike.exposure": 12.7,
             "ladder.expanded_attack.resistance": 2.6,
             **ALL_FIGHT,
+            **EARLIER_RULE,  # which the game keeps
             **given,
         },
     )
