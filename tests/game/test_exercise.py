@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import random
-from collections import Counter
 
 import pytest
 
@@ -21,7 +20,7 @@ from ceasefire.game.treaties import RESPONSES, TREATIES, measures
 from experiments.versioning.identity import SEMANTICS
 
 STALE = "stale: run `python -m ceasefire.game.exercise.precomputed`"
-RELEASED_SEEDS = [8, 21, 7, 78, 27, 161]
+RELEASED_SEEDS = [8, 21, 7, 78, 27, 161, 64]
 MIDDLE = ("zone", "rear", "800", "phased", "support")
 
 
@@ -44,12 +43,14 @@ def signed(facts, draft, play):
     return talks.sign(replication=facts.replication(play))
 
 
-def test_the_stored_stakes_allow_a_few_deals_each_and_share_few_drafts(stored):
+def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
     zones = [Facts({}).signable(seed, False) for seed in precomputed.stakes()]
+    sizes = [len(zone) for zone in zones]
     assert zones == [stored.facts.signable(seed, False) for seed in precomputed.stakes()]
-    assert len(zones) == 7 and all(3 <= len(zone) <= 12 for zone in zones)
-    assert max(Counter(treaty for zone in zones[1:] for treaty in zone).values()) <= 2
-    assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) in (2, 3)
+    assert seeds.suits_new_player(zones[0])
+    assert (sizes[0], min(sizes), max(sizes)) == (4, 2, 18)
+    assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) == 2
+    assert not any(seeds.MIDDLE in zone for zone in zones)
 
 
 def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
@@ -57,9 +58,13 @@ def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
     assert not any(talks.propose(*MIDDLE).agreed for _ in range(talks.rounds_left))
 
 
-def test_the_seeds_of_release_1_2_stay_precomputed_and_seed_8_keeps_its_game(stored, released):
+def test_released_seeds_stay_precomputed():
     assert set(RELEASED_SEEDS) < set(precomputed.stakes()) and precomputed.firm_seed() == 29
-    assert TalksGame(8).propose(*MIDDLE).agreed
+
+
+def test_seed_8_has_the_same_game_in_versions_11_and_12(released):
+    stored = Exercise(precomputed.stored_facts(model_version=12), model_version=12)
+    assert TalksGame(8, model_version=12).propose(*MIDDLE).agreed
     for draft in released.facts.signable(8, False):
         play = Play(8, precomputed.lone_ceasefire(8), draft.regime)
         assert stored.is_stored(f"2/story/{play.path}")
@@ -245,22 +250,22 @@ def test_russia_believes_less_after_a_broken_promise_than_after_a_kept_one(store
     assert sum(beliefs(0)) < sum(beliefs(1)) < sum(beliefs(2))
 
 
-def notes_on_a_promise_of_support(exercise):
+def notes_on_a_promise_of_support(exercise, seed):
     """Return the note on Russia's belief after each first order, and the debrief's note on bluffs."""
-    beliefs = [exercise.part(f"2/story/8/1/0222/11/{order}")["belief"]["note"] for order in range(3)]
+    beliefs = [exercise.part(f"2/story/{seed}/1/0222/11/{order}")["belief"]["note"] for order in range(3)]
     draft = next(each for each in DRAFTS if draft_digits(each) == "02221")
-    play = exercise.facts.finished(Play(8, 1, draft.regime))
+    play = exercise.facts.finished(Play(seed, 1, draft.regime))
     sections = exercise.part(f"2/debrief/flexible/{play.path}")["sections"]
     return beliefs, next(each["note"] for each in sections if each["key"] == "habits")
 
 
 def test_more_expected_force_is_called_a_limit_after_a_broken_promise_in_version_11(released):
-    beliefs, bluffs = notes_on_a_promise_of_support(released)
+    beliefs, bluffs = notes_on_a_promise_of_support(released, seed=8)
     assert [note == BROKEN_PROMISE for note in beliefs] == [True, False, False] and BROKEN_PROMISE in bluffs
 
 
 def test_a_broken_promise_is_said_to_raise_no_expectation_in_the_current_version(stored):
-    beliefs, bluffs = notes_on_a_promise_of_support(stored)
+    beliefs, bluffs = notes_on_a_promise_of_support(stored, seed=139)
     assert ["never more than was promised" in note for note in beliefs] == [True, False, False]
     assert BROKEN_PROMISE not in bluffs
 

@@ -16,7 +16,7 @@ from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
-SEED, DRAFT = 8, "10101"  # a first draft in the exercise to which all three parties object
+SEED, DRAFT = 139, "10101"  # a first draft in the exercise to which all three parties object
 PERCENT = 60  # the reliability in the picture of the dashboard
 COLOURS = 256
 
