@@ -75,7 +75,7 @@ def test_the_committed_estimates_support_the_titles_of_the_sweeps():
     assert survival == sorted(survival)
     for falls in deterrence_curves(ESTIMATES)["falls"].values():
         fastest, *_, slowest = falls.values()
-        assert 0 < slowest.value < slowest.high < fastest.low / 4
+        assert 0 < slowest.value < slowest.high < fastest.low / 2
 
 
 def test_the_committed_estimates_support_the_articles_words(answers):

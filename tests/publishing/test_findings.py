@@ -78,12 +78,12 @@ def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
     assert "add `runs=4, seed=7` to the code" in reading
 
 
-def test_the_page_has_the_papers_eight_findings_and_then_shorter_ones():
+def test_the_page_has_the_papers_seven_findings_and_then_shorter_ones():
     figures = {each["figure"]: "a.png" for each in TEXTS["findings"] if "figure" in each}
     *main, rest = re.sub(r"<a id=.*\n\n", "", page(**figures)).split("\n## ")[2:-1]
     further = rest.split("\n### ")[1:]
     in_paper = re.findall(r"(?m)^ *== (.*\?)", (ROOT / "paper/sections/findings.typ").read_text("utf-8"))
-    assert [part.partition("\n")[0] for part in main] == in_paper and len(main) == 8
+    assert [part.partition("\n")[0] for part in main] == in_paper and len(main) == 7
     assert len(main + further) == len(TEXTS["findings"])
     for part in main + further:
         assert re.match(r".+\?\n\n\*\*.+\.\*\*\n", part), part
@@ -159,7 +159,7 @@ def test_the_answer_replaces_the_text_between_the_marks():
         r"risk of direct war .*%\. It averages .*% if the assumptions are drawn at random", found
     )
     assert "| The plan" not in found
-    assert found.count("\n| ") == 1 + 4, "the table of assumptions that lower the gain"
+    assert found.count("\n| ") == 1 + 6, "the table of assumptions that lower the gain"
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 

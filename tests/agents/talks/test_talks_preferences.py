@@ -84,6 +84,7 @@ def by_hand(party, words, features, v, before):
     }
     assert set(crossed) == {line.name for line in red_lines()}
     utility -= sum(v[f"red_line.{line}"] for line, is_crossed in crossed.items() if is_crossed)
+    delay = 90.0 / 365.0 if chosen["sequence"] == "comprehensive" else 0.0
     if party in (US, EUROPE):
         war = returned = -length
         utility -= v[f"weight.{name}.effort"] * features["effort"]
@@ -99,19 +100,21 @@ def by_hand(party, words, features, v, before):
         returned = (-worse + ground * tempo * (1.0 + shift)) * length
         utility += ground * features["ground"]
         area = {"current": (0.0, 0.0), "zone": (0.5, 0.6), "withdrawal": (1.0, 1.0)}[chosen["line"]]
-        utility += ground * KM2 / 1000.0 * area[party]
+        lost_meanwhile = v["forecast.donetsk_share"] * tempo * (1.0 + before) * delay
+        remaining = KM2 / 1000.0 - (lost_meanwhile if v["talks.consistent_expectations"] else 0.0)
+        utility += ground * remaining * area[party]
     utility -= features["violence"] + features["direct_war"] * v[f"weight.{name}.direct_war"]
     utility += features["return"] * returned
-    delay = 90.0 / 365.0 if chosen["sequence"] == "comprehensive" else 0.0
     return float((utility - war) * math.exp(-(rho + 1.0 / v["forecast.years"]) * delay))
 
 
 OTHER = {"weight.ukraine.discount": 0.3, "forecast.shift": 0.5, "forecast.years": 5.0, "forecast.tempo": 3.0}
 OTHER |= {"red_line.no-cession": 2.0, "stakes.army.600.russia": 0.6, "stakes.line.zone.europe": 0.37}
+EARLIER = OTHER | {"talks.consistent_expectations": 0}
 
 
 @pytest.mark.parametrize("shift", [0.0, 0.2, 0.65])
-@pytest.mark.parametrize("settings", [{}, OTHER], ids=["shipped", "other"])
+@pytest.mark.parametrize("settings", [{}, OTHER, EARLIER], ids=["shipped", "other", "earlier"])
 def test_gains_match_an_independent_calculation(settings, shift):
     """Cover different outcomes per party, and earlier power shifts both below and above the package's."""
     worth = np.random.default_rng(1).uniform(0, 1, (4, len(PACKAGES), len(FEATURES)))

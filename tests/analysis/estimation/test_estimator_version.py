@@ -246,7 +246,8 @@ def validation():
     for name in ("forces", "alive_182", "lifetime", "ground_median"):
         estimator, group_names = MEASURES[name]
         runs = groups[-len(group_names) :]
-        yield Estimate(estimator(*runs), *patterns._bootstrap(estimator, runs, np.random.default_rng(1)))
+        interval = patterns.bootstrap_interval(estimator, runs, np.random.default_rng(1))
+        yield Estimate(estimator(*runs), *interval)
     yield Estimate(MEASURES["shape"][0](groups[1]))
     gaps = noise("gaps", 200) + 0.05
     for size in (100, 200):
