@@ -77,13 +77,13 @@ EXERCISES = {
 """The seed of each exercise, and whether Russia is firm. Each is saved after two and four choices, and at its end."""
 GUARANTEED = {
     "talks-guarantee-decline": (21, False, ("current", "none", "600", "phased", "decline")),
-    "talks-guarantee-support": (8, False, ("zone", "rear", "800", "phased", "support")),
+    "talks-guarantee-support": (139, False, ("current", "none", "600", "lifted", "support")),
     "talks-guarantee-force": (29, True, ("withdrawal", "none", "800", "lifted", "force")),
     "talks-guarantee-unsigned": (7, False, None),
-    "talks-lone-player": (8, False, ("zone", "rear", "800", "phased", "support")),
+    "talks-lone-player": (139, False, ("current", "none", "600", "lifted", "support")),
 }
 """The seed of each negotiation with a guarantee, whether Russia is firm, and the draft that is signed in round 2."""
-OTHER_CEASEFIRE = {"talks-lone-player": {"ceasefire": 6}}
+OTHER_CEASEFIRE = {"talks-lone-player": {"ceasefire": 4}}
 RESPONSES = ("decline", "support", "force")
 DEBRIEF_RUNS = 8
 
