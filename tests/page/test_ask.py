@@ -29,7 +29,7 @@ from tests.support.tiers import long_except
 
 STORED = json.loads(ESTIMATES.read_text("utf-8"))["estimates"]
 SURVIVAL = ("plan", "acts", "monitors", "added")
-NOISY_GAIN = "snapback 0.2 144 without hardly 0"
+SMALL_GAIN = "snapback 0.2 144 without hardly 0"
 US_STEP = "framework.tier_3.opens_hours"
 MONTH = {"scenario.days": 30}
 
@@ -89,13 +89,13 @@ def test_survival_has_no_interval_exactly_where_bad_faith_is_uncertain():
     for key, asked in combinations().items():
         is_uncertain = "bad_faith" in asked["settings"]
         *levels, gain = (STORED[key][name][1:] == [None, None] for name in SURVIVAL)
-        assert levels == [is_uncertain] * 3 and gain == (is_uncertain or key == NOISY_GAIN), key
+        assert levels == [is_uncertain] * 3 and gain == is_uncertain, key
 
 
 @pytest.mark.long
-def test_a_fresh_comparison_withholds_the_same_noisy_gain():
-    fresh = ask_estimates.compared(CeasefireRequest.parse(combinations()[NOISY_GAIN]))
-    assert ask_estimates.estimates_of(fresh, fresh)["added"] == STORED[NOISY_GAIN]["added"]
+def test_a_fresh_comparison_gives_the_same_small_gain():
+    fresh = ask_estimates.compared(CeasefireRequest.parse(combinations()[SMALL_GAIN]))
+    assert ask_estimates.estimates_of(fresh, fresh)["added"] == STORED[SMALL_GAIN]["added"]
 
 
 def test_a_further_column_outdates_the_table(monkeypatch):
