@@ -66,6 +66,7 @@ def test_r21_trust_is_the_responses_that_came_over_those_that_were_due():
     assert trust_after(1.0, 8.0, 0.0, 0.0) == trust_after(1.0, 8.0, 3.0, 3.0) == 1.0
     assert trust_after(1.0, 8.0, 0.0, 2.0) == 0.8
     assert trust_after(0.5, 8.0, 2.0, 0.0) == 0.75
+    assert trust_after(0.0, 8.0, 2.0, 2.0) == 0.0
 
 
 def test_silent_states_do_not_hide_the_united_states():

@@ -169,6 +169,9 @@ SAME = {
     "always declining equals reliability 0": excused(
         both(DECLINING, {"reliability": 0}, FIXED_STANCE | {"beliefs.credibility": 0}), UNBOUND_US
     ),
+    "a punishment that nobody expects changes nothing": both(
+        {"measures.punishment": 5}, {}, {"beliefs.credibility": 0}
+    ),
     "a promise that nobody believes or follows changes nothing": excused(
         both(UNBELIEVED, {}), SUBSTANTIAL_FORCE
     ),
