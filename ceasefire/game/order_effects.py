@@ -20,6 +20,7 @@ from environment.events.endings import SURVIVED
 from experiments.designs.study import DEFAULT_SEED
 from experiments.settings.scenario import Scenario
 from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario
+from experiments.versioning.identity import SEMANTICS
 
 CEASEFIRES = (1, 2, 3, 4, 5, 6)
 DECISIVE_IF_ODD = (1, 4, 5)
@@ -28,6 +29,11 @@ SEARCHED = 1100
 """Replications among which each of the `CEASEFIRES` is picked."""
 FEWEST_SURVEYED = 60
 """Cease-fires that a survey replays even if fewer are asked for, so that it meets enough crises for a margin."""
+ORDERS_PROMISE_FROM = 13
+"""The first model version whose replays order the promised response in a crisis, as the exercise does.
+
+Earlier versions leave it to the built-in United States, which declines while it is disengaged.
+"""
 
 
 class Sequel(NamedTuple):
@@ -65,12 +71,15 @@ class Replays:
     def __init__(self, scenario: Scenario, seed: int, replication: int) -> None:
         self._run = SeatedRun(replication_scenario(scenario, seed, replication), seed, replication, ["usa"])
         self._start, self._promise = self._run.save(), scenario.values["doctrine.major"]
+        has_orders = (scenario.model_version or SEMANTICS) >= ORDERS_PROMISE_FROM
+        self._orders = dict.fromkeys(range(MOST_CRISES), str(self._promise)) if has_orders else {}
         self.as_promised = self._sequels({})
         self.lasts = bool(self._run.record["ending"] == SURVIVED)
 
-    def _sequels(self, orders: dict[int, str]) -> list[Sequel]:
+    def _sequels(self, changes: dict[int, str]) -> list[Sequel]:
         """Play with some orders changed, by the index of their crisis, and return what follows each crisis."""
         state, earlier_risks = self._run.record, list[float]()
+        orders = self._orders | changes
 
         def decide(question: Question) -> str | None:
             if not is_crisis(question):

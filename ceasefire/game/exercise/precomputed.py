@@ -20,7 +20,13 @@ from ceasefire.game.exercise import seeds
 from ceasefire.game.exercise.facts import RUSSIAS, Facts, Play, draft_digits
 from ceasefire.game.exercise.parts import VERSION, Exercise
 from ceasefire.game.guarantees import DRAFTS, GUARANTEES, Draft, guarantee_values, values_file
-from ceasefire.game.order_effects import CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, seeks_decisive
+from ceasefire.game.order_effects import (
+    CEASEFIRES,
+    DECISIVE_IF_ODD,
+    ORDERS_PROMISE_FROM,
+    SEARCHED,
+    seeks_decisive,
+)
 from ceasefire.game.talks_game import ROUNDS, WEEKS_APART
 from ceasefire.game.treaties import MEASURES, RUNS, TREATIES, setting_of
 from experiments.running.progress import bar
@@ -117,7 +123,8 @@ def why_outdated(path: Path = FILE) -> str:
 def _key(runs: int, count: int | None) -> Key:
     latest = _released()[-1]
     choice = [count, stakes(latest), firm_seed(latest), seeds.FEWEST_SIGNABLE, seeds.MOST_SIGNABLE]
-    rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, CEASEFIRES, DECISIVE_IF_ODD, SEARCHED]
+    picking = [CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, ORDERS_PROMISE_FROM]
+    rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, *picking]
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
     values = values_file(SEMANTICS).is_file() and guarantee_values(SEMANTICS).round(6).tolist()
     ceasefires = [describe(Draft(TREATIES[0], each).regime.scenario(SEMANTICS)) for each in GUARANTEES]
