@@ -191,7 +191,8 @@ def test_resuming_adds_a_value_and_a_baseline_and_keeps_edited_files(folder):
     differences = table.query("compared_with == 'Ukraine alone'").set_index("reliability")["estimate"]
     levels = table[table["compared_with"].isna()].set_index("framework")["estimate"]
     assert differences.index.tolist() == [0.2, 0.5, 0.8] and "monitoring only" in levels
-    assert differences.tolist() == pytest.approx((levels["plan"] - levels["Ukraine alone"]).tolist())
+    implied = (levels["Ukraine alone"] + differences).clip(lower=0)  # an estimated rate is never negative
+    assert implied.tolist() == pytest.approx(levels["plan"].tolist())
     tidy = ceasefire.load(folder).tidy().sort_values("reliability").set_index("quantity")["estimate"]
     assert tidy["major_attacks"].tolist() == pytest.approx(levels["plan"].tolist())
     assert tidy["major_attacks_vs_ukraine_alone"].tolist() == pytest.approx(differences.tolist())

@@ -75,7 +75,7 @@ def test_europe_objects_only_if_it_prefers_no_troops_or_support(issue, option, o
 
 @pytest.mark.slow
 def test_signing_uses_the_agreed_guarantee_and_refuses_another():
-    talks = TalksGame(8)
+    talks = TalksGame(2)
     assert talks.propose(*TREATY).europe is None
     assert talks.propose(*TREATY, guarantee="support").agreed
     for conflict in ({"major": "force"}, {"lesser": "decline"}):
@@ -104,8 +104,8 @@ def test_a_guarantee_that_cannot_be_proposed_uses_no_round(model, guarantee, wor
 @pytest.mark.long
 def test_a_survey_gives_the_means_of_games_that_are_played_with_each_order(monkeypatch):
     def finished(game):
-        while game.decision:
-            game.delegate()
+        while crises.run_to_crisis(game):
+            game.choose("force")
         return game.outcomes["ending"] == "survived", game.outcomes["war_risk"]
 
     played = []
@@ -113,7 +113,7 @@ def test_a_survey_gives_the_means_of_games_that_are_played_with_each_order(monke
         game = crises.start(FORCE.regime, 1, replication, SEMANTICS)
         while crises.run_to_crisis(game):
             played.append([finished(game.replayed((*game.choices, order))) for order in RESPONSES])
-            game.delegate()
+            game.choose("force")
     monkeypatch.setattr(order_effects, "FEWEST_SURVEYED", 0)
     survey, means = order_effects.survey(FORCE.regime, 12, SEMANTICS), np.mean(played, axis=0)
     assert survey["crises"] == len(played) and 0 < means[0, 0] < 1 and means[0, 1] < means[2, 1]

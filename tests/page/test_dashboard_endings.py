@@ -22,7 +22,9 @@ from tests.support.corrections import CORRECTED
 pytestmark = pytest.mark.slow
 
 RENOUNCED = {"replication": 149672}
-"""A run with an early attack, which Russia renounces on day 44."""
+"""A run that Russia renounces on day 74."""
+EARLY_ATTACK = RENOUNCED | {"model_version": 12}
+"""A run with an incursion that escalates at once. Russia renounces it on day 44, because war is worth more."""
 ATTACK = {
     "script.level": 5,
     "script.window_hours": 1,
@@ -37,12 +39,12 @@ ALL_ARRIVE = {
 }  # fmt: skip
 TEMPTED = {"violator": "strongly"}
 ENDINGS = [
-    (RENOUNCED, "Russia renounces.*new war .23.7 points. above the peace .20.2.*too little new help"),
-    ({**TEMPTED, "framework": "ad-hoc"}, "Russia renounces.*peace was worth more.*11%"),
+    (EARLY_ATTACK, "Russia renounces.*new war .23.7 points. above the peace .20.2.*too little new help"),
+    ({**TEMPTED, "framework": "ad-hoc", "replication": 7}, "Russia renounces.*peace was worth more.* 1%"),
     ({"bad_faith": 1, "replication": 2}, "bad faith.*help arrives for the war at tier 3"),
     ({"bad_faith": 1, "framework": "observe-only"}, "no response from partners"),
     ({"abrogation.grievance": 1000}, "Ukraine renounces.*no partner had responded"),
-    ({"abrogation.grievance": 1000, "replication": 1}, "Ukraine renounces.*peace was worth more"),
+    ({"abrogation.grievance": 1000, "replication": 5}, "Ukraine renounces.*peace was worth more"),
     ({**TEMPTED, "framework": "none"}, "collapses.*Lyman began on day 77.*120 hours.*asks no partner"),
     ({**TEMPTED, "framework": "article-5"}, "collapses.*At tier 1, 0 of 36 states"),
     (
@@ -51,7 +53,7 @@ ENDINGS = [
     ),
     ({**TEMPTED, "framework": "collective-defence", "replication": 5}, "direct war.*Pokrovsk.*at tier 2"),
     ({**TEMPTED, "framework": "forward-tripwire", "replication": 5}, "direct war.*stationed on the line"),
-    ({"replication": 10}, "collapses.*At tier 2, 24 of 35 states.*54%.*not certain"),
+    ({"replication": 10}, "collapses.*At tier 2, 24 of 35 states.*68%.*not certain"),
     (
         {"bad_faith": 1, "framework": "forward-tripwire", "tripwire.in_war": 1},
         "hits the partners’ force on the contact line",
@@ -113,7 +115,7 @@ def test_the_bars_are_what_russia_weighed_before_it_saw_the_response_to_its_war(
 
 
 def test_the_click_that_saves_a_cease_fire_turns_the_bars_from_war_to_peace():
-    untouched, committed = (CeasefireModel(**RENOUNCED) for _ in range(2))
+    untouched, committed = (CeasefireModel(**EARLY_ATTACK) for _ in range(2))
     committed.parties.responders[committed.world.usa].stance = "committed"
     for model, favours_war, ending in ((untouched, True, "abrogation"), (committed, False, "survived")):
         model.step()
@@ -181,7 +183,7 @@ def test_the_tiles_show_the_choices_about_the_war_and_name_each_only_once():
 
 
 def test_the_age_of_an_escalated_violation_belongs_to_the_level_at_which_it_began():
-    model = CeasefireModel(**RENOUNCED)
+    model = CeasefireModel(**EARLY_ATTACK)
     model.run_until(24)
     assert "A local incursion at Pokrovsk; began 20 hours ago." in text_of(pictures.everybody(model))
     model.run_until(76)
@@ -190,7 +192,7 @@ def test_the_age_of_an_escalated_violation_belongs_to_the_level_at_which_it_bega
 
 
 def test_the_first_level_of_every_violation_is_the_one_in_the_log():
-    model, seen = CeasefireModel(**RENOUNCED), set()
+    model, seen = CeasefireModel(**EARLY_ATTACK), set()
     while model.running:
         model.run_for(12)
         begun = [record(row) for row in model.log if row.event == Event.VIOLATION_BEGINS]

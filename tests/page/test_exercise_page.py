@@ -264,12 +264,12 @@ def test_pasted_links_are_plotted_and_their_text_stays_text(
 ) -> None:
     draft, weak, link = (
         accepted(library, 1, "0")[0],
-        accepted(library, 1, "2")[0],
+        accepted(library, 1, "1")[0],
         f"{one_file}#v=2&seed={SEED}",
     )
     lines = [
         f"<i>Window</i> {link}&drafts={draft}&doctrine=12&at=story",
-        f"{link}&table=%3Ci%3EDoor%3C/i%3E&drafts={weak}&doctrine=00&at=story",
+        f"{link}&table=%3Ci%3EDoor%3C/i%3E&drafts={weak}&doctrine=11&at=story",
         f"{link}&drafts=00000&at=debrief",
         "no link",
     ]
@@ -278,13 +278,13 @@ def test_pasted_links_are_plotted_and_their_text_stays_text(
     press(page, "Plot the treaties")
     rows, doctrines = (
         page.locator("#plotted tbody tr").all_inner_texts(),
-        {"12": library.part(f"2/draft/{draft}"), "00": library.part(f"2/draft/{weak}")},
+        {"12": library.part(f"2/draft/{draft}"), "11": library.part(f"2/draft/{weak}")},
     )
     assert "<i>Window</i>" in rows[0] and "<i>Door</i>" in rows[1] and not page.locator("#plotted i").count()
-    assert doctrines["12"]["survival"]["text"] in rows[0] and doctrines["00"]["cost"]["text"] in rows[1]
+    assert doctrines["12"]["survival"]["text"] in rows[0] and doctrines["11"]["cost"]["text"] in rows[1]
     assert "No deal" in rows[2] and page.inner_text("#unread").startswith("Line 4 is left out")
-    firm, absent = (dot.bounding_box() for dot in page.locator(".plot").first.locator("circle").all())
-    assert firm["x"] > absent["x"] and firm["y"] < absent["y"]
+    firm, supporting = (dot.bounding_box() for dot in page.locator(".plot").first.locator("circle").all())
+    assert firm["x"] > supporting["x"] and firm["y"] < supporting["y"]
     check_accessibility(page)
     assert open_page(context.new_page(), page.url).text_content("#plotted") == page.text_content("#plotted")
 

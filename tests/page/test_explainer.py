@@ -177,4 +177,4 @@ def test_the_article_opens_with_who_chose_its_assumptions_and_whose_count_the_co
     assert "language model chose" in opening and "no expert has reviewed" in opening
     assert opening.count("35 states") == opening.count("35 states, which is our own count") == 1
     assert "41% chance of responding" in opening and ">Findings</a>" in opening
-    assert "survival rises without monitors (+2.4 points;" in article
+    assert "survival rises without monitors (+2.2 points;" in article

@@ -11,6 +11,7 @@ from ceasefire.api.sweeps import comparison
 from ceasefire.page.request import CeasefireRequest, alone, explanation, next_replication, playback
 from ceasefire.page.tools import analysts
 from environment.errors import BadInput
+from environment.support.formatting import format_percent
 from experiments.settings.scenario import resolve, without_response
 from experiments.uncertainty.parameter_sets import ordered_draws, set_index
 
@@ -64,7 +65,8 @@ def test_two_settings_have_the_numbers_of_compare() -> None:
     found = analysts.compare({"b": {"settings": settings, "seed": 2}, "runs": 12})["rows"][0]
     results = results_in_memory(configured(comparison((), settings), runs=12, seed=2))
     monitors, _, plan = results.answer().rows
-    assert [found["a"].split()[0], found["b"].split()[0]] == [monitors[1], plan[1]]
+    shares = [float(found[side].partition("%")[0]) / 100 for side in "ab"]
+    assert [*map(format_percent, shares)] == [monitors[1], plan[1]]
 
 
 @pytest.mark.slow

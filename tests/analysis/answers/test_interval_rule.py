@@ -68,8 +68,9 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences
     results = results_in_memory(study)
     after = results_in_memory(changed_study(study, change, assumptions=False)[0])
     what_if = ChangeResults(results, after.table, [change])
-    _, _, moved, *_ = (row.estimate for row in what_if.selected("survival"))
+    *_, moved = (row.estimate for row in what_if.selected("survival"))
     assert "90% instead of 41%" in what_if.answer().sentences[0]
+    assert what_if.answer().sentences[1].startswith("Under ad hoc responses")
     assert WIDENED in what_if.answer().notes
     for answer, expected in (
         (results.answer(), results.table.between("holds", 0, 1)),

@@ -542,8 +542,10 @@ def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(folder, numbe
     assert all(shard["matches"] and len(shard["sha256"]) == 64 for shard in output["shards"])
     for macro in (output["macro"], "\\" + output["macro"], output["macro"] + "Interval"):
         assert json.loads(printed("trace", macro, "--report", f"{folder}/report", *as_json)) == output
-    listed = printed("trace", numbers["little.effect.0"].text, "--report", str(folder))
-    assert "little.effect.0 " in listed and listed.count("\n") > 3
+    text = numbers["little.effect.0"].text
+    alike = [name for name, number in numbers.items() if number.text == text]
+    listed = printed("trace", text, "--report", str(folder))
+    assert len(alike) > 1 and all(f"  {name} " in listed for name in alike)
     assert "calculated again from the stored runs" in printed("trace", name, cwd=folder.parent)
 
 

@@ -137,8 +137,8 @@ def test_intervals_from_a_small_pool_cover_only_if_they_are_clustered() -> None:
     """The reduced form resamples whole blocks of a pool as large as half a study."""
     sets, random = 50, np.random.default_rng(1)
     pool = calibrated_pool(sets, BLOCK)
-    drawn = random.integers(sets, size=(200, RUNS // BLOCK, 1))
+    drawn = random.integers(sets, size=(600, RUNS // BLOCK, 1))
     studies = (BLOCK * drawn + np.arange(BLOCK)).reshape(-1, RUNS)
     for name, (covered, given) in coverage(pool, studies, True).items():
-        assert covered >= 0.9 and given >= 0.99, name  # 200 studies measure coverage to about 3 points
-    assert coverage(pool, studies, False)["attacks"][0] < 0.85
+        assert covered >= 0.9 and given >= 0.99, name  # 600 studies measure coverage to about 2 points
+    assert coverage(pool, studies[:200], False)["attacks"][0] < 0.85

@@ -212,7 +212,7 @@ def run_here(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:
 @pytest.mark.slow
 def test_the_strongest_predictions_hold_in_a_few_runs():
     names = ("offence-favoured", "ukraine-more-capable-alone", "attack-costlier", "stronger-terms")
-    table = judge_signs([sign for sign in signs() if sign.name in names], 100, 1, run_here)
+    table = judge_signs([sign for sign in signs() if sign.name in names], 140, 1, run_here)
     assert len(table) == 11
     assert set(table["verdict"][table["violator"] != "marginally"]) == {RIGHT}
     assert WRONG not in set(table["verdict"])

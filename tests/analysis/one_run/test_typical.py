@@ -53,7 +53,7 @@ def test_local_action_does_not_follow_a_violation_that_is_over():
 
 @pytest.mark.slow
 def test_a_slow_inquiry_into_an_earlier_breach_is_not_said_to_concern_the_attack():
-    reason = ceasefire.run(replication=360, days=600).explanation.reason
+    reason = ceasefire.run(replication=360, days=600, settings={"model_version": 12}).explanation.reason
     assert "182 hours to verify the earlier breach" in reason
 
 

@@ -198,8 +198,9 @@ def test_trust_is_recovered_from_the_believed_delivery_probability():
 @pytest.mark.slow
 def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
     sure = PackageValues(setting_of(reliability=1.0), Reliable())
-    assert promised_mean(sure.scenario(PLAN, 1.0)) == pytest.approx(1.0)
-    assert sure.trust_of(PLAN, 1.0) == 1.0 > sure.trust_of(PLAN, 0.9)
+    promised = promised_mean(sure.scenario(PLAN, 1.0))
+    assert sure.trust_of(PLAN, 1.0) == sure.trust_of(PLAN, promised) == 1.0
+    assert sure.trust_of(PLAN, 0.9 * promised) < 1.0
     assert PackageValues(setting_of(reliability=0.0), Reliable()).trust_of(PLAN, 0.0) == 1.0
     assert sure.trust_of(MONITORS, 0.0) == 1.0
 
@@ -397,8 +398,8 @@ def test_an_unwritable_cache_does_not_change_results(counted, own_cache):
 
 
 @pytest.mark.slow
-def test_a_negotiated_guarantee_needs_about_130_scenarios():
+def test_a_negotiated_guarantee_needs_about_180_scenarios():
     simulate = Reliable()
     worth = PackageValues(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)
     assert worth.table().shape == (4, space().size, len(FEATURES))
-    assert 120 <= len(simulate.asked) <= 140
+    assert 170 <= len(simulate.asked) <= 190

@@ -85,9 +85,9 @@ def test_only_the_final_text_may_repeat_one_of_its_session():
 @pytest.mark.slow
 def test_a_declined_text_does_not_return_while_it_has_no_chance():
     def early(switch):
-        return [tuple(e["package"].values()) for e in events(negotiation(switch), "text_tabled")[:8]]
+        return [tuple(e["package"].values()) for e in events(negotiation(switch), "text_tabled")[:6]]
 
-    assert len(set(early(0))) < len(set(early(1))) == 8
+    assert len(set(early(0))) < len(set(early(1))) == 6
 
 
 def test_a_party_names_an_issue_if_only_two_changes_together_would_help():

@@ -22,5 +22,6 @@ def test_a_valuation_after_a_failed_cease_fire_reports_every_batch_of_runs(calib
     activities = []
     with listening(activities.append):
         worth.table(trust=0.5)
-    assert activities == [("simulating package values", number, 2) for number in (1, 1, 2, 2)]
+    # Two packages, and the guaranteed one again for the years after its term.
+    assert activities == [("simulating package values", number, 3) for number in (1, 1, 2, 2, 3, 3)]
     assert simulate(worth.scenario(worth.codes[1], 0.5)).shape == (6, 3)

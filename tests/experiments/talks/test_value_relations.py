@@ -27,9 +27,9 @@ def values_with(**settings):
     return precomputed_values({CONSISTENT: 1} | settings)
 
 
-def value_to_ukraine(worth):
+def value_to_ukraine(worth, table=None):
     """Return what each package's cease-fire is worth to Ukraine, without its stakes in the terms."""
-    table = worth.table()
+    table = worth.table() if table is None else table
     return Preferences(worth.setting.space, worth.setting.values, table)._cease_fire(UKRAINE, table[UKRAINE])
 
 
@@ -77,10 +77,15 @@ def test_faster_attribution_lowers_the_violence_per_year_of_peace():
     [("talks.given_term", ("5", "15", "20", "30", "50")), ("reliability", (0.0, 0.22, 0.6, 1.0))],
 )
 def test_a_longer_or_more_reliable_guarantee_never_harms_ukraine(key, levels):
-    """Troops on the line are left out, because they risk direct war."""
+    """Troops on the line are left out, because they risk direct war. The test detects a loss of two standard errors."""
     kept = resolve_talks().space.has({"deployment": ("none", "rear")})
-    values = [value_to_ukraine(values_with(**{key: level}))[kept] for level in levels]
-    assert np.diff(values, axis=0).min() >= -NOISE
+    valuations = [values_with(**{key: level}) for level in levels]
+    gains = np.diff([value_to_ukraine(worth) for worth in valuations], axis=0)
+    left_out = [[value_to_ukraine(worth, table) for table in worth.jackknife()] for worth in valuations]
+    batches = valuations[0].batches
+    errors = np.sqrt((batches - 1) * np.diff(left_out, axis=0).var(axis=1))
+    assert (gains + np.maximum(NOISE, 2 * errors))[:, kept].min() >= 0
+    assert gains.sum(axis=0)[kept].min() > 0
 
 
 @pytest.mark.long
