@@ -144,7 +144,7 @@ def test_the_warnings_end_once_their_advice_is_followed():
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("folders", "svg_only")
+@pytest.mark.usefixtures("folders")
 def test_a_new_export_sets_aside_only_the_file_that_was_edited():
     Path("export/answer.md").write_text("My notes.", "utf-8")
     printed("effects", "sizes", "--quantity", "war_risk", "--out", "export")
