@@ -117,7 +117,8 @@ def test_released_numbers_tables_downloads_and_anchors_still_exist(paper, releas
         assert {*released[kind]} <= {*now[kind]}, kind
     assert released["cited"].keys() <= now["cited"].keys()
     if released.get("model") == now["model"]:  # the records of releases up to 1.3.0 name no model version
-        assert {name: now["cited"][name] for name in released["cited"]} == pytest.approx(released["cited"])
+        cited = {name: now["cited"][name] for name in released["cited"]}
+        assert cited == pytest.approx(released["cited"], nan_ok=True)  # a withheld rate stays withheld
     assert [name for name in released["files"] if not (ROOT / "docs" / name).is_file()] == []
     assert len({*now["anchors"]}) == len(now["anchors"])
 

@@ -296,8 +296,9 @@ SMALLER = {
 
 def as_run(name: str, words: str) -> str:
     """Adapt a recorded command line so that it is fast and produces all of its keys."""
-    # Which kinds of event the first weeks have depends on the model; a year has them all.
-    return f"{words.replace('run --days 20', 'run --days 365')} {SMALLER.get(name, '')}"
+    # Which kinds of event the first weeks have depends on the model; a year of this run has them all.
+    longer = words.replace("run --days 20", "run --days 365 --replication 2")
+    return f"{longer} {SMALLER.get(name, '')}"
 
 
 @contextmanager
