@@ -74,7 +74,7 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences
     assert WIDENED in what_if.answer().notes
     for answer, expected in (
         (results.answer(), results.table.between("holds", 0, 1)),
-        (what_if.answer(), moved.corrected(2)),  # it states one change for each framework
+        (what_if.answer(), moved.corrected(3)),  # one change for each framework, and their difference
     ):
         [ends] = re.findall(r"Monte Carlo interval (\S+) to (\S+)\)", " ".join(answer.sentences[:2]))
         digits = len(ends[0].partition(".")[2])
