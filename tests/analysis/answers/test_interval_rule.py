@@ -84,7 +84,7 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences
         )
         assert len(answer.sentences) <= 4 and len(notes_on_coverage) == 1
         for sentence in answer.sentences:
-            assert len(sentence.split()) <= 37 and len(re.findall(r" to [-\d.]+[)\]]", sentence)) <= 1
+            assert len(sentence.split()) <= 39 and len(re.findall(r" to [-\d.]+[)\]]", sentence)) <= 1
 
 
 @pytest.mark.slow

@@ -107,7 +107,9 @@ def check_outputs(result, warning):
     if warnings:
         memo = " ".join(each.text for each in Document(io.BytesIO(result.memo_content())).paragraphs)
         texts = [answer.text(), answer_files(result, "")["answer.md"].decode(), result.caption(), memo]
-        assert all(squeezed(note) in squeezed(text) for note in warnings for text in texts)
+        # A note does not repeat a sentence that the answer has already.
+        sentences = [sentence for note in warnings for sentence in re.split(r"(?<=\.) ", note)]
+        assert all(squeezed(sentence) in squeezed(text) for sentence in sentences for text in texts)
 
 
 @pytest.mark.parametrize(
