@@ -68,12 +68,13 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences
     results = results_in_memory(study)
     after = results_in_memory(changed_study(study, change, assumptions=False)[0])
     what_if = ChangeResults(results, after.table, [change])
-    _, _, moved, *_ = (row.estimate for row in what_if.selected("survival"))
+    *_, moved = (row.estimate for row in what_if.selected("survival"))
     assert "90% instead of 41%" in what_if.answer().sentences[0]
+    assert what_if.answer().sentences[1].startswith("Under ad hoc responses")
     assert WIDENED in what_if.answer().notes
     for answer, expected in (
         (results.answer(), results.table.between("holds", 0, 1)),
-        (what_if.answer(), moved.corrected(2)),  # it states one change for each framework
+        (what_if.answer(), moved.corrected(3)),  # one change for each framework, and their difference
     ):
         [ends] = re.findall(r"Monte Carlo interval (\S+) to (\S+)\)", " ".join(answer.sentences[:2]))
         digits = len(ends[0].partition(".")[2])
@@ -83,7 +84,7 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences
         )
         assert len(answer.sentences) <= 4 and len(notes_on_coverage) == 1
         for sentence in answer.sentences:
-            assert len(sentence.split()) <= 37 and len(re.findall(r" to [-\d.]+[)\]]", sentence)) <= 1
+            assert len(sentence.split()) <= 39 and len(re.findall(r" to [-\d.]+[)\]]", sentence)) <= 1
 
 
 @pytest.mark.slow
