@@ -11,11 +11,11 @@ from tests.support.nested_simulation import TRUTH, simulate
 
 ESTIMATORS = {"level": level, "difference": difference, "relative": relative_change}
 DOCUMENTED = {
-    "level of a mean": {400: 0.14, 2000: 0.08},
-    "level of a ratio": {400: 0.08, 2000: 0.05},
-    "difference of a mean": {400: 0.22, 2000: 0.15},
-    "difference of a ratio": {400: 0.15, 2000: 0.12},
-    "relative of a mean": {400: 0.31, 2000: 0.16},
+    "level of a mean": {400: 0.13, 2000: 0.09},
+    "level of a ratio": {400: 0.09, 2000: 0.05},
+    "difference of a mean": {400: 0.18, 2000: 0.16},
+    "difference of a ratio": {400: 0.19, 2000: 0.13},
+    "relative of a mean": {400: 0.23, 2000: 0.21},
 }
 """The median error of the worse end as a share of the true width, from docs/explanation/uncertainty.md."""
 
@@ -41,7 +41,9 @@ def test_every_kind_of_interval_that_is_shown_is_near_the_truth():
     rows = []
     for seed in (1, 2, 3):
         arms = dict(simulate(4, seed))
-        rows += [*errors_of(arms, 0, 2000), *errors_of(arms, 400 * seed, 400)]
+        rows += errors_of(arms, 0, 2000)
+        for first in range(0, 2000, 400):
+            rows += errors_of(arms, first, 400)
     errors = pd.DataFrame(rows, columns=["kind", "runs", "error"])
     typical = errors.groupby(["kind", "runs"])["error"].median()
     far_off = (errors.query("runs == 2000")["error"] > 0.5).mean()
