@@ -1,6 +1,6 @@
 """Find the true 90% intervals over parameter sets by nested simulation.
 
-``python -m tests.support.nested_simulation`` rewrites `TRUTH`, which takes about six processor-minutes.
+``python -m tests.support.nested_simulation`` rewrites `TRUTH`, which takes about seven processor-minutes.
 
 All 500 sets get 100 paired runs in four arms. A set's remaining noise is removed by regression on the calibrated
 parameters, whose residuals are shrunk to their true variance. This shares no code with the intervals under test.
