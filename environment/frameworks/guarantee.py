@@ -23,7 +23,7 @@ def has_guarantee(framework: Framework, values: Mapping[str, Value]) -> bool:
         return True
     if any(asks_partners(tier.called.value) for tier in framework.tiers):
         return True
-    return has_guarantee_alone(values, binds_ukraine="Ukraine" in framework.binds.value)
+    return has_guarantee_alone(values, framework.binds_ukraine)
 
 
 def has_guarantee_alone(values: Mapping[str, Value], binds_ukraine: bool) -> bool:

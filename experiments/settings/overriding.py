@@ -51,5 +51,5 @@ def asked_states(scenario: Scenario) -> Iterator[tuple[str, tables.State]]:
     framework, states = scenario.framework, tables.states()
     for key, tier in zip(TIER_KEYS, framework.tiers, strict=False):
         yield from ((key, states[index]) for index in tables.members(tier.called.value))
-        if "Ukraine" in framework.binds.value:  # the coalition's leader takes Ukraine's place in a tier
+        if framework.binds_ukraine:  # the coalition's leader takes Ukraine's place in a tier
             yield key, states[0]

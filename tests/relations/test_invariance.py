@@ -1,5 +1,7 @@
 """Two descriptions of the same cease-fire give the same runs, and nothing acts before it happens."""
 
+from itertools import product
+
 import numpy as np
 import pytest
 
@@ -9,6 +11,7 @@ from environment.log import UKRAINE, Event
 from environment.parameters import schema
 from environment.rules.draws import DAY
 from experiments import compiled
+from experiments.settings.scenario import is_left_to_ukraine, resolve, without_partners
 from tests.relations.varied_scenarios import (
     ANNOUNCEMENTS,
     PURPOSE,
@@ -245,3 +248,26 @@ def test_a_run_in_a_batch_equals_the_same_run_alone(number):
     batch = compiled.simulate_many(case.scenario, PURPOSE, range(RUNS))
     for replication, (_, totals) in enumerate(case.runs()):
         assert {name: batch[name][replication] for name in totals} == totals
+
+
+@over_cases
+def test_a_scenario_that_counts_as_ukraine_alone_has_the_runs_of_its_baseline(number):
+    # The baseline resets cohesion, which selects Ukraine's random number but leaves its probability unchanged.
+    settings = varied(number).without("reliability.", "doctrine.", "conduct.", "cohesion.").settings
+    settings |= {"opportunities.ukraine_per_day": 0.08}
+    both_sides = {
+        "framework.binds": "Russia,Ukraine",
+        "framework.tier_1.measures.Ukraine": "support_suspension",
+    }
+    plans = [("ukraine-acts", {}), ("ukraine-acts", both_sides), ("multi-tier", {}), ("two-sided", {})]
+    scenarios = [
+        resolve(framework, settings=settings | clauses | {"reliability": reliability})
+        for (framework, clauses), reliability in product(plans, [0, 0.9])
+    ]
+    alone = [*filter(is_left_to_ukraine, scenarios)]
+    assert alone
+    for scenario in alone:
+        own = compiled.simulate_many(scenario, PURPOSE, range(RUNS))
+        baseline = compiled.simulate_many(without_partners(scenario), PURPOSE, range(RUNS))
+        for outcome in ("days_survived", "violence", "violations_5"):
+            assert np.array_equal(own[outcome], baseline[outcome]), outcome
