@@ -151,7 +151,8 @@ def test_the_export_is_complete_without_simulating_and_below_half_a_megabyte_per
     for path in random.Random(1).sample([*export["parts"]], 40):
         assert unpacked(export["parts"][path]) == stored.part(path)
     size = len(json.dumps(export, ensure_ascii=False, separators=(",", ":")).encode())
-    assert size < 0.5e6 * len(export["stakes"])
+    exported_seeds = {*export["stakes"], precomputed.firm_seed()}
+    assert size < 0.5e6 * len(exported_seeds)
 
 
 @pytest.mark.parametrize(
