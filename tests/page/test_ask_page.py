@@ -304,6 +304,7 @@ def test_the_article_is_short_and_keeps_the_defaults_while_the_tools_follow_ask(
     opened.wait_for_selector("#seat-step:has-text('Decision 1')")
 
 
+@pytest.mark.long
 def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     setting(more, "participation Germany").select_option("no")
     setting(more, "partners' reliability").fill("70 to 20")

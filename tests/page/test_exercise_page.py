@@ -179,6 +179,7 @@ def test_a_wrong_link_gets_one_message(context: BrowserContext, one_file: str) -
         page.wait_for_selector(f"#screen .error:has-text('{words}')")
 
 
+@pytest.mark.long
 def test_the_links_of_release_0_5_0_show_their_games(context: BrowserContext, served: Served) -> None:
     links = (Path(__file__).parents[1] / "released" / "stored-0.5.0" / "links.txt").read_text("utf-8")
     finished, unfinished = (served.address + line.split()[1] for line in links.splitlines())

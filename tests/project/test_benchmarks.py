@@ -220,6 +220,7 @@ def test_pairing(capsys):
     assert all(one["pairs"] == 1 for one in found["divergence"])
 
 
+@pytest.mark.long
 def test_common_random_numbers_reduce_variance(capsys):
     """Outcomes at neighbouring reliabilities are correlated over 300 pairs of one-year runs."""
     pairing.benchmark(runs=300, logs=0, kinds=("steps",))

@@ -16,6 +16,7 @@ import pytest
 
 from tests.support.command_line import ROOT, python
 from tests.support.markdown import Fence, commands, fences, text
+from tests.support.tiers import long_except
 
 needs_git = pytest.mark.skipif(
     shutil.which("git") is None or not (ROOT / ".git").exists(), reason="needs Git to list the files to copy"
@@ -182,10 +183,9 @@ RECIPES = {
 }
 
 
-@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @needs_git
-@pytest.mark.parametrize("number", RECIPES)
+@pytest.mark.parametrize("number", long_except(RECIPES, 2))
 @pytest.mark.parametrize("compiled", [False, pytest.param(True, marks=pytest.mark.long)])
 def test_a_recipe_has_its_documented_effect(
     number: int, compiled: bool, request: pytest.FixtureRequest

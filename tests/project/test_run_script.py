@@ -81,6 +81,7 @@ def test_a_half_made_environment_is_marked_for_uv_to_rebuild(machine):
     assert (machine.clone / ".venv" / "pyvenv.cfg").is_file() and not list(machine.clone.glob(".venv/bin/*"))
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     ("has_venv", "unusable"), [(True, OLD_UV), (False, "exit 2")], ids=["too old", "broken, without venv"]
 )

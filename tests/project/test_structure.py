@@ -462,7 +462,7 @@ def test_every_rule_has_a_test_named_after_it() -> None:
     assert set().union(*rule_tests().values()) == set(IDS)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_test_named_after_a_rule_calls_that_rule() -> None:
     done = python("-m", "tests.support.rules_called", *rule_tests(), CEASEFIRE_PLAIN="1", PYTEST_ADDOPTS="")
     called = json.loads(done.stdout.splitlines()[-1])

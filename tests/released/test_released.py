@@ -673,6 +673,7 @@ def test_posterior_means_of_version_7_are_reported_as_other_runs_and_traced(
         assert ("= 0.01\n" in traced and "runs/" not in traced) == (file == "likely.json")
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(

@@ -101,6 +101,7 @@ def test_the_engine_matches_the_closed_form_with_enough_power(oracle):
     check(oracle, oracle.quick, oracle.sees)
 
 
+@pytest.mark.slow_cases(3)
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("oracle", EXACT, ids=names)
 def test_a_planted_two_percent_error_in_a_threshold_is_detected(oracle):

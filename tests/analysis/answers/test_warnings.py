@@ -140,6 +140,7 @@ def test_a_single_run_warns(settings, warning):
     assert playback(asked)["caveats"] == [warning]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("settings", "warning"), EARLIER_TRAPS.values(), ids=[*EARLIER_TRAPS])
 def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unrendered, monkeypatch):
