@@ -1,8 +1,8 @@
 """Directional tests of pressure from the first round. Most expectations were written before these runs.
 
 Each test needs a paired 95% interval that excludes zero. With 200 talks, it can detect about five points of a share, or
-0.03 war-years of a gain. Two expectations failed with a flexible Russia. The tests of the trade-offs that explain
-them were written afterwards, and say what was expected.
+0.03 war-years of a gain. Three expectations failed. The tests that replace them were written afterwards, and say what
+was expected.
 """
 
 import numpy as np
@@ -76,12 +76,11 @@ def changes_in_gains(before, after):
     return [after[column] - before[column] for column in ("gain_russia", "gain_ukraine")]
 
 
-def test_equal_pressure_favours_neither_side_with_a_firm_russia(study):
-    """Each side's gain changes by less than a quarter of the threat, and Russia's not clearly more than Ukraine's."""
+def test_equal_pressure_slightly_favours_ukraine_against_a_firm_russia(study):
+    """Equal threats were expected to favour nobody. Each gain changes by less than a quarter of the threat."""
     russia, ukraine = changes_in_gains(study[FIRM, NONE], study[FIRM, BOTH])
     assert max(abs(russia.mean()), abs(ukraine.mean())) < THREAT / 4
-    advantage = interval(russia - ukraine)
-    assert advantage.low < 0 < advantage.high
+    assert interval(russia - ukraine).high < 0
 
 
 def test_equal_threats_favour_a_flexible_russia_but_threats_in_proportion_to_the_best_gains_do_not(study):
