@@ -577,8 +577,8 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.long
 def test_the_command_stops_by_precision_and_says_so(tmp_path):
-    # With this seed, one design point first has an interval at 800 pairs, and the other has none at 1,000.
-    chances = ("--seed", "14", "--set", "opportunities.russia_per_day=0.06")
+    # In these runs, one design point first has an interval at 800 pairs, and the other has none at 1,000.
+    chances = ("--seed", "14", "--set", "model_version=12", "--set", "opportunities.russia_per_day=0.06")
     limits = ("--precision", "9", "--runs", "1000", "--fixed-parameters")
     text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[3:])
     assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in text

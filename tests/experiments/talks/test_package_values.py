@@ -260,13 +260,16 @@ def real(on_the_table, runs, **tables):
 
 def direct(worth: PackageValues, words: dict[str, str]) -> Floats:
     """Return a package's outcomes by simulating it directly, without the additive approximation."""
-    lapsed = {"guarantee": "observe-only", "term": "0", "deployment": "none", "binding": "one-sided"}
-    code, after = code_of(words), code_of(words | lapsed)
-    found = {c: worth.simulate(worth.scenario(c)) for c in (code, after)}
-    responds = words["guarantee"] not in ("observe-only", "none")
     times = Times(RHO, worth.years, HALF)
-    summaries = {each: summarise(runs, times) for each, runs in found.items()}
-    return Extrapolation(summaries, responds, float(words["term"]), times).of(code, after)
+    code = code_of(words)
+    guaranteed = summarise(worth.simulate(worth.scenario(code)), times)
+    responds = words["guarantee"] not in ("observe-only", "none")
+    extrapolation = Extrapolation({code: guaranteed}, responds, float(words["term"]), times, is_frail=True)
+    if not responds:
+        return extrapolation.followed_by(code, guaranteed)
+    without_partners = code_of(words | {"deployment": "none", "binding": "one-sided"})
+    expired = summarise(worth.simulate(worth.scenario(without_partners, trust=0.0)), times)
+    return extrapolation.followed_by(code, expired)
 
 
 @pytest.fixture

@@ -8,6 +8,7 @@ from typing import Any
 
 import numpy as np
 import pytest
+from scipy import integrate
 
 from agents.talks.preferences import PEACE, RETURN, SHIFTED, UKRAINE, Preferences
 from environment.talks.packages import RUSSIA, package_words
@@ -59,17 +60,28 @@ FACTORS = {"current": 1.0, "zone": 1.2, "withdrawal": 1.5}
 """By how much each line makes a pause shift more power."""
 
 
-HAZARDS = (0.05, 0.2, 0.6, 1.5)
+HAZARDS = (0.05, 0.2, 0.6, 3.0)
 
 
 def weights(setting, hazard, rho):
     """Return the discounted probability of renewed war, the same weighted by the power shift, and the peace share.
 
-    With k = rho + h and the shift's rate g, the second is h [1/k - 1/(k+g)].
+    The hazard h is constant in the simulated years. Of the cease-fires that last them, the parties expect a share
+    1 / (1 + h t) to last t further years (R43).
     """
-    k = rho + hazard
-    faster = k + math.log(2.0) / (setting.values["forecast.regrouping_days"] / 365.0)
-    return hazard / k, hazard * (1.0 / k - 1.0 / faster), rho / k
+    years = setting.values["worth.years"]
+    regrouping = math.log(2.0) / (setting.values["forecast.regrouping_days"] / 365.0)
+
+    def ending(rate):
+        """Return the mean of exp(-rate x T) over the time T at which the cease-fire ends."""
+        k = rate + hazard
+        early = -math.expm1(-k * years) * hazard / k
+        later, _ = integrate.quad(
+            lambda t: math.exp(-rate * t) * hazard / (1.0 + hazard * t) ** 2, 0, math.inf
+        )
+        return early + math.exp(-k * years) * later
+
+    return ending(rho), ending(rho) - ending(rho + regrouping), 1.0 - ending(rho)
 
 
 def closed_form(setting, hazard, party, line="current", stake=0.0):
@@ -120,14 +132,15 @@ def test_gains_on_each_line_match_the_closed_form(hazard):
 @pytest.mark.long
 @pytest.mark.parametrize("hazard", [0.2, 1.5])
 def test_a_stake_that_ends_with_the_peace_matches_the_closed_form(hazard):
-    """Each side keeps rho / (rho + h) of the stake, where rho is its own discount rate."""
+    """Each side keeps the share of the future that is at peace, at its own discount rate."""
     stakes = {f"stakes__guarantee__observe-only__{name}": 0.8 for name in ("russia", "ukraine")}
     setting = degenerate(hazard, weight__ukraine__discount=0.3, **stakes)
     gains, error = engine_gains(setting)
     without, _ = engine_gains(degenerate(hazard, weight__ukraine__discount=0.3))
     for party, rho in ((RUSSIA, 0.08), (UKRAINE, 0.3)):
         assert gains[0, party] == theory(*closed_form(setting, hazard, party, stake=0.8), error[0, party])
-        assert (gains - without)[:, party] == pytest.approx(0.8 * rho / (rho + hazard), abs=0.05)
+        *_, peace = weights(setting, hazard, rho)
+        assert (gains - without)[:, party] == pytest.approx(0.8 * peace, abs=0.05)
 
 
 @pytest.mark.long
@@ -139,8 +152,8 @@ def test_ukraine_cedes_less_land_for_a_less_durable_cease_fire():
         gains, error = (each[:, UKRAINE] for each in engine_gains(setting))
         area = 0.25 * setting.values["forecast.donetsk_km2"] / 1000.0
         peace, war = np.array([closed_form(setting, hazard, UKRAINE, line) for line in FACTORS]).T
-        assert gains[2] + area == theory(peace[2], war[2], error[2])
-        assert np.array_equal(gains >= 0.0, peace - np.array([0.0, 0.6, 1.0]) * area >= war)
+        for place, share_ceded in enumerate([0.0, 0.6, 1.0]):
+            assert gains[place] + share_ceded * area == theory(peace[place], war[place], error[place])
         kept.append(-gains[2] / area)  # the share of the disputed area that it must keep to prefer peace
         expected.append(war[2] - peace[2])
         accepted.append((gains >= 0.0).sum())

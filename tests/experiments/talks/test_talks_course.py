@@ -310,7 +310,8 @@ def test_trust_follows_from_the_memory_when_new_talks_are_considered():
                 truce.outcomes[f"remembered_{w}_1"] * 0.5 ** (days / 120) for w in ("kept", "failed")
             )
             stance = str(scenario.values["us.initial_stance"])
-            believed = believed_delivery(1.0, promised_mean(scenario), kept, failed)
+            due = engine.delivery_probabilities(scenario)[0].full[0] * (kept + failed)
+            believed = promised_mean(scenario) * (1.0 + kept) / (1.0 + due)  # the prior has a weight of one
             assert row.y == pytest.approx(worth.trust_of(truce.code, believed, stance), rel=1e-6)
             if 0.0 < row.y < 2.0:
                 found_again = promised_mean(worth.scenario(truce.code, row.y, {"us.initial_stance": stance}))
