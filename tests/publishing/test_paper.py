@@ -566,10 +566,10 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "page/deterrence.png",
         "page/parts.png",
         "page/treaty.png",
-        "page/pressure.png",
         "reliability.png",
         "page/states.png",
         "page/levers.png",
+        "page/pressure.png",
     ]
     assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "page/response.png", "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
