@@ -1,4 +1,4 @@
-"""Test who acts when under the tiered protocol, in scripted runs with exact times (P01 to P120; `-k p53` runs one)."""
+"""Test who acts when under the tiered protocol, in scripted runs with exact times (P01 to P121; `-k p53` runs one)."""
 
 from __future__ import annotations
 
@@ -889,3 +889,15 @@ def test_p119_an_incursion_gains_value_after_a_day_and_loses_the_gain_when_partn
     run = play(begins(0, level=4), opportunities__opening=0.5, response__preagreed_minimum_hours=6)
     changes = [(row.time, row.x) for row in run.find(Event.REVALUED)]
     assert changes == [(24 * HOUR, 1.5), (30 * HOUR, 1.0)]
+
+
+@pytest.mark.parametrize("called", ["ukraine", "ukraine,coalition"])
+def test_p121_ukraines_local_action_is_charged_in_full_whoever_shares_its_tier(called):
+    def totals(punishment, cost):
+        sizes = {"measures.local_action.punishment": punishment, "measures.local_action.cost": cost}
+        run = play(begins(0, level=4), ceases(20), framework__tier_1__called=called, **ALONE | sizes)
+        state = state_of(run.model)
+        return state["t_utility"][RUSSIA], state["t_responder_cost"]
+
+    utility, cost = totals(2.0, 0.5)
+    assert totals(5.0, 1.5) == pytest.approx((utility - 3.0, cost + 1.0))

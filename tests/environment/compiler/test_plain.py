@@ -147,6 +147,7 @@ PROTOCOL_CASES = (
     109,
     114,
     119,
+    121,
 )
 """Protocol tests that together reach the same event handlers as the whole file."""
 
