@@ -377,8 +377,8 @@ source = "a test"
 meaning = "a mechanism that is switched off"
 
 [line.openings]"""
-EVERYTHING = len(PUBLISHED.plan.steps) + 12 + 4
-"""The number of steps: the paper's, the briefings, the web answers, Ask, the package values and the exercise."""
+EVERYTHING = len(PUBLISHED.plan.steps) + 12 + 5
+"""The number of steps: the paper's, the briefings, web answers, Ask, the dashboard, package values and the exercise."""
 
 
 @needs_git
