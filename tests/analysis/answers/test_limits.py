@@ -86,7 +86,6 @@ def test_a_what_if_prints_the_limits_of_its_changes(tmp_path):
     assert {MONITORING_LIMIT, limits.BAD_FAITH_INTERVAL} <= {*what_if.answer().notes}
 
 
-@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("attacks", [0, 1])
 def test_an_outlook_that_an_attack_improves_says_why(attacks):
