@@ -98,6 +98,13 @@ def with_parameter(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
+def remove_output(folder: Path) -> None:
+    """Undo what an earlier recipe's commands wrote, because recipes share their copy."""
+    lists = "docs/reference/generated"
+    shutil.rmtree(folder / "results", ignore_errors=True)
+    shutil.copytree(ROOT / lists, folder / lists, dirs_exist_ok=True)
+
+
 def follow(number: int, folder: Path, compiled: bool) -> Iterator[str]:
     """Run a recipe's commands in the edited copy, compiled or as plain Python, and yield their output."""
     env = os.environ | {
@@ -106,7 +113,7 @@ def follow(number: int, folder: Path, compiled: bool) -> Iterator[str]:
         "PYTHONPATH": "",
         "PYTEST_ADDOPTS": "-n 0",
     }
-    shutil.rmtree(folder / "results", ignore_errors=True)  # both forms of a recipe use this copy
+    remove_output(folder)
     for words in commands(recipe(number), "ceasefire|pytest|python"):
         arguments = words[1:] if words[0] == "python" else ["-m", *words]
         done = subprocess.run(
