@@ -462,11 +462,16 @@ def test_every_rule_has_a_test_named_after_it() -> None:
     assert set().union(*rule_tests().values()) == set(IDS)
 
 
-@pytest.mark.long
-def test_a_test_named_after_a_rule_calls_that_rule() -> None:
-    done = python("-m", "tests.support.rules_called", *rule_tests(), CEASEFIRE_PLAIN="1", PYTEST_ADDOPTS="")
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "checked",
+    [pytest.param({"R12", "R34"}, id="two"), pytest.param(set(IDS), id="all", marks=pytest.mark.long)],
+)
+def test_a_test_named_after_a_rule_calls_that_rule(checked: set[str]) -> None:
+    tests = {test: ids for test, ids in rule_tests().items() if ids & checked}
+    done = python("-m", "tests.support.rules_called", *tests, CEASEFIRE_PLAIN="1", PYTEST_ADDOPTS="")
     called = json.loads(done.stdout.splitlines()[-1])
-    assert {test: missing for test, ids in rule_tests().items() if (missing := ids - set(called[test]))} == {}
+    assert {test: missing for test, ids in tests.items() if (missing := ids - set(called[test]))} == {}
     assert ["R34"] in called.values(), "calls must be recorded separately for each test"
 
 
