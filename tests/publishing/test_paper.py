@@ -574,7 +574,10 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "page/response.png", "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
-    assert answer.startswith("> **In the model, ") and all(each in page for each in answer.split(". "))
+    headline, _, other_gains = answer.partition("\n\n")
+    assert headline.startswith("> **In the model, ")
+    assert headline in page
+    assert "| Partners never fire " in other_gains
 
     tables = {Path(name).stem: pd.read_csv(docs / name) for name in re.findall(r"\]\(([^)]+\.csv)\)", page)}
     answers = {f"{name.partition('.')[0]}-answers" for name in load_plan().questions}
