@@ -100,6 +100,9 @@ def test_the_talks_open_in_a_tab_of_their_own_and_the_cease_fire_keeps_its_setti
 
 @pytest.mark.long
 def test_a_browser_plays_both_pages_to_their_ends_and_starts_another_negotiation(context, tmp_path):
+    model = WatchedTalks()
+    model.run_to_ending()
+    rounds = model.talks.meeting().rounds
     with running(tmp_path, "--dashboard") as server:
         page, tab = open_talks(context, server.address)
         page.get_by_role("slider", name="Render Interval").press("End")
@@ -107,12 +110,12 @@ def test_a_browser_plays_both_pages_to_their_ends_and_starts_another_negotiation
         tab.get_by_role("button", name="Step", exact=True).click()
         tab.get_by_alt_text("In round 2, Russia refuses").wait_for()
         tab.get_by_role("button", name="▶").click()
-        for number in (10, 20, 30, 40):  # each wait has its own time limit
+        for number in range(10, rounds, 10):  # each wait has its own time limit
             tab.wait_for_function(
                 f"+/round (\\d+)/.exec(document.querySelector('.negotiation img').alt)[1] >= {number}"
             )
-        tab.get_by_alt_text("in round 45 Russia and Ukraine accept").wait_for()
-        assert "agree after 45 rounds" in tab.inner_text(".negotiation")
+        tab.get_by_alt_text(f"in round {rounds} Russia and Ukraine accept").wait_for()
+        assert f"agree after {rounds} rounds" in tab.inner_text(".negotiation")
 
         tab.get_by_role("slider", name="Pressure on Ukraine").press("End")
         tab.get_by_role("button", name="Reset").click()
