@@ -12,8 +12,8 @@ if it says that it rests on few runs.
 With 2,000 studies per cell, the worst cells for survival, major attacks, direct war, agreement and Ukraine's gain were:
 
     studies that                                aim          calibrated    fixed         talks
-    find 50 points or more, from 40 runs        >= 99%       100%          100%          100%
-    claim a change where there is none (mean)   <= 10% (6%)  6.4% (2.5%)   5.9% (1.6%)   6.0% (4.3%)
+    find 50 points or more, from 40 runs        >= 99%       100%          100%          no such case
+    claim a change where there is none (mean)   <= 10% (6%)  5.3% (2.1%)   6.0% (1.5%)   6.9% (4.9%)
     cover the truth, from 80 runs               >= 89%       94%           94%           94%
     wrongly say "less than"                     <= 5%        0%            0%            0%
 """
