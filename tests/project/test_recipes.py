@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from docs._site.subpages import FOLDER, REFERENCE
 from tests.support.command_line import ROOT, python
 from tests.support.markdown import Fence, commands, fences, text
 from tests.support.tiers import long_except
@@ -100,7 +101,7 @@ def with_parameter(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def remove_output(folder: Path) -> None:
     """Undo what an earlier recipe's commands wrote, because recipes share their copy."""
-    lists = "docs/reference/generated"
+    lists = (REFERENCE / FOLDER).relative_to(ROOT)
     shutil.rmtree(folder / "results", ignore_errors=True)
     shutil.copytree(ROOT / lists, folder / lists, dirs_exist_ok=True)
 

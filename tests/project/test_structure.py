@@ -462,11 +462,9 @@ def test_every_rule_has_a_test_named_after_it() -> None:
     assert set().union(*rule_tests().values()) == set(IDS)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "checked",
-    [pytest.param({"R12", "R34"}, id="two"), pytest.param(set(IDS), id="all", marks=pytest.mark.long)],
-)
+@pytest.mark.parametrize("checked", [{"R12", "R34"}, set(IDS)], ids=["two", "all"])
 def test_a_test_named_after_a_rule_calls_that_rule(checked: set[str]) -> None:
     tests = {test: ids for test, ids in rule_tests().items() if ids & checked}
     done = python("-m", "tests.support.rules_called", *tests, CEASEFIRE_PLAIN="1", PYTEST_ADDOPTS="")
