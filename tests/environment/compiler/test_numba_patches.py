@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import platform
 import re
+import weakref
 
 import numba
 import numpy as np
@@ -81,6 +82,25 @@ def test_negative_index_wraparound_is_disabled_only_in_inner_functions():
         return table[index], theirs(table, index)
 
     assert numba.njit(lambda table, index: ours(table, index))(np.arange(5)[1:], -1) == (0, 4)
+
+
+def test_an_inner_function_releases_the_arrays_that_it_refers_to():
+    @compiled
+    def total(table, count):
+        result = 0.0
+        for index in range(count):
+            pair = table[index:], index  # a tuple and a view both refer to the table
+            for value in pair[0]:
+                result += value
+        return result
+
+    entrance = numba.njit(lambda table, count: total(table, count))
+    assert entrance(np.ones(4), 3) == 9
+    table = np.ones(4)
+    reference = weakref.ref(table)
+    entrance(table, 3)
+    del table
+    assert reference() is None
 
 
 @pytest.mark.slow
