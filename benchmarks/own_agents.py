@@ -28,9 +28,9 @@ from benchmarks.common import Figures, alternate, finish, middle, ratio, say_mac
 from environment.engine.sources import ROOT
 from environment.parties import Call, Situation
 from experiments.engines import ENGINES, load_engine
+from experiments.running.shards import engine_function
 from experiments.settings.own_classes import reference_to
 from experiments.settings.scenario import resolve
-from experiments.uncertainty.parameter_sets import over_sets
 
 TIMER = """
 import sys, time
@@ -79,7 +79,7 @@ class FollowsWashington(State):
 def simulate(name: str, settings: dict[str, str], runs: int, days: float, calibrated: bool) -> None:
     """Simulate one shard with an engine."""
     engine, scenario = load_engine(ENGINES[name]), resolve(settings=settings, days=days)
-    run = partial(over_sets, engine.run) if calibrated else engine.run
+    run = engine_function(engine, calibrated)
     for first in range(0, runs, engine.chunk):
         run(scenario, 1, range(first, min(runs, first + engine.chunk)))
 

@@ -346,13 +346,22 @@ def _state_dtype(sectors: int, states: int, tables: Tables, reset: frozenset[str
     return np.dtype(layout, align=True)
 
 
-def blank_state(packed: Packed, copies: int = 1) -> NDArray[np.void]:
-    """Return an array of run states with all fields and party records at their initial values."""
+def blank_state(packed: Packed, copies: int = 1, clear_log: bool = True) -> NDArray[np.void]:
+    """Return an array of run states with all fields and party records at their initial values.
+
+    Without `clear_log`, the buffer ``rows`` has arbitrary content. It is half of the state, and runs write each row
+    before they read it.
+    """
     dtype, start = _state_layout(packed)
-    raw = np.zeros((copies, dtype.itemsize), np.uint8)  # bytes are copied much faster than fields
+    places: Any = dtype.fields
+    log_start = places["rows"][1]
+    question_start = places[QUESTION[0][0]][1]  # only the log and party records lie between the two
+    raw = np.empty((copies, dtype.itemsize), np.uint8)  # bytes are copied much faster than fields
+    raw[:, : question_start if clear_log else log_start] = 0
+    raw[:, question_start:] = 0
     raw[:, : len(start)] = start
     for table, known in packed.parties.items():
-        offset = dtype.fields[table][1]  # type: ignore[index]
+        offset = places[table][1]
         raw[:, offset : offset + known.nbytes] = np.frombuffer(known, np.uint8)
     return np.frombuffer(raw, dtype)
 

@@ -14,9 +14,9 @@ from environment.engine.layout import blank_state, pack, records
 from environment.engine.reuse import reused
 from environment.frameworks import framework as frameworks
 from environment.parameters import schema
-from experiments.compiled import delivery_probabilities, packed, simulate_many
-from experiments.settings.scenario import Scenario, resolve
-from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario
+from experiments.compiled import delivery_probabilities, packed, simulate_many, simulate_over_sets
+from experiments.settings.scenario import Scenario, resolve, resolve_with_ranges
+from experiments.uncertainty.parameter_sets import BLOCK, over_sets, replication_scenario
 
 
 def contents(found: Packed) -> list[tuple[Any, bytes]]:
@@ -115,3 +115,28 @@ def test_blank_states_are_independent_and_hold_the_parties():
     assert states["tension"].tolist() == [1.0, 1.0] and states["ending"].tolist() == [-1, -1]
     for table, known in found.parties.items():
         assert states[1][table].tobytes() == known.tobytes()
+
+
+def test_a_blank_state_takes_only_its_uncleared_log_from_used_memory(monkeypatch):
+    found = packed(resolve())
+    clean = blank_state(found, 2)
+    monkeypatch.setattr(np, "empty", lambda shape, kind: np.full(shape, 0xAB, kind))
+    assert blank_state(found, 2).tobytes() == clean.tobytes()
+    used = blank_state(found, 2, clear_log=False)
+    assert [name for name in clean.dtype.names if used[name].tobytes() != clean[name].tobytes()] == ["rows"]
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("ranges", [{}, {"endings.abrogation_intensity": "0.2..0.8"}], ids=["sets", "ranges"])
+def test_blocks_that_share_their_columns_give_the_outcomes_of_separate_blocks(seed, ranges):
+    random = np.random.default_rng(seed)
+    first = int(random.integers(1000))
+    replications = range(first, first + int(random.integers(6, 12)))
+    early_war = {"abrogation.war_value": 1000, "endings.review_days": 1}
+    scenario = resolve_with_ranges(settings=early_war | ranges, days=5)
+    expected = over_sets(simulate_many, scenario, seed, replications)
+    found = simulate_over_sets(scenario, seed, replications)
+    assert list(found) == list(expected)
+    assert np.count_nonzero(expected["violence_after"])
+    for name, column in expected.items():
+        np.testing.assert_array_equal(found[name], column, err_msg=name, strict=True)
