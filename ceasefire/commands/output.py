@@ -38,7 +38,7 @@ class Output:
         self._form, self._escaped = form, escaped
 
     def write(self, files: Callable[[], Mapping[str, str | bytes]], kind: ExportKind = LOOSE_FILES) -> None:
-        """Write files, given by name, into the folder if there is one, in place of the last export of their kind."""
+        """Write files, given by name, into the folder if there is one; see `export_to`."""
         if self.folder is not None:
             export_to(self.folder, files(), "--out", kind)
 

@@ -13,7 +13,7 @@ from ceasefire.solvers.exact.solution_text import SolvedFramework, as_text
 from environment.frameworks import framework as frameworks
 from environment.frameworks.names import PLAN
 from experiments.settings.plain_names import stored_framework
-from experiments.storage.export_folder import one_message, remove_export
+from experiments.storage.export_folder import one_message, retire_export
 
 
 def solve_command(
@@ -44,26 +44,28 @@ def solve_command(
         )
 
     def keep(solved: SolvedFramework) -> None:
-        output.save(
-            lambda folder: remove_export(folder, COMPARISON)
-        )  # the command may stop before the new one
         output.save(lambda folder: write_framework(folder, solved))
         if details and form == "text":
             print(as_text(solved), end="\n\n", flush=True)
         done.append(chosen[len(done)])
 
     with one_message():
-        with stoppable(describe_kept):
-            result = solve(
-                chosen,
-                runs=runs,
-                seed=seed,
-                tolerance=tolerance,
-                elsewhere=elsewhere,
-                game=game,
-                callback=keep,
-                settings=settings,
-            )
+        try:
+            with stoppable(describe_kept):
+                result = solve(
+                    chosen,
+                    runs=runs,
+                    seed=seed,
+                    tolerance=tolerance,
+                    elsewhere=elsewhere,
+                    game=game,
+                    callback=keep,
+                    settings=settings,
+                )
+        except BaseException:
+            if done:  # the new solutions outdate an earlier comparison, which will now not be replaced
+                output.save(lambda folder: retire_export(folder, COMPARISON))
+            raise
         output.save(lambda folder: write_comparison(folder, result.solved))
     if form == "json":
         print_json(result.as_json(), escaped=False)

@@ -1,7 +1,7 @@
 """Export files into a folder that may also hold other exports and a user's files, without losing any of those.
 
 The folder's hidden `RECORD` has the checksum of every file that was exported to it. Only a file that still matches is
-replaced or deleted, so a lost or outdated record loses nothing.
+replaced, and no other is deleted, so a lost or outdated record loses nothing.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ MOST_NAMES = 4
 
 
 class ExportKind(NamedTuple):
-    """A kind of export, of which a folder holds one: a new export replaces all files of the last one of its kind.
+    """A kind of export. A new one outdates the earlier ones of its kind, unless they describe the same runs.
 
     Releases up to 1.3.0 recorded no kinds. A kind whose files vary therefore says how to recognise their exports.
     """
@@ -46,6 +46,8 @@ class ExportKind(NamedTuple):
     """A file that every such export of those releases has, and no other export."""
     earlier_names: Collection[str] = ()
     """The files that they could write. A pattern with ``*`` matches only files that have a checksum."""
+    runs: str = ""
+    """A digest of the stored runs that the export describes, if it has any."""
 
 
 LOOSE_FILES = ExportKind(NO_KIND)
@@ -65,7 +67,7 @@ class _Changes:
     """What exports did with existing files that they did not simply replace."""
 
     moves: list[_Move] = field(default_factory=list)
-    deleted: list[Path] = field(default_factory=list)
+    outdated: list[_Move] = field(default_factory=list)
     kept: list[Path] = field(default_factory=list)
 
 
@@ -77,8 +79,8 @@ def export_to(
 ) -> Path:
     """Write files, given by relative path, into a folder and return its path. The folder is created if necessary.
 
-    Unchanged files of an earlier export are replaced, and other files of the same names move to quarantine. The
-    remaining files of the last export of this `kind` are deleted, unless they have been edited.
+    Unchanged files of an earlier export are replaced, and other files of the same names move to quarantine. So do
+    the remaining files of the exports that this one outdates, unless they have been edited.
 
     Raises
     ------
@@ -90,9 +92,9 @@ def export_to(
     if not contents:
         return folder
     with one_message():
-        remaining = remove_export(folder, kind, except_names=contents)
+        remaining = retire_export(folder, kind, except_names=contents)
         set_aside(folder, contents)
-        written = entries_of(contents, kind.name)
+        written = entries_of(contents, kind.name, kind.runs)
         others = {entry for entry in remaining if entry.name not in contents}
         write_files(
             folder, {RECORD: record_text(remaining | written)}, argument
@@ -100,31 +102,33 @@ def export_to(
         return write_files(folder, contents | {RECORD: record_text(others | written)}, argument)
 
 
-def remove_export(folder: Path, kind: ExportKind, except_names: Collection[str] = ()) -> set[Entry]:
-    """Delete the unchanged files of a folder's export of one kind, and return the record's entries for all others.
+def retire_export(folder: Path, kind: ExportKind, except_names: Collection[str] = ()) -> set[Entry]:
+    """Move to quarantine the unchanged files that an export of one kind outdates, and return the other files' entries.
 
-    If the export has no checksums, its files cannot be told from a user's, and move to quarantine.
+    If the earlier export has no checksums, its files cannot be told from a user's, and all of them move.
     """
     entries = read_record(folder)
-    outdated = {entry for entry in _entries_of_kind(entries, kind) if entry.name not in except_names}
+    outdated = {entry for entry in _outdated_entries(entries, kind) if entry.name not in except_names}
     with one_message() as changes:
         for name in _unrecorded_names(folder, entries, kind):
             if name not in except_names:
                 changes.moves.append(_Move(folder, name, _move_to_quarantine(folder, name)))
         for name in sorted({entry.name for entry in outdated}):
             if _is_own_file(folder, name) and is_unchanged(folder, name, outdated):
-                _delete(folder, name)
-                changes.deleted.append(folder / name)
+                changes.outdated.append(_Move(folder, name, _move_to_quarantine(folder, name)))
+                _remove_empty_subfolders(folder, name)
             elif os.path.lexists(folder / name):
                 changes.kept.append(folder / name)
     return entries - outdated
 
 
-def _entries_of_kind(entries: set[Entry], kind: ExportKind) -> set[Entry]:
-    """Return the entries that an export of one kind wrote, including one by release 1.3.0."""
+def _outdated_entries(entries: set[Entry], kind: ExportKind) -> set[Entry]:
+    """Return the entries that an export of one kind outdates, including those of release 1.3.0."""
     if kind == LOOSE_FILES:
         return set()
     own = {entry for entry in entries if entry.kind == kind.name}
+    if kind.runs:
+        own = {entry for entry in own if entry.runs != kind.runs}
     without_kind = {entry for entry in entries if entry.kind == NO_KIND}
     if any(entry.name == kind.marker for entry in without_kind):
         for pattern in kind.earlier_names:
@@ -147,9 +151,8 @@ def _is_own_file(folder: Path, name: str) -> bool:
     return path.is_file() and path.resolve() == path and path.is_relative_to(home)
 
 
-def _delete(folder: Path, name: str) -> None:
-    """Delete a file, and the subfolders that this leaves empty."""
-    (folder / name).unlink()
+def _remove_empty_subfolders(folder: Path, name: str) -> None:
+    """Remove the subfolders that a moved file has left empty."""
     with suppress(OSError):
         for subfolder in Path(name).parents[:-1]:
             (folder / subfolder).rmdir()
@@ -203,7 +206,7 @@ def _can_receive(place: Path) -> bool:
 
 @contextmanager
 def one_message() -> Iterator[_Changes]:
-    """Report together, at the end of the block, the files that all its exports have moved, deleted or left."""
+    """Report together, at the end of the block, the files that all its exports have moved or left."""
     outer_changes = _CHANGES.get(None)
     if outer_changes is not None:
         yield outer_changes
@@ -221,8 +224,9 @@ def one_message() -> Iterator[_Changes]:
 def _messages(changes: _Changes) -> Iterator[str]:
     if changes.moves:
         yield _moves_message(changes.moves)
-    if deleted := [str(path) for path in changes.deleted if not path.exists()]:
-        yield f"deleted what was left of an earlier export: {_some_names(deleted)}"
+    if changes.outdated:
+        names = _some_names([each.name for each in changes.outdated])
+        yield f"moved what was left of an earlier export to {_places(changes.outdated)}: {names}"
     moved = {each.folder / each.name for each in changes.moves}
     if kept := [str(path) for path in dict.fromkeys(changes.kept) if path not in moved]:
         yield f"kept what you may have changed in an earlier export, although it is outdated: {_some_names(kept)}"
@@ -232,11 +236,14 @@ def _moves_message(moves: list[_Move]) -> str:
     if len(moves) == 1:
         ((_, name, destination),) = moves
         return f"the existing {name} may be your own or edited, so it was moved to {destination}"
-    places = dict.fromkeys(str(each.destination.parent) for each in moves)
     return (
-        f"{len(moves)} existing files may be your own or edited, so they were moved to {listed(list(places))}: "
+        f"{len(moves)} existing files may be your own or edited, so they were moved to {_places(moves)}: "
         f"{_some_names([each.name for each in moves])}"
     )
+
+
+def _places(moves: list[_Move]) -> str:
+    return listed(list(dict.fromkeys(str(each.destination.parent) for each in moves)))
 
 
 def _some_names(names: list[str]) -> str:

@@ -172,6 +172,16 @@ def reported_digest(folder: Path, entries: Mapping[str, LedgerEntry]) -> str:
     return hashlib.sha256((own + results_digest(scan_ledger(folder / CHANGED).entries)).encode()).hexdigest()
 
 
+def shards_digest(folder: Path) -> str:
+    """Return a digest of a folder's runs and those of its what-if, which does not depend on the question asked."""
+    checksums: list[str] = []
+    for place in (folder, folder / CHANGED):
+        if (place / LEDGER).is_file():
+            entries = scan_ledger(place).entries
+            checksums += [entries[name]["sha256"] for name in sorted(entries) if is_shard(name)]
+    return hashlib.sha256(" ".join(checksums).encode()).hexdigest()
+
+
 def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Report, advice: Advice) -> None:
     """Check the folder's generated report, if there is one, against its manifest and the stored runs."""
     place = folder / REPORT

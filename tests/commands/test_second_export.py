@@ -1,4 +1,4 @@
-"""A second export leaves none of the first one's outdated files, and loses none of a user's."""
+"""A second export deletes only what it replaces, and moves the first one's outdated files to quarantine."""
 
 import os
 import random
@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 import ceasefire
+from environment.errors import notice
 from environment.support import user_files
 from experiments.storage.export_folder import ExportKind, export_to
 from experiments.storage.export_record import RECORD, Entry, read_record, record_text
@@ -50,6 +51,31 @@ def export_with_interruption(files, kind, writes, monkeypatch):
         export_to("out", files, kind=kind)
 
 
+def assert_only_replaced_files_are_gone(before, written):
+    """Check an export against the files that were visible before it. Quarantine takes no file that it replaces."""
+    present, quarantined = set(files_in("out").values()), set(files_in("out/quarantine").values())
+    assert {data for name, data in before.items() if name not in written} <= present
+    assert all(
+        data.startswith(b"mine") for name, data in before.items() if name in written and data in quarantined
+    )
+
+
+@pytest.mark.quick_cases(3)
+@pytest.mark.parametrize("seed", range(12))
+def test_a_folder_has_the_answers_to_all_questions_since_its_runs_last_changed(seed):
+    rng = random.Random(seed)
+    expected, last_runs = {}, None
+    for step in range(20):
+        runs = rng.choice(["a1", "a1", "b2"])
+        files = {name: f"{step} {name}".encode() for name in rng.sample(NAMES, rng.randint(1, 3))}
+        before = visible_files()
+        export_to("out", files, kind=TABLES._replace(runs=runs))
+        expected = expected | files if runs == last_runs else files
+        last_runs = runs
+        assert visible_files() == expected
+        assert_only_replaced_files_are_gone(before, files)
+
+
 @pytest.mark.quick_cases(3)
 @pytest.mark.parametrize("seed", range(12))
 def test_after_any_history_a_folder_has_the_last_export_of_each_kind_and_all_users_files(seed, monkeypatch):
@@ -59,6 +85,7 @@ def test_after_any_history_a_folder_has_the_last_export_of_each_kind_and_all_use
         names = [name.replace(".", f"-{kind}.") for name in rng.sample(NAMES, rng.randint(1, 4))]
         files = {name: f"{kind} {step} {name}".encode() for name in names}
         action = rng.choice(["export", "export", "interrupt", "edit"])
+        before = visible_files()
         if action == "edit":
             path = Path("out", names[0])
             path.parent.mkdir(parents=True, exist_ok=True)
@@ -73,20 +100,23 @@ def test_after_any_history_a_folder_has_the_last_export_of_each_kind_and_all_use
             export_to("out", files, kind=ExportKind(kind))
             latest[kind] = files
         assert own_contents <= set(files_in("out").values())
-        assert set(files_in("out/quarantine").values()) <= own_contents
+        if action != "edit":
+            assert_only_replaced_files_are_gone(before, files)
         for each, expected in latest.items():
             found = {name: data for name, data in visible_files().items() if data.startswith(each.encode())}
             assert found == expected
 
 
-def test_the_user_is_told_what_was_deleted_and_what_was_kept(capsys):
+def test_the_user_is_told_what_was_moved_and_what_was_kept(capsys):
     export_to("out", {"a.csv": "1", "b.csv": "1", "figures/a.png": "1"}, kind=TABLES)
     Path("out/b.csv").write_bytes(b"edited")
+    notice.cache_clear()  # another test may have caused the same message
     export_to("out", {"a.csv": "2"}, kind=TABLES)
     assert visible_files() == {"a.csv": b"2", "b.csv": b"edited"}
     assert not Path("out/figures").exists()
-    deleted, kept = capsys.readouterr().err.splitlines()
-    assert "deleted" in deleted and deleted.endswith("a.png")
+    assert files_in("out/quarantine") == {"figures-a.png": b"1"}
+    moved, kept = capsys.readouterr().err.splitlines()
+    assert "quarantine" in moved and moved.endswith("a.png")
     assert "kept" in kept and kept.endswith("b.csv")
 
 
@@ -95,7 +125,8 @@ def test_an_export_of_release_1_3_is_replaced_and_the_others_in_its_folder_stay(
     fill(["b.csv"], "out")
     export_to("out", {"package.png": "1"}, kind=ExportKind("package"))
     export_to("out", {"book.xlsx": "2"}, kind=TABLES)
-    assert files_in("out").keys() == {"book.xlsx", "b.csv", "outlook.csv", "package.png", RECORD}
+    assert visible_files().keys() == {"book.xlsx", "b.csv", "outlook.csv", "package.png"}
+    assert files_in("out/quarantine").keys() == {"a.csv", "figures-a.png"}
 
 
 def test_an_export_without_checksums_moves_whole_to_quarantine():
@@ -160,7 +191,7 @@ def test_the_folder_itself_may_be_a_link():
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("release", long_except(["this", "1.3", "1.2"], "1.3"))
-def test_a_second_export_of_effects_leaves_nothing_of_the_first(release):
+def test_an_export_of_other_runs_moves_what_is_left_of_the_first_to_quarantine(release):
     ceasefire.compare(runs=4, days=5, out="runs", workers=1, figures=False, progress=False)
     command_line.printed("effects", "runs", "--quantity", "war_risk", "--out", "out")
     assert {"quantity.csv", "contrasts.dta"} <= visible_files().keys()
@@ -170,7 +201,22 @@ def test_a_second_export_of_effects_leaves_nothing_of_the_first(release):
         Path("out", RECORD).unlink()
     for name in visible_files():
         os.utime(Path("out", name), (0, 0))
-    command_line.printed("effects", "runs", "--contrast", "pairs", "--out", "out")
+    ceasefire.compare(runs=4, days=6, out="others", workers=1, figures=False, progress=False)
+    command_line.printed("effects", "others", "--contrast", "pairs", "--out", "out")
     assert [name for name in visible_files() if Path("out", name).stat().st_mtime == 0] == []
     assert "headline.csv" in visible_files()
-    assert Path("out/quarantine").exists() == (release == "1.2")
+    assert Path("out/quarantine/quantity.csv").exists()
+    assert Path("out/quarantine/headline.csv").exists() == (release == "1.2")
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_different_questions_about_the_same_runs_share_a_folder():
+    options = {"runs": 4, "days": 5, "out": "runs", "workers": 1, "figures": False, "progress": False}
+    ceasefire.compare(**options)
+    command_line.printed("effects", "runs", "--out", "out")
+    tables = visible_files().keys()
+    ceasefire.compare(quantity="war_risk", resume=True, **options)
+    command_line.printed("effects", "runs", "--why", "--workers", "1", "--out", "out")
+    assert visible_files().keys() >= {*tables, "why.csv"}
+    assert not Path("out/quarantine").exists()
