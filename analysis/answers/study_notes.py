@@ -36,6 +36,7 @@ from analysis.wording.notes import (
     unit_notes,
 )
 from analysis.wording.phrases import MONTE_CARLO, OVER_RANGES, OVER_SETS, monte_carlo
+from analysis.wording.setting_words import exact_value_note
 from environment.support.formatting import (
     BARE,
     between,
@@ -176,11 +177,14 @@ class StudyNotes(StudyFacts):
 
     @property
     def unit_definitions(self) -> list[Note]:
-        """The notes that explain the units of the varied and the given settings."""
+        """The notes that explain the scales of the varied and the given settings."""
         keys: set[str] = set()
         for row in self._grid:
             keys.update(self._settings_of_row(row).keys())
-        return unit_notes(label_of(key).unit for key in keys)
+        settings = self.study.settings
+        values = {key: [settings[key]] for key in self.compared(settings)} | self.placed_values
+        exact_values = definitions(exact_value_note(key, each) for key, each in values.items())
+        return [*exact_values, *unit_notes(label_of(key).unit for key in keys)]
 
     @property
     def survival_notes(self) -> list[Note]:

@@ -29,7 +29,7 @@ from analysis.estimation.vocabulary import Measure
 from analysis.wording.labels import RELIABILITY
 from analysis.wording.notes import ONLY_ERROR, Note, Rank, quantity_notes
 from analysis.wording.phrases import capital
-from analysis.wording.setting_words import is_share, setting_label, value_words
+from analysis.wording.setting_words import is_share, value_words
 from environment.support.formatting import (
     PARENTHESES,
     between,
@@ -111,10 +111,9 @@ class ThresholdAnswer(MainTable):
 
     def _numbers(self) -> Iterator[NumberRow]:
         experiment = Experiment.of(self)
-        unit = PERCENT if is_share(self.setting) else label_of(self.setting).unit
-        yield NumberRow(
-            {}, f"threshold of {setting_label(self.setting)}", unit or "number", self.threshold.estimate
-        )
+        label = label_of(self.setting, as_released=True)
+        unit = PERCENT if label.is_percentage else label.unit
+        yield NumberRow({}, f"threshold of {label.text}", unit or "number", self.threshold.estimate)
         yield from compared_rows(experiment.factorial(self.quantity, self.study.baseline))
         yield from level_rows(experiment.factorial("survival"))
         yield from table_numbers(self, experiment)

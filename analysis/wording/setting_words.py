@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
 from pathlib import PureWindowsPath
 from typing import Any
 
@@ -17,9 +18,10 @@ from environment.parameters import schema
 from environment.support.formatting import exact, listed, positional, significant
 from environment.support.plain_values import plain
 from environment.support.spellings import as_kind, class_name
+from environment.talks.parameters import schema as talks_schema
 from experiments.designs.study import Study
 from experiments.settings.keys import DAYS, TALKS_DAYS, rule_file
-from experiments.settings.labels import ANY_VALUE, Label, label_of, level_words, part_words, spelled_out
+from experiments.settings.labels import ANY_VALUE, Label, label_of, level_words, part_words
 from experiments.settings.ranges import ends_of
 from experiments.settings.what_if_keys import with_code
 
@@ -64,7 +66,9 @@ def describe_settings(settings: Mapping[str, Any], reworded: Mapping[str, str] |
     )
 
 
-def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> Clauses:
+def describe_setup(
+    settings: Mapping[str, Any], scenario: str = "baseline", reworded: Mapping[str, str] | None = None
+) -> Clauses:
     """Return a result's scenario and settings as clauses, without the horizon, which results state anyway.
 
     Examples
@@ -75,89 +79,85 @@ def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> C
     name = without_folder(scenario).removesuffix(".toml")
     named = {} if scenario == "baseline" else {"scenario": f"“{name}”"}
     return describe_settings(
-        named | {key: value for key, value in settings.items() if key not in (DAYS, TALKS_DAYS)}
+        named | {key: value for key, value in settings.items() if key not in (DAYS, TALKS_DAYS)}, reworded
     )
 
 
-def describe_study(study: Study) -> Clauses:
+def describe_study(study: Study, reworded: Mapping[str, str] | None = None) -> Clauses:
     """Return a study's scenario and settings as clauses."""
-    return describe_setup(study.settings, study.scenario)
+    return describe_setup(study.settings, study.scenario, reworded)
 
 
 def what_if(condition: str) -> str:
-    """Return the question about some clauses.
-
-    >>> what_if("tier 2 decides by quorum")
-    'What if the second tier of the response decides by quorum?'
-    """
-    return f"What if {spelled_out(condition)}?"
+    """Return the question about some clauses."""
+    return f"What if {condition}?"
 
 
 def compared_with_defaults(settings: Mapping[str, Any]) -> dict[str, str]:
-    """Return a clause that refers to the default for each setting whose scale means little by itself.
+    """Return a clause that refers to the usual value for each setting whose scale means little by itself.
 
-    Most of these clauses leave out the value, so an answer that uses them must include `exact_value_notes`.
+    These clauses leave out the value, so an answer that uses them must include an `exact_value_note`.
 
     >>> compared_with_defaults({"reply.relief": 8, "reliability": 0.5})
-    {'reply.relief': 'Ukraine values retaliation twice as much as assumed by default'}
+    {'reply.relief': 'Ukraine values retaliation twice as much as usually assumed'}
     """
-    stated = {key: _clause(key, settings[key], remark) for key, remark in usual_values(settings).items()}
-    return stated | {key: clause for key, x in settings.items() if (clause := _relative_clause(key, x))}
+    return {key: clause for key, value in settings.items() if (clause := _relative_clause(key, value))}
 
 
-def exact_value_notes(settings: Mapping[str, Any]) -> list[str]:
-    """Return a sentence for each value that `compared_with_defaults` leaves out."""
-    return [
-        f"In the model's terms, {setting_name(key)} is set to {value_words(key, value)} "
-        f"({_default_name(key)}: {tick_words(key, _defaults()[with_code(key)])})."
-        for key, value in settings.items()
-        if _relative_clause(key, value)
-    ]
+def exact_value_note(key: str, values: Sequence[object]) -> str:
+    """Return a sentence with the values that `compared_with_defaults` leaves out, and the usual one."""
+    *others, last = [value_words(key, value) for value in values]
+    figures = listed([*(words.removesuffix(f" {label_of(key).unit}") for words in others), last], "or")
+    return (
+        f"Here {setting_name(key)} is {figures}; the usual is {tick_words(key, _defaults()[with_code(key)])}."
+    )
 
 
-def usual_values(settings: Mapping[str, Any]) -> dict[str, str]:
-    """Return a comparison with the usual value for each setting whose scale means little by itself.
+def place_words(key: str, value: object) -> str:
+    """Return a value by its place on a scale that means little by itself; empty for other scales.
 
-    >>> usual_values({"measures.sanctions.punishment": 12, "state.DEU.strength": 10, "reliability": 0.5})
-    {'measures.sanctions.punishment': 'twice the default', 'state.DEU.strength': '40% of the default'}
+    >>> [place_words("response.war_fear", value) for value in (0, 1, 4, 4.1, 8)]
+    ['zero', 'a quarter of the usual', 'the usual', '2.5% above the usual', 'twice the usual']
     """
-    defaults = _defaults()
-    return {
-        key: _comparison(key, as_kind(float, plain(value)), float(defaults[with_code(key)]))
-        for key, value in settings.items()
-        if label_of(key).is_abstract and with_code(key) in defaults
-    }
+    if ends := ends_of(value):
+        places = [place_words(key, end) for end in ends]
+        return f"between {listed(places)}" if all(places) else ""
+    ratio = _ratio_to_usual(key, value)
+    if ratio is None or not label_of(key).is_abstract:
+        return ""
+    usual = "the usual" if _defaults()[with_code(key)] > 0 else "the usual loss"
+    if ratio in (0, 1):
+        return usual if ratio else "zero"
+    if abs(ratio - 1) <= NEARLY_EQUAL:
+        return f"{positional(100 * abs(ratio - 1), 2)}% {'above' if ratio > 1 else 'below'} {usual}"
+    multiple = _multiple(ratio)
+    return f"{multiple} {usual}" if ratio > 1 or multiple.endswith("half") else f"{multiple} of {usual}"
 
 
+@cache
 def _defaults() -> dict[str, Any]:
-    defaults: dict[str, Any] = {key: spec.value for key, spec in schema().items() if spec.value != spec.unset}
+    specs = {**schema(), **talks_schema()}
+    defaults: dict[str, Any] = {key: spec.value for key, spec in specs.items() if spec.value != spec.unset}
     return defaults | {f"state.{state.iso3}.strength": state.weight for state in tables.states()}
 
 
-def _is_calibrated(key: str) -> bool:
-    return key in schema() and schema()[key].status == "fitted"
-
-
-def _default_name(key: str) -> str:
-    return "calibrated median" if _is_calibrated(key) else "default"
+def _ratio_to_usual(key: str, value: object) -> float | None:
+    """Return a value as a multiple of its default; None unless both are numbers of the same sign."""
+    number, usual = as_kind(float, plain(value)), _defaults().get(with_code(key))
+    if not isinstance(number, int | float) or not isinstance(usual, int | float):
+        return None
+    return number / usual if usual and number * usual >= 0 else None
 
 
 def _relative_clause(key: str, value: object) -> str:
     """Return the clause that compares a value with its default in place of stating it; empty if there is none."""
-    label, number, usual = label_of(key), as_kind(float, plain(value)), _defaults().get(with_code(key))
-    if not isinstance(number, int | float) or not isinstance(usual, int | float):
-        return ""
-    times = ""
-    if number == 0:
-        case = "0"
-    elif usual == 0 and number > 0:
-        case = "introduced"
-    elif number * usual > 0 and abs(number / usual - 1) > NEARLY_EQUAL:
-        case, times = ANY_VALUE, _multiple(number / usual)
-    else:
-        return ""
-    default = "in the model's central estimate" if _is_calibrated(key) else "assumed by default"
-    return label.comparisons.get(case, "").format(times=times, default=default, **label.parts)
+    label, ratio = label_of(key), _ratio_to_usual(key, value)
+    if ratio == 0 and "0" in label.comparisons:
+        return label.comparisons["0"].format(**label.parts)
+    if ratio and abs(ratio - 1) > NEARLY_EQUAL and ANY_VALUE in label.comparisons:
+        return label.comparisons[ANY_VALUE].format(times=_multiple(ratio), **label.parts)
+    place = place_words(key, value)
+    return f"{label.phrase} is {place}" if place else ""
 
 
 def _multiple(ratio: float) -> str:
@@ -174,21 +174,6 @@ def _multiple(ratio: float) -> str:
     return words if math.isclose(ratio, rounded) else f"about {words}"
 
 
-def _comparison(key: str, value: object, usual: float) -> str:
-    """Return a value as a multiple of the usual one or, if a multiple would say little, the usual value itself."""
-    name = _default_name(key)
-    ratio = value / usual if isinstance(value, int | float) and usual else 0.0
-    if ratio <= 0 or abs(ratio - 1) < 0.1 or not label_of(key).unit:
-        return f"{name}: {tick_words(key, usual)}"
-    if multiple := MULTIPLES.get(positional(ratio, 2)):
-        return f"{multiple} the {name}"
-    return (
-        f"{positional(ratio, 2)} times the {name}"
-        if ratio > 1
-        else f"{positional(100 * ratio, 2)}% of the {name}"
-    )
-
-
 def without_folder(path: str) -> str:
     """Return the last part of a path from any operating system, which tells a reader nothing about its author."""
     return PureWindowsPath(path).name
@@ -199,8 +184,8 @@ def setting_name(key: str) -> str:
 
     Examples
     --------
-    >>> setting_name("framework.tier_2.deadline_hours"), setting_name("my_label")
-    ('the deadline of tier 2', 'my label')
+    >>> setting_name("troops"), setting_name("my_label")
+    ('the size of the Western land force', 'my label')
     """
     return label_of(key).phrase
 
@@ -208,8 +193,8 @@ def setting_name(key: str) -> str:
 def setting_label(key: str) -> str:
     """Return the name of a setting for a heading, a row or a legend.
 
-    >>> setting_label("framework.tier_2.deadline_hours")
-    'deadline of tier 2'
+    >>> setting_label("troops")
+    'size of the Western land force'
     """
     return label_of(key).text
 
@@ -219,13 +204,13 @@ def is_share(key: str) -> bool:
     return label_of(key).is_percentage
 
 
-def axis_label(key: str) -> str:
+def axis_label(key: str, as_released: bool = False) -> str:
     """Return the name of a setting for an axis, with its unit. A bare per cent sign is left to the ticks.
 
     >>> axis_label("arrival_hours")
     "partners' mean arrival time, hours"
     """
-    label = label_of(key)
+    label = label_of(key, as_released)
     return label.text if label.unit in ("", "%") else f"{label.text}, {label.unit}"
 
 
@@ -246,7 +231,7 @@ def tick_words(key: str, value: float, digits: int = USUAL_DIGITS) -> str:
     return positional(value, digits) if label_of(key).form else significant(value, digits)
 
 
-def value_words(key: str, value: object, digits: int = USUAL_DIGITS) -> str:
+def value_words(key: str, value: object, digits: int = USUAL_DIGITS, as_released: bool = False) -> str:
     """Return the value of a setting in words, or as a number with its unit, rounded as by `tick_words`.
 
     Examples
@@ -254,21 +239,25 @@ def value_words(key: str, value: object, digits: int = USUAL_DIGITS) -> str:
     >>> value_words("reliability", 0.6), value_words("verification.delay_hours", "6"), value_words("violator", "hardly")
     ('60%', '6 hours', 'low')
     """
-    label, value = label_of(key), plain(value)
+    label, value = label_of(key, as_released), plain(value)
     if name := class_name(value):
         return name
     if rule_file(value):
         return without_folder(str(value))
     if label.form and (ends := ends_of(value)):
         low = tick_words(key, ends[0], digits) if label.unit else value_words(key, ends[0], digits)
-        return f"between {low} and {value_words(key, ends[1], digits)}"
+        return f"between {low} and {value_words(key, ends[1], digits, as_released)}"
     stored = _stored(label, value)
     if stored in label.values or label.kind in SWITCHES or isinstance(value, bool):
         return label.values.get(stored, stored)
     if label.kind in LISTS:
         return _list_words(key, value)
     number = as_kind(float, value) if label.kind else value
-    return _amount(key, number, digits) if isinstance(number, int | float) else str(value)
+    return (
+        _amount(label, number, tick_words(key, number, digits))
+        if isinstance(number, int | float)
+        else str(value)
+    )
 
 
 def value_name(key: str, value: object) -> str:
@@ -317,8 +306,7 @@ def _stored(label: Label, value: object) -> str:
     return exact(number) if isinstance(number, int | float) else str(value)
 
 
-def _amount(key: str, number: float, digits: int) -> str:
-    label, figure = label_of(key), tick_words(key, number, digits)
+def _amount(label: Label, number: float, figure: str) -> str:
     if label.kind == "day":
         return f"day {figure}"
     if label.kind == "level" and float(number).is_integer():
@@ -385,13 +373,13 @@ def _dated_clause(settings: Mapping[str, Any], day_key: str) -> str:
     return f"{changes} from {value_words(day_key, day)}{hidden}"
 
 
-def _clause(key: str, value: object, remark: str = "") -> str:
-    """Return the clause for one setting. The remark on its value is left out if the clause names no value."""
+def _clause(key: str, value: object) -> str:
+    """Return the clause for one setting."""
     label, words = label_of(key), value_name(key, value)
     stored = _stored(label, plain(value))
     if stored in label.clauses:
         return label.clauses[stored].format(**label.parts)
-    clause = label.clauses.get(ANY_VALUE, "{label} is {value}").format(
+    return label.clauses.get(ANY_VALUE, "{label} is {value}").format(
         label=label.phrase,
         value=words,
         number=words.removesuffix(f" {label.unit}"),
@@ -400,4 +388,3 @@ def _clause(key: str, value: object, remark: str = "") -> str:
         when=words if ends_of(value) else f"on {words}",
         **label.parts,
     )
-    return f"{clause} ({remark})" if remark else clause

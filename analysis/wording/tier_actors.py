@@ -7,11 +7,21 @@ from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from analysis.wording.setting_words import value_words
+from experiments.settings.labels import part_words
 
 if TYPE_CHECKING:
     from environment.frameworks.framework import Framework
 
-TIER = re.compile(r"\btier \d\b")
+TIER = re.compile(r"the \w+-tier response")
+"""Matches the words of a label for a tier."""
+NAMES = {
+    "Ukraine": "Ukraine's own response",
+    "the coalition": "the coalition's response",
+    "the European partners": "the European response",
+    "the United States": "the US response",
+    "led by the United States": "the US-led response",
+}
+"""The names of a tier by who acts in it. Any other tier is known by its place."""
 
 
 def tier_actors(frameworks: Iterable[Framework]) -> dict[str, str]:
@@ -28,11 +38,12 @@ def tier_actors(frameworks: Iterable[Framework]) -> dict[str, str]:
 
 
 def with_actors(words: str, actors: Mapping[str, str]) -> str:
-    """Return the words for some settings, with who acts after the first mention of each tier.
+    """Return the words for some settings, with each tier named by who acts in it if no other tier shares them.
 
-    >>> with_actors("the deadline of tier 2", {"tier 2": "the coalition"})
-    'the deadline of tier 2 (the coalition)'
+    >>> with_actors("the deadline of the second-tier response", {"tier 2": "the coalition"})
+    "the deadline of the coalition's response"
     """
     for name, actor in actors.items():
-        words = words.replace(name, f"{name} ({actor})", 1)
+        if actor in NAMES and [*actors.values()].count(actor) == 1:
+            words = words.replace(str(part_words("tier", name.replace(" ", "_"))), NAMES[actor])
     return words

@@ -25,7 +25,7 @@ class Label:
     """How a setting is shown to readers."""
 
     phrase: str
-    """The name in a sentence, with its article: "the deadline of tier 2"."""
+    """The name in a sentence, with its article: "the size of Ukraine's army"."""
     kind: str = ""
     """The kind of value, named as the schema names units: "h", "probability", "yes/no". Empty if it is unknown."""
     values: Mapping[str, str] = field(default_factory=dict)
@@ -38,21 +38,23 @@ class Label:
     """The entry of ``labels.toml`` that the key matches. Empty for a name that a user gave to a factor."""
     comparisons: Mapping[str, str] = field(default_factory=dict)
     """Templates of clauses that compare a value with the default."""
+    display: Mapping[str, Any] = field(default_factory=dict)
+    """How its kind of value is shown."""
 
     @property
     def text(self) -> str:
-        """The name in a heading, a legend or a form: "deadline of tier 2"."""
+        """The name in a heading, a legend or a form: "size of Ukraine's army"."""
         return self.phrase.removeprefix("the ") if self.form else self.phrase
 
     @property
     def unit(self) -> str:
         """The display unit, such as "hours" or "%". Empty for choices, counts and pure numbers."""
-        return str(self._display.get("name", ""))
+        return str(self.display.get("name", ""))
 
     @property
     def singular_unit(self) -> str:
         """The display unit after the number 1."""
-        return str(self._display.get("one", self.unit))
+        return str(self.display.get("one", self.unit))
 
     @property
     def is_percentage(self) -> bool:
@@ -62,40 +64,42 @@ class Label:
     @property
     def is_abstract(self) -> bool:
         """Whether the scale is the model's own, so that a value means little without another beside it."""
-        return bool(self._display.get("abstract"))
-
-    @property
-    def _display(self) -> Mapping[str, Any]:
-        return dict(_wording()["units"].get(self.kind, {}))
+        return bool(self.display.get("abstract"))
 
 
 @lru_cache(maxsize=4096)
-def label_of(key: str) -> Label:
+def label_of(key: str, as_released: bool = False) -> Label:
     """Return how a setting is shown. Any other name, such as that of a user's own factor, is its own label.
+
+    `as_released` gives the words of exported tables, which programs may read.
 
     >>> label = label_of("framework.tier_2.deadline_hours")
     >>> label.text, label.unit
-    ('deadline of tier 2', 'hours')
+    ('deadline of the second-tier response', 'hours')
+    >>> label_of("framework.tier_2.deadline_hours", as_released=True).text
+    'deadline of tier 2'
     >>> label_of("russia.patience").phrase, label_of("force_size").phrase
     ("Russia's patience", 'force size')
     """
-    wording = _wording()
+    wording = _wording(as_released)
     key = wording["same"].get(key, key)
     for form in [key] if key in wording["labels"] else _templates():
-        if (parts := _parts(form, key)) is not None:
+        if (parts := _parts(form, key, as_released)) is not None:
+            kind = wording["shown_as"].get(form) or _schema_unit(key)
             return Label(
                 phrase=wording["labels"][form].format(**parts),
-                kind=wording["shown_as"].get(form) or _schema_unit(key),
+                kind=kind,
                 values=wording["values"].get(form, {}),
                 clauses=_clauses("clauses", form),
                 comparisons=_clauses("comparisons", form),
                 parts=parts,
                 form=form,
+                display=wording["units"].get(kind, {}),
             )
     return Label(key if "." in key else key.replace("_", " "))
 
 
-def part_words(part: str, name: str) -> str | None:
+def part_words(part: str, name: str, as_released: bool = False) -> str | None:
     """Return the words for a state, a measure or another variable part of a key; None if there is no such thing.
 
     >>> part_words("state", "NLD"), part_words("level", "expanded_attack")
@@ -106,7 +110,7 @@ def part_words(part: str, name: str) -> str | None:
         return next((who(state.name) for state in tables.states() if state.iso3 == code), None)
     if part == "name":
         return None if "." in name else name.replace("_", " ")
-    words: str | None = _wording()["parts"][part].get(name)
+    words: str | None = _wording(as_released)["parts"][part].get(name)
     if words is None and part == "owner" and f"rules.{name}" in parameters.schema():
         return f"the {name.replace('_', ' ')}'s"
     return words
@@ -118,22 +122,19 @@ def level_words(level: int) -> str:
     return str(names.get(level, level))
 
 
-def spelled_out(text: str) -> str:
-    """Return a text with its first short term, such as "tier 2", in words that explain themselves."""
-    terms: dict[str, str] = _wording()["spelled_out"]
-    return re.sub(rf"\b({'|'.join(terms)})\b", lambda match: terms[match[0]], text, count=1)
-
-
 def _clauses(table: str, form: str) -> dict[str, str]:
     entry = _wording()[table].get(form, {})
     return {ANY_VALUE: entry} if isinstance(entry, str) else dict(entry)
 
 
 @cache
-def _wording() -> dict[str, Any]:
+def _wording(as_released: bool = False) -> dict[str, Any]:
     wording = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
     triggers = {name: trigger.setting for name, trigger in TRIGGER_TYPES.items()}
     wording["clauses"]["framework.{tier}.trigger"] = triggers
+    if as_released:
+        for table, entries in wording["released"].items():
+            wording[table] |= entries
     return wording
 
 
@@ -147,12 +148,12 @@ def _pattern(form: str) -> re.Pattern[str]:
     return re.compile(re.sub(r"\{(\w+)\}", r"(?P<\1>.+)", form.replace(".", r"\.")))
 
 
-def _parts(form: str, key: str) -> dict[str, str] | None:
+def _parts(form: str, key: str, as_released: bool) -> dict[str, str] | None:
     """Return the words for the variable parts of a key, or None if the key does not have this form."""
     if not (match := _pattern(form).fullmatch(key)):
         return None
     names = match.groupdict()
-    parts = {part: words for part, name in names.items() if (words := part_words(part, name))}
+    parts = {part: words for part, name in names.items() if (words := part_words(part, name, as_released))}
     if len(parts) < len(names):
         return None
     for part, name in names.items():

@@ -186,9 +186,17 @@ OMISSIONS = (
         ("scale.halting.by_ukraine",),
     ),
     Omission(
-        r"(demilitari[sz]ed|buffer) zone|dmz|donbass?|donetsk|crimea|ced(e|es|ing)|cession|land swaps?|territor\w*",
+        r"buffer\w*|(demilitari[sz]ed|security|separation|disengagement) (zone|strip|area)s?|dmz",
+        "The model has no buffer zone that separates the forces along the line. Its only demilitarised zone is a term "
+        "of the talks (line=zone), in which Ukraine withdraws from the rest of Donetsk oblast while Russia stays in place.",
+        "You can evaluate a treaty with that withdrawal",
+        "ceasefire talks --package line=zone",
+    ),
+    Omission(
+        r"donbass?|donetsk|crimea|ced(e|es|ing)|cession|land swaps?|territor\w*",
         "Where the line runs is a term of the talks, and not a setting of a cease-fire.",
-        "You can evaluate a treaty with a demilitarised zone (line=zone) or with a cession (line=withdrawal)",
+        "You can evaluate a treaty in which Ukraine withdraws from the rest of Donetsk oblast, which is then "
+        "demilitarised (line=zone) or ceded (line=withdrawal)",
         "ceasefire talks --package line=zone",
     ),
     Omission(

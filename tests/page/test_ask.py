@@ -292,7 +292,7 @@ def test_a_bad_question_or_one_that_names_a_file_is_refused(question, words):
     ],
 )
 def test_a_refusal_names_labels_and_no_keys_or_options(question):
-    with pytest.raises(BadInput, match="“earliest activation of tier 3”") as refused:
+    with pytest.raises(BadInput, match="“earliest start of the third-tier response”") as refused:
         ask_more.ask(question)
     assert not re.search("--|[_=`]", str(refused.value))
 

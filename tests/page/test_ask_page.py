@@ -398,9 +398,9 @@ def test_the_search_finds_settings_by_everyday_words(more):
         assert found in more.inner_text("#more-settings"), word
     more.check("[name=partners][value='0.9']")
     for words, label, value in (
-        ("72 hours", "Earliest activation of tier 3 (the US step)", "72"),
-        ("step 3", "Deadline of tier 3", "120"),
-        ("US step comes later", "Earliest activation of tier 3", "72"),
+        ("72 hours", "Earliest start of the third-tier response (the US step)", "72"),
+        ("step 3", "Deadline of the third-tier response", "120"),
+        ("US step comes later", "Earliest start of the third-tier response", "72"),
         ("Europe", "Coalition's reliability", "90"),
     ):
         setting(more, words)

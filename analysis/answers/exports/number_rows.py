@@ -7,10 +7,12 @@ from dataclasses import replace
 from itertools import product
 from typing import Any, NamedTuple
 
-from analysis.effects.factorial import Effect, Factorial, Layout
+from analysis.effects.factorial import Effect, Factor, Factorial, Layout
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.estimation.vocabulary import Measure
+from analysis.wording.setting_words import setting_label, value_words
+from experiments.settings.labels import label_of
 from experiments.settings.plain_names import plain_framework
 
 PERCENT = "%"
@@ -101,15 +103,25 @@ def effect_rows(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Num
     layout = factorial.layout
     is_nonnegative_amount = measure.kind == "amount" and measure.bounds[0] >= 0
     for effect in effects:
-        factor = layout.factors[effect.factor]
         case = _end_case(layout, effect)
-        start_label = f"{factor.head}: {factor.labels[effect.start]}"
+        start_label = _released_label(layout.factors[effect.factor], effect.start)
         row = NumberRow.change(case, measure, effect.change, start_label)
         if is_nonnegative_amount and effect.change.is_clear:
             start_mean = effect.means[effect.start]
             if start_mean:
                 row = row._replace(relative_change=effect.change.value / start_mean)
         yield row
+
+
+def _released_label(factor: Factor, level: int) -> str:
+    """Return the name of a level for the column ``compared_with``, whose words do not change."""
+    head, name = factor.head, factor.labels[level]
+    label = label_of(factor.key, as_released=True)
+    if head == setting_label(factor.key):
+        head = label.text
+        if label.is_abstract:
+            name = value_words(factor.key, factor.values[level], as_released=True)
+    return f"{head}: {name}"
 
 
 def _end_case(layout: Layout, effect: Effect) -> dict[str, Any]:

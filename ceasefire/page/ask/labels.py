@@ -46,7 +46,7 @@ def with_labels(text: str) -> str:
     """Return a text with a label in place of each setting's key.
 
     >>> with_labels("you could set framework.tier_3.opens_hours=24")
-    'you could set “earliest activation of tier 3” to 24 hours'
+    'you could set “earliest start of the third-tier response” to 24 hours'
     """
 
     def label(match: re.Match[str]) -> str:

@@ -23,7 +23,7 @@ def test_an_answer_on_the_72_hours_names_the_united_states_if_it_leads(framework
     design = {"framework": framework, "parameters": {"framework.tier_3.opens_hours": [72, 168]}}
     answer = toy_results(design, lambda _: 20).about("cost").answer()
     for text in (answer.question, answer.paragraph):
-        assert ("tier 3 (led by the United States)" in text) == is_named
+        assert ("the US-led response" in text) == is_named
 
 
 @pytest.mark.slow

@@ -14,8 +14,8 @@ from analysis.answers.without_effect import study_notes
 from analysis.wording.setting_words import (
     compared_with_defaults,
     describe_settings,
-    exact_value_notes,
-    usual_values,
+    exact_value_note,
+    place_words,
     value_words,
 )
 from environment.frameworks import framework as frameworks
@@ -90,6 +90,7 @@ def test_every_entry_of_the_labels_belongs_to_a_setting():
         for table in ("labels", "shown_as", "values", "clauses", "comparisons")
         for form in wording[table]
     } == used
+    assert wording["released"]["labels"].keys() <= used
 
 
 def test_each_value_has_its_own_clause_without_keys():
@@ -106,9 +107,11 @@ def test_only_abstract_values_are_compared_with_the_usual_ones():
         "abrogation.war_value": 5,
         "arrival_hours": 9,
     }
-    assert usual_values(settings) == {
-        "payoff.collapse": "default: 20",
-        "payoff.peace_russia": "3 times the calibrated median",
+    assert {key: place_words(key, value) for key, value in settings.items()} == {
+        "payoff.collapse": "between a quarter of the usual and 45% of the usual",
+        "payoff.peace_russia": "3 times the usual",
+        "abrogation.war_value": "",
+        "arrival_hours": "",
     }
 
 
@@ -117,16 +120,20 @@ def test_only_abstract_values_are_compared_with_the_usual_ones():
     [
         ("reply.relief", "3", ["75%"], ["3", "4"]),
         ("reply.relief", 0, [], ["0", "4"]),
-        ("reply.relief", 4.1, ["4.1", "4"], []),
-        ("reply.relief", "1..3", ["1", "3", "4"], []),
+        ("reply.relief", 4.1, ["2.5%"], ["4.1", "4"]),
+        ("reply.relief", "1..3", ["75%"], ["1", "3", "4"]),
         ("payoff.direct_war", -300, ["75%"], ["-300", "-400"]),
-        ("measures.sanctions.war_weight", 0.3, [], ["0.3", "0"]),
     ],
 )
-def test_the_exact_value_is_in_the_question_or_in_a_note(key, value, in_question, in_note):
-    numbers = re.compile(r"-?\d[\d.]*%?").findall
+def test_the_question_compares_a_value_and_a_note_states_it(key, value, in_question, in_note):
+    numbers = re.compile(r"-?\d+(?:\.\d+)?%?").findall
     assert numbers(compared_with_defaults({key: value})[key]) == in_question
-    assert numbers(" ".join(exact_value_notes({key: value}))) == in_note
+    assert numbers(exact_value_note(key, [value])) == in_note
+
+
+def test_a_value_whose_default_is_zero_is_stated():
+    settings = {"measures.sanctions.war_weight": 0.3}
+    assert "0.3" in describe_settings(settings, compared_with_defaults(settings))
 
 
 def test_the_switch_for_renewed_war_points_to_the_setting_that_withholds_help():

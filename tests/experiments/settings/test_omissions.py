@@ -37,6 +37,9 @@ def test_docstring_examples_run():
         ("fortress belt", "no terrain or fortifications", "scale.halting.by_ukraine=0.85"),
         ("NATO membership", "no membership", "collective-defence"),
         ("demilitarised zone", "a term of the talks", "--package line=zone"),
+        ("buffer zone", "no buffer zone", "withdraws from the rest of Donetsk oblast"),
+        ("DMZ", "no buffer zone", "withdraws from the rest of Donetsk oblast"),
+        ("territory", "a term of the talks", "withdraws from the rest of Donetsk oblast"),
     ],
 )
 def test_explain_states_the_limit_first(query, limit, nearest):
