@@ -188,7 +188,7 @@ OMISSIONS = (
     Omission(
         r"buffer\w*|(demilitari[sz]ed|security|separation|disengagement) (zone|strip|area)s?|dmz",
         "The model has no buffer zone that separates the forces along the line. Its only demilitarised zone is a term "
-        "of the talks (line=zone), in which Ukraine withdraws from the rest of Donetsk oblast while Russia stays in place.",
+        "of the talks (line=zone), in which Ukraine withdraws from the rest of Donetsk oblast.",
         "You can evaluate a treaty with that withdrawal",
         "ceasefire talks --package line=zone",
     ),
