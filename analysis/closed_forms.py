@@ -32,13 +32,13 @@ from agents.reasoning.reliability import full_probabilities
 from analysis.wording.labels import RELIABILITY, varies_reliability
 from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.mesa_support.assignments import Assignments
-from environment.parameters import patched
+from environment.parameters import patched, schema
 from environment.parties import AT_START, CAME, COMING, WILL_NOT, Situation
 from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import delivery_probabilities, live_run
 from experiments.running.progress import if_long
-from experiments.settings.scenario import Scenario
+from experiments.settings.scenario import OF_REPUTATION, Scenario, refuse_reputation
 from experiments.settings.what_if_checks import refuse_what_ifs
 from experiments.settings.what_ifs import is_what_if
 from experiments.storage.checksums import describe_damage, scan_ledger
@@ -81,6 +81,7 @@ class StandaloneRussia:
 
 def _rational_russia(scenario: Scenario, reliability: float | None) -> StandaloneRussia:
     refuse_what_ifs(scenario.values, "the closed form has one reliability for all partners and all days")
+    refuse_reputation(scenario.values, "Russia knows the partners' reliability in the closed form")
     changes: dict[str, object] = {"rules.russia": "rational", "ladder.arm": "full"}
     changes |= {"beliefs.stance": 0, "response.to_war": 0}  # tables that this decision does not read
     if reliability is not None:
@@ -385,8 +386,10 @@ class _Strengths(Mapping[int, tuple[float, ...]]):
 def closed_forms(study: Study, scenarios: Sequence[Scenario], folder: Path | None = None) -> ClosedForms:
     """Return the analytical results for a study's design points, reusing thresholds saved in `folder`."""
     strengths = _Strengths(scenarios)
-    if RELIABILITY in study.varied() and len(study.varied()) <= 2 and _has_what_ifs(scenarios):
-        sentence = "Closed form: there is none with settings for single states or scheduled changes."
+    if RELIABILITY in study.varied() and len(study.varied()) <= 2 and not _has_closed_form(scenarios):
+        sentence = (
+            "Closed form: there is none with settings for single states, scheduled changes or a reputation."
+        )
         return ClosedForms(None, strengths, sentence)
     # One threshold can be stated only where nothing but reliability changes it from row to row.
     if study.varied() != (RELIABILITY,):
@@ -396,9 +399,12 @@ def closed_forms(study: Study, scenarios: Sequence[Scenario], folder: Path | Non
     return ClosedForms(threshold, strengths, threshold_sentence(scenarios[0], threshold))
 
 
-def _has_what_ifs(scenarios: Sequence[Scenario]) -> bool:
-    settings = (scenario.values for scenario in itertools.islice(scenarios, MOST_MAPPED))
-    return any(is_what_if(key) for key in itertools.chain.from_iterable(settings))
+def _has_closed_form(scenarios: Sequence[Scenario]) -> bool:
+    for scenario in itertools.islice(scenarios, MOST_MAPPED):
+        has_reputation = any(scenario.values[key] != schema()[key].value for key in OF_REPUTATION)
+        if has_reputation or any(map(is_what_if, scenario.values)):
+            return False
+    return True
 
 
 def map_thresholds(study: Study, scenarios: Sequence[Scenario]) -> dict[int, float | None]:

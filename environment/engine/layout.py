@@ -22,7 +22,7 @@ from environment.engine.monitored import seen_sums
 from environment.engine.questions import QUESTION, seat_fields
 from environment.engine.registry import CAST
 from environment.engine.reuse import Memo, reused
-from environment.engine.what_ifs import STANCE, WITHDRAWAL, Change, Period, periods
+from environment.engine.what_ifs import NOT_SET, STANCE, WITHDRAWAL, Change, Period, first_period, periods
 from environment.events.changes import FIX_STANCE, LOG, NO_CHANGES, REVISE, STEP, WRITE
 from environment.log import FIRST_STATE, STANCES, Event
 from environment.outcomes import Totals
@@ -145,8 +145,17 @@ def pack(world: World, promised: Any) -> Packed:
     numbers |= _seen(world)
     for kind in CAST.values():
         numbers |= kind.shared(world)
-    packed = Packed(records([numbers], world.memo), _parties(world, world, promised))
+    parties = _parties(world, believed_world(world), promised)
+    packed = Packed(records([numbers], world.memo), parties)
     return packed._replace(changes=_steps(world, promised, packed)) if world.what_ifs.changes else packed
+
+
+def believed_world(world: World) -> World:
+    """Return a scenario as Russia and Ukraine see it at the start; the scenario itself if they know the truth."""
+    if world.p.beliefs_reliability == NOT_SET:
+        return world
+    memo = None if world.memo is None else world.memo.setdefault(believed_world, {})
+    return World(world.framework, first_period(world.values).public, memo)
 
 
 def _parties(actual: World, public: World, promised: Any) -> dict[str, NDArray[np.void]]:

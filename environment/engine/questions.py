@@ -158,8 +158,8 @@ def start_parties(world: WorldRecord, state: StateRecord) -> None:
 @compiled
 def revise_expectations(state: StateRecord) -> None:
     """Update both leaderships' beliefs about responses after a scheduled change."""
-    russia.revise(state.leaders[RUSSIA])
-    ukraine.revise(state.leaders[UKRAINE])
+    russia.revise(state.leaders[RUSSIA], state.now / HOUR)
+    ukraine.revise(state.leaders[UKRAINE], state.now / HOUR)
 
 
 @compiled

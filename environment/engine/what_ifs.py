@@ -24,6 +24,8 @@ GROUPS = {
     "reliability.usa": ("usa",),
 }
 """Groups of states whose reliability a field of a schedule sets."""
+BELIEVED, NOT_SET = "beliefs.reliability", -1.0
+"""The reliability that the sides first attribute to every partner, and its value if they know the true one."""
 WITHOUT_US: dict[str, Value] = {"us.initial_stance": "disengaged", "us.returns_per_year": 0.0}
 """Parameters of a United States that takes no part: it is disengaged and stays so."""
 
@@ -83,7 +85,8 @@ class WhatIfs(NamedTuple):
 class Period(NamedTuple):
     """One day's scheduled changes, with the parameter values that apply from that day on.
 
-    `actual` includes every change so far, and `public` only those that Russia and Ukraine know of.
+    `actual` includes every change so far. `public` has what Russia and Ukraine believe: their initial belief, and the
+    changes that they know of. Both are the same object if the sides know the truth.
     """
 
     day: float
@@ -152,7 +155,11 @@ def first_period(values: Mapping[str, Value]) -> Period:
         for key, value in values.items()
         if not (key.startswith(SCHEDULE) or key.endswith(".withdrawal_day"))
     }
-    return Period(0, (), initial, initial)
+    if values[BELIEVED] == NOT_SET:
+        return Period(0, (), initial, initial)
+    belief = Change(0, RELIABILITY, tables.members(GROUPS[RELIABILITY]), values[BELIEVED])
+    public = {**initial, **belief.settings(), BELIEVED: NOT_SET}
+    return Period(0, (), initial, public)
 
 
 def periods_after(start: Period, changes: Sequence[Change]) -> list[Period]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from environment.data import tables
-from environment.engine.what_ifs import RELIABILITY, SCHEDULE, read_what_ifs
+from environment.engine.what_ifs import BELIEVED, NOT_SET, RELIABILITY, SCHEDULE, read_what_ifs
 from environment.errors import BadInput
 from environment.frameworks.framework import TIER_KEYS
 from environment.parameters import NO_TIER, Value
@@ -19,6 +19,8 @@ OWN = "state.USA.reliability"
 GROUP = "reliability.usa"
 UNANNOUNCED = f"{SIGNING}_unannounced"
 """The schedule for a reliability that the sides do not know of. Its name sorts after `SIGNING`, so it acts later."""
+UNSIGNED = f"{SIGNING}_later"
+"""The schedule that tells sides with a believed reliability, on the first day, that the signature is missing."""
 
 
 def with_us_signature(values: Mapping[str, Value]) -> dict[str, Value]:
@@ -38,6 +40,8 @@ def with_us_signature(values: Mapping[str, Value]) -> dict[str, Value]:
     signature: dict[str, Value] = {OWN: 0.0, f"{SIGNING}.day": day, f"{SIGNING}.{OWN}": announced}
     if actual != announced:
         signature |= {f"{UNANNOUNCED}.day": day, f"{UNANNOUNCED}.public": 0, f"{UNANNOUNCED}.{OWN}": actual}
+    if values[BELIEVED] != NOT_SET:
+        signature |= {f"{UNSIGNED}.day": 0, f"{UNSIGNED}.{OWN}": 0.0}
     return others | _held_back(others, day) | signature
 
 
@@ -63,6 +67,8 @@ def _reliabilities_on(values: Mapping[str, Value], day: int) -> tuple[Value, Val
     """Return the announced and the actual reliability that the United States would have on a day without any delay."""
     (usa,) = tables.members(("usa",))
     announced = actual = values.get(OWN, values[GROUP])
+    if values[BELIEVED] != NOT_SET:
+        announced = values[BELIEVED]
     for change in read_what_ifs(values).changes:
         if change.kind == RELIABILITY and usa in change.states and change.day <= day:
             actual = change.value

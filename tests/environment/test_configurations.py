@@ -11,6 +11,7 @@ from experiments.settings.scenario import resolve, shipped
 from tests.support.configurations import (
     MEMBERS,
     PROFILES,
+    WITH_REPUTATION,
     chosen_values,
     configuration,
     replay,
@@ -25,7 +26,7 @@ FIRST = range(0, COUNT, MEMBERS)
 
 @pytest.fixture(scope="module")
 def drawn():
-    return [configuration(number) for number in FIRST]
+    return [configuration(number) for number in (*FIRST, *WITH_REPUTATION[::MEMBERS])]
 
 
 def test_every_bound_default_and_choice_of_every_key_occurs(drawn):

@@ -23,23 +23,17 @@ from environment.parameters import Spec, schema
 from experiments.designs.toml_text import _key, toml_value
 from experiments.settings import scenario as scenarios
 from experiments.settings.headcounts import is_abridged, round_drawn
-from experiments.settings.scenario import Scenario, resolve
+from experiments.settings.scenario import OF_REPUTATION, Scenario, resolve
 from experiments.versioning.earlier_versions import later_parameters
 from tests.support.dice import Dice
 from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, shipped_values, text
 
 MEMBERS = 4
 """Configurations that share a scenario."""
-GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS, OPTIONS, MENDED, FORECASTS = (
+GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS, OPTIONS, MENDED, FORECASTS, REPUTATIONS = (
     1,
     2,
-    38,
-    39,
-    40,
-    41,
-    42,
-    43,
-    44,
+    *range(38, 46),
 )
 """What an address is for."""
 OF_POLICY = ("doctrine.", "conduct.", "scale.")
@@ -50,7 +44,8 @@ OF_SETS = tuple(key for key in LATER if key.startswith("sets."))
 """Those of them that concern the parameter sets. Other scenarios get them than get the rest."""
 OF_FORECASTS = ("response.by_measure", "verification.updates_cases")
 """The switches of the rules of model version 13. A fourth group of scenarios draws them."""
-SWITCHED_OFF = tuple(key for key in later_parameters(11) if key in schema() and key not in OF_FORECASTS)
+OF_OWN_DICE = (*OF_FORECASTS, *OF_REPUTATION)
+SWITCHED_OFF = tuple(key for key in later_parameters(11) if key in schema() and key not in OF_OWN_DICE)
 """The others that were added to the frozen model version 11. A third group of scenarios gets them."""
 FIRST_WITH_LATER = 230
 """The first scenario that can have later rules. Earlier ones have stored fingerprints or expose planted faults."""
@@ -58,6 +53,12 @@ FIRST_WITH_DEFAULT_RULES = 400
 """Before this scenario, `OF_FORECASTS` are off unless they are drawn, so that the rules of version 12 stay covered."""
 WITH_DEFAULT_RULES = range(MEMBERS * FIRST_WITH_DEFAULT_RULES, MEMBERS * (FIRST_WITH_DEFAULT_RULES + 100))
 """The first configurations with the default rules."""
+FIRST_WITH_REPUTATION = 1000
+"""The first scenario that can have `OF_REPUTATION`. Earlier ones have stored fingerprints or expose planted faults."""
+WITH_REPUTATION = [
+    number for number in range(MEMBERS * FIRST_WITH_REPUTATION, 4720) if number // MEMBERS % 3 == 1
+]
+"""The first configurations that can have them."""
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -260,6 +261,9 @@ def _group(index: int) -> _Group:
     if index >= FIRST_WITH_LATER and index % 4 == 2:
         later = _with_forecasts(index, shipped_values(framework) if clauses is None else clauses)
         settings |= later | (FLEETING if FLEETING.items() <= settings.items() else {})
+    has_forecasts = settings.get("response.by_measure", scenario != "reduced")
+    if index >= FIRST_WITH_REPUTATION and index % 3 == 1 and has_forecasts:
+        settings |= _reputation(index)
     if index < FIRST_WITH_DEFAULT_RULES:
         settings = dict.fromkeys(OF_FORECASTS, 0) | settings
     return _Group(framework, clauses, scenario, settings, days, profiles)
@@ -272,6 +276,12 @@ def _policy(index: int) -> dict[str, Any]:
     dice = Dice(POLICIES, index)
     specs = (spec for key, spec in schema().items() if key.startswith(OF_POLICY) and key not in LATER)
     return {spec.key: _setting(dice, spec) for spec in specs if dice.chance(0.7)}
+
+
+def _reputation(index: int) -> dict[str, Any]:
+    """Return a believed reliability, a spillover or both, for most scenarios."""
+    dice = Dice(REPUTATIONS, index)
+    return {key: _later_setting(dice, key) for key in OF_REPUTATION if dice.chance(0.8)}
 
 
 def _later_setting(dice: Dice, key: str) -> Any:
@@ -303,7 +313,7 @@ def _later_rules(index: int, clauses: Mapping[str, Any]) -> dict[str, Any]:
     """Return settings of the later rules, lowest levels for some tiers, and often a promise that is broken."""
     dice = Dice(LATER_RULES, index)
     found = {
-        key: _later_setting(dice, key) for key in LATER if key not in (*OF_SETS, *SWITCHED_OFF, *OF_FORECASTS)
+        key: _later_setting(dice, key) for key in LATER if key not in (*OF_SETS, *SWITCHED_OFF, *OF_OWN_DICE)
     }
     for tier in frameworks.TIER_KEYS:
         if f"{tier}.trigger" in clauses and dice.chance(0.8 if tier == "tier_4" else 0.5):
