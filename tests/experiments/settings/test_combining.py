@@ -41,6 +41,7 @@ VALUES = {
     EXTRA: (20.0, 30.0),
     MINIMUM: (1.0, 2.0),
     **dict.fromkeys(("bad_faith", "truce.unmeant"), (0.1, 0.3)),
+    **dict.fromkeys(("believed_reliability", "beliefs.reliability"), (0.2, 0.6)),
     "guarantee_years": (5.0, 15.0),
     "entry.term_days": (400.0, 800.0),
     **dict.fromkeys(("signature_day", "entry.signature_day"), (10.0, 20.0)),
@@ -59,6 +60,7 @@ VALUES = {
 LOSSES = {"low": 6.2, "marginally": 3.38, "high": 2.4, "strongly": 2.4}
 ALIASES = {
     "bad_faith": "truce.unmeant",
+    "believed_reliability": "beliefs.reliability",
     "days": "scenario.days",
     "russia": "rules.russia",
     "state.UK.strength": "state.GBR.strength",
