@@ -147,7 +147,7 @@ def test_only_a_clear_change_is_called_a_rise():
     assert wording(unclear, default)["change"].count("These runs cannot tell") == 2
     small = changed | {"plan": [0.745, 0.5, 0.9], "survival_change": [0.005, 0.003, 0.008]}
     assert wording(small, default)["change"].startswith(
-        "Survival changes by less than one percentage point (74.0% by default, 74.5% here): +0.5 points [0.3, 0.8]."
+        "Survival changes by less than one percentage point (74% in both cases)."
     )
     assert not wording(default, default)["change"]
 

@@ -44,12 +44,12 @@ USUAL = answer(0.9, (0.0, 0.0, 0.0))
         (
             0.902,
             (0.002, 0.001, 0.003),
-            "90.0 by default. Survival changes by less than one percentage point: +0.2",
+            "90 in 100 last a year. Survival changes by less than one percentage point.",
         ),
         (
             0.902,
             (0.002, -0.001, 0.005),
-            "90.0 by default. Survival changes by less than one percentage point",
+            "90 in 100 last a year. Survival changes by less than one percentage point.",
         ),
         (0.91, (0.01, -0.01, 0.03), "90 by default. These runs cannot tell"),
         (0.91, (0.01, None, None), "90 by default. These runs cannot tell"),

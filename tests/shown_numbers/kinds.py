@@ -210,7 +210,7 @@ KINDS = {
         (SWITCHES, SIDES),
         quantities=("major_attacks",),
         about="",
-        stated=(45.52, 6.69, 3.645, 32.63, 8.245, 2.49, 5.395),
+        stated=(45.52, 32.63, 8.245, 2.49, 5.395),
     ),
 }
 WHY_REOPENED = Kind(None, "QuantityResults", (SWITCHES, SIDES), quantities=("major_attacks",), comparisons=15)

@@ -65,7 +65,7 @@ CASES = {
     "all": reliable(1.0),
 }  # fmt: skip
 """Maps the CASE in a ``{quantity:CASE}`` placeholder to the name of the simulated case."""
-FORMS = {"signed": "-", "value": "v", "interval": "i"}
+FORMS = {"value": "v", "interval": "i"}
 """Maps the FORM in a ``{quantity:FORM}`` placeholder to the form that `Selection.mark` takes."""
 POSTERIOR_MEANS = {
     **{

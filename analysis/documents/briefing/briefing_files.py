@@ -239,8 +239,9 @@ def _named_interval(number: NamedEstimate, over_sets: bool) -> str:
     """Return a number's interval with its name, such as "(90% interval 31% to 54%)", or why it has none."""
     if math.isnan(number.low) or math.isnan(number.high):
         return TOO_FEW_RUNS
-    low, high = (fixed(end, number.digits) + number.unit for end in (number.low, number.high))
-    return f"({'90%' if over_sets else '95% Monte Carlo'} interval {low} to {high})"
+    sign, unit = ("%", "") if number.unit == "%" else ("", f" {number.unit}".rstrip())
+    low, high = (fixed(end, number.digits) + sign for end in (number.low, number.high))
+    return f"({'90%' if over_sets else '95% Monte Carlo'} interval {low} to {high}{unit})"
 
 
 def _joined(interval: str) -> str:

@@ -110,10 +110,12 @@ def moved(
     change = stored_difference(answer[name]["more"])
     if change.low == change.high == 0:
         return f"{arms[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
-    clause = trend("survival", change, SMALL_SHARE)
+    clause = capital(trend("survival", change, SMALL_SHARE))
+    if verdict_of(change, SMALL_SHARE) is Verdict.SMALL:  # rounded levels could differ by more
+        return f"{arms[name]}, {in_hundred(now)} in 100 last {period}. {clause}."
     return (
         f"{arms[name]}, {in_hundred(now, before)} in 100 last {period}, compared with {in_hundred(before, now)} by "
-        f"default. {capital(clause)}: {paired_change(change, 1)}."
+        f"default. {clause}."
     )
 
 

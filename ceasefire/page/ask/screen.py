@@ -8,11 +8,12 @@ from pathlib import Path
 from typing import Any
 
 from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE, SmallAmount, Verdict, verdict_of
+from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE
+from analysis.wording import phrases
 from analysis.wording.deciding_rules import rule_notes
 from analysis.wording.limits import limit_notes
 from analysis.wording.phrases import capital, trend
-from analysis.wording.rounding import Rounding, agreeing, change_digits
+from analysis.wording.rounding import change_digits
 from ceasefire.page.article.explainer import survival_text
 from ceasefire.page.article.first_section import ARM_LABELS
 from ceasefire.page.article.texts import (
@@ -26,7 +27,7 @@ from ceasefire.page.article.texts import (
 from ceasefire.page.ask.controls import FURTHER_QUESTIONS, KEYS, PRESETS, combinations, overrides
 from environment.frameworks.framework import load
 from environment.frameworks.names import PLAN
-from environment.support.formatting import between, fixed, format_percent, format_points, told_apart
+from environment.support.formatting import between, fixed, format_points
 from experiments.settings.plain_names import PLAIN_LEVELS
 
 ESTIMATES = Path(__file__).with_name("estimates.json")
@@ -147,33 +148,10 @@ def _effect(numbers: Numbers) -> str:
 
 def _change(numbers: Numbers, default: Numbers) -> str:
     """Return the sentences on how survival, violations and the risk of direct war differ from the default's."""
-    survival = stored_difference(numbers["survival_change"])
-    survival_sentence = _share_sentence(
-        "survival",
-        levels=(default["plan"][0], numbers["plan"][0]),
-        change=survival,
-        small=SMALL_SHARE,
-        rounding=agreeing(default["plan"][0], survival, change_digits(survival, 1)),
+    survival, war = (stored_difference(numbers[key]) for key in ("survival_change", "war_change"))
+    survival_clause = phrases.change("survival", default["plan"][0], numbers["plan"][0], survival)
+    war_clause = phrases.change(
+        "the yearly risk of direct war", default["war"][0], numbers["war"][0], war, digits=1, small=SMALL_RISK
     )
-    war = stored_difference(numbers["war_change"])
-    war_sentence = _share_sentence(
-        "the yearly risk of direct war",
-        levels=(default["war"][0], numbers["war"][0]),
-        change=war,
-        small=SMALL_RISK,
-        rounding=agreeing(default["war"][0], war, change_digits(war, 2), least=1, most=3),
-    )
-    return "\n".join([survival_sentence, _violations(numbers, "change", default, "plan"), war_sentence])
-
-
-def _share_sentence(
-    noun: str, levels: tuple[float, float], change: Estimate, small: SmallAmount, rounding: Rounding
-) -> str:
-    """Return the verdict on a share, with its two levels and their difference."""
-    clause = capital(trend(noun, change, small))
-    size = _size(change, rounding.change)
-    if verdict_of(change, small) is Verdict.CHANGE:
-        before, after = told_apart(*levels, rounding.levels)
-        return f"{clause} from {before} to {after}: {size}."
-    before, after = (format_percent(level, rounding.levels) for level in levels)
-    return f"{clause} ({before} by default, {after} here): {size}."
+    violations = _violations(numbers, "change", default, "plan")
+    return f"{capital(survival_clause)}.\n{violations}\n{capital(war_clause)}."

@@ -79,9 +79,8 @@ def gains(names: Sequence[str], before: object, after: object, short: Mapping[st
     parts = []
     for name in names:
         old, new = getattr(before, name), getattr(after, name)
-        moved = f" ({100 * (new - old) / abs(old):+.0f}%)" if old else ""
         first, second = format_objective(name, old), format_objective(name, new)
-        change = f"hardly at all ({first})" if first == second else f"from {first} to {second}{moved}"
+        change = f"hardly at all ({first})" if first == second else f"from {first} to {second}"
         parts.append(f"{short[name]} {change}")
     return ", ".join(parts)
 

@@ -14,7 +14,7 @@ from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.figures.case_rows import Case
 from analysis.wording.notes import WHY_WITHHELD
-from analysis.wording.rounding import agreeing, change_digits
+from analysis.wording.rounding import change_digits
 from ceasefire.api.changes import changed_study
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.running import configured
@@ -25,14 +25,11 @@ def study_of(*frameworks, **settings):
     return configured(comparison(frameworks or ("plan",), settings), runs=200, days=180)
 
 
-def test_rounded_levels_give_the_rounded_change_and_a_clear_interval_excludes_zero():
+def test_a_clear_interval_excludes_zero():
     draw = random.Random(1).uniform
     for _ in range(2000):
-        before, change = draw(0.3, 0.7), Estimate.around(draw(-0.2, 0.2), draw(0.002, 0.05))
-        levels, digits = agreeing(before, change, change_digits(change, 1))
-        old, new = (round(100 * level, levels) for level in (before, before + change.value))
-        size, low, high = (round(100 * x, digits) for x in (change.value, change.low, change.high))
-        assert levels <= 1 and abs(new - old - size) < (0.151 if levels and digits else 0.501)
+        change = Estimate.around(draw(-0.2, 0.2), draw(0.002, 0.05))
+        low, high = (round(100 * end, change_digits(change, 1)) for end in (change.low, change.high))
         assert (low > 0 or high < 0) == change.is_clear
 
 

@@ -114,7 +114,9 @@ def test_the_first_sentences_give_the_levels_the_contribution_and_the_risk():
     made = briefing_of(**OVER_SETS)
     achieves, added, risk, _ = printed_lead(made)
     assert "90% (60 to 99) of cease-fires last a year under the plan, compared with 80%" in achieves
-    assert added.endswith("is 10 percentage points (1 to 19).") and risk.endswith("0.7% (0.1 to 1.9) a year.")
+    assert added.endswith("(90% interval 1 to 19 percentage points).") and risk.endswith(
+        "0.7% (0.1 to 1.9) a year."
+    )
     rows = with_numbers(made.best_table().rows, made.measured.numbers)
     assert [(row[0], row[1][:3]) for row in rows] == [
         ("monitoring only", "70%"), ("Ukraine alone", "80%"), ("the plan", "90%"),
@@ -124,7 +126,7 @@ def test_the_first_sentences_give_the_levels_the_contribution_and_the_risk():
 
 def test_a_negative_contribution_keeps_its_sign():
     added = printed_lead(briefing_of(added=(-0.012, -0.02, -0.004, -0.05, 0.01)))[1]
-    assert added.endswith("is -1.2 percentage points (-5.0 to 1.0).")
+    assert added.endswith("(90% interval -5.0 to 1.0 percentage points).")
 
 
 def test_a_briefing_says_what_was_varied():

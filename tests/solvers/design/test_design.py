@@ -214,7 +214,7 @@ def found():
 def test_the_sentence_names_the_clause_that_was_planted(found):
     said = sentence(found)
     assert said.startswith("1 change would make the plan better in exploitability, and leave violence,")
-    assert "72 h rather than 48 h. That changes exploitability from 20.0 to 10.0 (-50%)" in said
+    assert "72 h rather than 48 h. That changes exploitability from 20.0 to 10.0" in said
     assert found.improvement is not None and [c.clause for c in found.improvement.changes] == ["case"]
     (clause,) = changed_clauses(found.own.framework, found.improvement.entry.framework)
     assert clause[0] == "case" and "48 quiet hours" in clause[1] and "72 quiet hours" in clause[2]

@@ -209,8 +209,7 @@ def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Ite
     if is_rise(gain.corrected(len(treaties) - 1)) and gain.value >= NOTABLE:
         text = (
             f"Both sides would also have accepted these terms: {best.treaty.words}. Three-year survival would have "
-            f"been {level_words(facts, best)} instead of {level_words(facts, own)}, "
-            f"a gain of {points_words(gain)} before rounding."
+            f"been {level_words(facts, best)} instead of {level_words(facts, own)}."
         )
         yield Lesson(2 * gain.value, "A more durable treaty was within reach", text)
 
@@ -271,13 +270,10 @@ def _what_mattered(facts: Facts, treaties: Sequence[Regime], doctrines: Sequence
     """Compare how far the choice of doctrine and the choice of treaty could move survival."""
     by_doctrine, by_treaty = (facts.change(*_extremes(facts, regimes)) for regimes in (doctrines, treaties))
     lead = by_doctrine.minus(by_treaty)
-    terms = (
-        f"Under your doctrine, the obtainable treaties give {_span(facts, treaties)}, a range of "
-        f"{points_words(by_treaty)}."
-    )
+    terms = f"Under your doctrine, the obtainable treaties give {_span(facts, treaties)}."
     text = (
-        f"Under your treaty, the doctrines give {_span(facts, doctrines)} three-year survival, a range of "
-        f"{points_words(by_doctrine)}. {terms if len(treaties) > 1 else 'Only one treaty was obtainable.'}"
+        f"Under your treaty, the doctrines give {_span(facts, doctrines)} three-year survival. "
+        f"{terms if len(treaties) > 1 else 'Only one treaty was obtainable.'}"
     )
     if not is_change(lead):
         return Lesson(
