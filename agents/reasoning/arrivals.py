@@ -34,7 +34,7 @@ NOT_ASKED = -1
 type Row = tuple[float, ...]
 
 
-class Promise(NamedTuple):
+class Roster(NamedTuple):
     """The states of a tier and their decision rule. The first four fields have one entry for each state."""
 
     reliabilities: Row
@@ -51,7 +51,7 @@ class Promise(NamedTuple):
 class Responders(NamedTuple):
     """A tier's states in one situation."""
 
-    promise: Promise
+    roster: Roster
     us_place: int
     logistics: float
     """The multiplier on the strength of every state but the United States."""
@@ -81,7 +81,7 @@ def strength_mixture(responders: Responders, us_place: int) -> Mixture:
     if responders.in_step < 1.0:
         mixture += weighted(1.0 - responders.in_step, _deciding_separately(responders, us_place))
     if responders.in_step > 0.0:
-        mixture += weighted(responders.in_step, _deciding_in_step(responders.promise, responders.us_place))
+        mixture += weighted(responders.in_step, _deciding_in_step(responders.roster, responders.us_place))
     return mixture
 
 
@@ -134,7 +134,7 @@ def weighted(weight: float, mixture: Mixture) -> Mixture:
     ]
 
 
-def distribution(given: Promise, first: tuple[float, float] | None = None, place: int = 0) -> Floats:
+def distribution(given: Roster, first: tuple[float, float] | None = None, place: int = 0) -> Floats:
     """Return the distribution of the strength that arrives in time at a tier, if its states decide separately.
 
     Parameters
@@ -152,7 +152,7 @@ def distribution(given: Promise, first: tuple[float, float] | None = None, place
     array
         Probability of each weight, 0 to the called weight (points).
     """
-    states = Promise(*given)  # callers may pass a plain tuple
+    states = Roster(*given)  # callers may pass a plain tuple
     if first:
         shifts = list(states.shifts)
         arrivals = list(states.arrivals)
@@ -162,7 +162,7 @@ def distribution(given: Promise, first: tuple[float, float] | None = None, place
 
 
 @lru_cache(maxsize=512)
-def _cached_distribution(states: Promise) -> Floats:
+def _cached_distribution(states: Roster) -> Floats:
     """Return the cached distribution of a tier's arriving strength. Callers must not modify the array."""
     probabilities: Floats = strength_distribution(
         *_arrays(states), states.solidarity, states.lead, states.quorum
@@ -170,7 +170,7 @@ def _cached_distribution(states: Promise) -> Floats:
     return probabilities
 
 
-def _arrays(states: Promise) -> tuple[Floats, Ints, Floats, Floats]:
+def _arrays(states: Roster) -> tuple[Floats, Ints, Floats, Floats]:
     """Return the fields that have an entry for each state, as arrays."""
     weights = np.array(states.weights, np.int64)
     return np.array(states.reliabilities), weights, np.array(states.shifts), np.array(states.arrivals)
@@ -178,7 +178,7 @@ def _arrays(states: Promise) -> tuple[Floats, Ints, Floats, Floats]:
 
 def _deciding_separately(responders: Responders, place: int) -> Mixture:
     """Return the distribution of the arriving strength if each state decides with its own random number."""
-    states, us_place = responders.promise, responders.us_place
+    states, us_place = responders.roster, responders.us_place
     if us_place == NOT_ASKED or responders.logistics == 1.0:
         return [Component(1.0, 0.0, distribution(states))]
 
@@ -209,7 +209,7 @@ def _deciding_separately(responders: Responders, place: int) -> Mixture:
 
 
 @lru_cache(maxsize=128)
-def _deciding_in_step(states: Promise, us_place: int) -> Mixture:
+def _deciding_in_step(states: Roster, us_place: int) -> Mixture:
     """Return the distribution of the arriving strength if all states decide with the same random number."""
     intervals = strength_in_step(*_arrays(states), states.solidarity, states.lead, states.quorum, us_place)
     us_weight = float(states.weights[us_place])

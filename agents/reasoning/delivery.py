@@ -37,7 +37,7 @@ class TierProbabilities(NamedTuple):
     """Each tier's forecasts, and the probability R_k that it delivers a substantial force in time.
 
     `full` has one probability per tier at full deployment, and `by_ramp` one for each tier and step of deployment.
-    Only model versions 9 to 12 fill `at_war`, `if_led`, `by_promise` and `with_late`.
+    Only model versions 9 to 12 fill `at_war`, `if_led`, `by_doctrine` and `with_late`.
     """
 
     full: tuple[float, ...]
@@ -59,11 +59,11 @@ class TierProbabilities(NamedTuple):
     """`full` if an initially disengaged United States were willing to lead."""
     attacks: TierProbabilities | None = None
     """Under a doctrine, the probabilities against a major attack, which Russia keeps apart from the others (R38)."""
-    by_promise: tuple[float, ...] = ()
+    by_doctrine: tuple[float, ...] = ()
     """The share of each probability in `anchor` that rests on a doctrine's promise being kept."""
     with_late: TierProbabilities | None = None
     """The same at the initial stance with all forces that arrive within the wait of an open war, if that is longer."""
-    unpromised: TierProbabilities | None = None
+    discredited: TierProbabilities | None = None
     """The probabilities if a doctrine has no credibility, in scenarios where it can lose it (R38)."""
     fighting: tuple[float, ...] = ()
     """The share of each tier's `strength` that comes as combat forces."""
@@ -98,4 +98,8 @@ class TierProbabilities(NamedTuple):
 
 
 type Promised = tuple[TierProbabilities, TierProbabilities]
-"""The tiers' delivery probabilities against Russia and against Ukraine."""
+"""The tiers' delivery probabilities against Russia and against Ukraine.
+
+Local names in this package use ``promised`` only for such probabilities. What a doctrine says is ``credited`` or
+``discredited``, and a tier's delay is ``stated``.
+"""

@@ -15,15 +15,15 @@ import numpy as np
 
 from agents.reasoning.beliefs import (
     OWN,
-    OWN_UNPROMISED,
+    OWN_DISCREDITED,
     ROWS,
-    after_broken_promise,
+    after_discredit,
     belief_row,
     belief_rows,
     credit_lost,
     decay_belief,
+    discredited_row,
     trust,
-    unpromised_row,
 )
 from agents.reasoning.choice import belief_mean, by_gravity, deliverable
 from agents.reasoning.delivery import OPEN_WAR, REFERENCE, Forecast, Promised
@@ -89,13 +89,13 @@ def has_forecast(leader: LeaderRecord, k: int) -> bool:
 def forecast_chance(leader: LeaderRecord, k: int, level: int, hours: float, stance: int) -> float:
     """Return a leadership's probability that the response which is forecast against it comes."""
     about = belief_row(leader, k, MAJOR if level >= ATTACK else LESSER)
-    promised_chance = leader.forecast_chance[OWN, stance, k, level]
-    as_promised = min(1.0, promised_chance * trust(leader, about, k, hours))
+    credited_chance = leader.forecast_chance[OWN, stance, k, level]
+    credited = min(1.0, credited_chance * trust(leader, about, k, hours))
     if leader.discredit == 0.0:
-        return as_promised
-    unpromised_chance = leader.forecast_chance[OWN_UNPROMISED, stance, k, level]
-    unpromised = min(1.0, unpromised_chance * trust(leader, unpromised_row(about), k, hours))
-    return after_broken_promise(leader, as_promised, unpromised, credit_lost(leader, hours))
+        return credited
+    discredited_chance = leader.forecast_chance[OWN_DISCREDITED, stance, k, level]
+    discredited = min(1.0, discredited_chance * trust(leader, discredited_row(about), k, hours))
+    return after_discredit(leader, credited, discredited, credit_lost(leader, hours))
 
 
 @compiled
@@ -154,10 +154,10 @@ def trust_in_partners(leader: LeaderRecord, about: int, hours: float, stance: in
 @compiled
 def _entry(leader: LeaderRecord, table: Array4[float], k: int, level: int, stance: int, lost: float) -> float:
     """Return an entry of a forecast, once the share `lost` of a doctrine's credibility is gone."""
-    as_promised = table[OWN, stance, k, level]
+    credited = table[OWN, stance, k, level]
     if lost == 0.0:
-        return as_promised
-    return after_broken_promise(leader, as_promised, table[OWN_UNPROMISED, stance, k, level], lost)
+        return credited
+    return after_discredit(leader, credited, table[OWN_DISCREDITED, stance, k, level], lost)
 
 
 @compiled

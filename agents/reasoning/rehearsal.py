@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from agents.coalition import force_chance, response_chance
-from agents.reasoning.arrivals import NOT_ASKED, Promise, Responders, Row
+from agents.reasoning.arrivals import NOT_ASKED, Responders, Roster, Row
 from agents.reasoning.delivery import OPEN_WAR, REFERENCE
 from agents.reasoning.ladder import ATTACK
 from agents.records.coalition import all_state_fields
@@ -60,10 +60,10 @@ class Rehearsal:
     def branches(self, tier: int, level: int, stance: int) -> list[Branch]:
         """Return the ways in which a tier can answer a level of violation or `OPEN_WAR`, under a US stance."""
         call = self._call(tier, level, stance)
-        promised_option = self.world.promise[MAJOR if level >= ATTACK else LESSER]
+        doctrine_option = self.world.promise[MAJOR if level >= ATTACK else LESSER]
         options = {UNBOUND: 1.0}
-        if promised_option != UNBOUND and self.side == RUSSIA and self.world.tiers.partners[tier]:
-            options = {UNBOUND: 1.0 - self._credibility, promised_option: self._credibility}
+        if doctrine_option != UNBOUND and self.side == RUSSIA and self.world.tiers.partners[tier]:
+            options = {UNBOUND: 1.0 - self._credibility, doctrine_option: self._credibility}
         branches = [
             branch._replace(probability=probability * branch.probability)
             for option, probability in options.items()
@@ -140,7 +140,7 @@ class Rehearsal:
         weights = tuple(world.weight[state] for state in called)
         if not any(weights):  # nobody takes part or responds, so any weights will do
             weights = (1,) * len(called)
-        promise = Promise(
+        roster = Roster(
             reliabilities=response_chances,
             weights=weights,
             shifts=self._solidarity_shifts(tier, response_chances, weights),
@@ -153,12 +153,12 @@ class Rehearsal:
         if called != (world.ukraine_state,):
             logistics = logistics_factor(call.backing, world.p.response_without_us)
         us_place = called.index(world.usa) if world.usa in called else NOT_ASKED
-        return Responders(promise, us_place, logistics, float(world.in_step[tier]))
+        return Responders(roster, us_place, logistics, float(world.in_step[tier]))
 
     def _solidarity_shifts(self, tier: int, response_chances: Row, weights: tuple[int, ...]) -> Row:
         """Return the log-odds by which each state follows earlier ones that respond more often than they promised.
 
-        A `Promise` measures solidarity against its own probabilities, whereas states measure it against reliabilities.
+        A `Roster` measures solidarity against its own probabilities, whereas states measure it against reliabilities.
         """
         world = self.world
         called = world.tiers.called[self.side][tier]

@@ -443,7 +443,7 @@ def promised_option(world: WorldRecord, state: StateRecord, i: int, k: int, side
 def sees_shortfall(state: StateRecord, case: int, k: int) -> None:
     """Show Russia, once, which share of the response promised at tier `k` was refused (R38)."""
     if state.c_shortfall[case, k] > 0.0:
-        russia.see_promise_broken(state.leaders[RUSSIA], state.c_shortfall[case, k], state.now / HOUR)
+        russia.see_doctrine_broken(state.leaders[RUSSIA], state.c_shortfall[case, k], state.now / HOUR)
         state.c_shortfall[case, k] = 0.0
 
 

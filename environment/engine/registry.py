@@ -40,7 +40,7 @@ class CompiledLeadership(Protocol):
     watches: Callable[[LeaderRecord, int, bool, float], None]
     learns_delay: Callable[[LeaderRecord, int, float, float], None]
     learn_force: Callable[[LeaderRecord, int, int, float, float], None]
-    see_promise_broken: Callable[[LeaderRecord, float, float], None]
+    see_doctrine_broken: Callable[[LeaderRecord, float, float], None]
     revise: Callable[[LeaderRecord, float], None]
     solved_order: Callable[[WorldRecord, StateRecord, int, float], int]
     solved_answer: Callable[[WorldRecord, StateRecord, int, float], int]

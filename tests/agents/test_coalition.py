@@ -19,7 +19,7 @@ from scipy import special, stats
 from agents.reasoning.ladder import ATTACK
 from agents.reasoning.reliability import by_one_draw, tier_probabilities
 from agents.reasoning.strength import reaches, strength_distribution, strength_in_step
-from agents.reasoning.versions_9_to_12.probabilities import promise
+from agents.reasoning.versions_9_to_12.probabilities import roster
 from environment.data import tables
 from environment.engine.compiled_scenario import RUSSIA
 from environment.log import FIRST_STATE, Event
@@ -244,7 +244,7 @@ def test_tables_and_solver_agree_on_perfectly_correlated_responses(framework, st
     """The tables and the solver split the shared uniform number into the same intervals, with the same strengths."""
     world = resolve(framework, settings={"us.initial_stance": stance, "cohesion.solidarity": 3.0}).world
     for tier in range(world.tiers.size):
-        r, weights, shifts, _, *rule = promise(world, tier, RUSSIA)
+        r, weights, shifts, _, *rule = roster(world, tier, RUSSIA)
         given = (np.array(r), np.array(weights), np.array(shifts), np.ones(len(r)))
         odds = partial(_odds, world.tiers.called[RUSSIA][tier], r, shifts, rule[0])
         expected = by_one_draw(world, tier, RUSSIA, odds)
@@ -264,7 +264,7 @@ def test_europeans_are_likelier_to_respond_with_us_backing():
         resolve("multi-tier", settings={"us.initial_stance": each}).world
         for each in ("disengaged", "committed")
     )
-    alone, backed = (promise(world, 1, RUSSIA)[2] for world in worlds)
+    alone, backed = (roster(world, 1, RUSSIA)[2] for world in worlds)
     assert all(with_it > without for with_it, without in zip(backed, alone, strict=True))
 
 

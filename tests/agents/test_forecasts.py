@@ -6,7 +6,7 @@
 import numpy as np
 import pytest
 
-from agents.reasoning.arrivals import Promise, Responders, arrival_moments, strength_mixture
+from agents.reasoning.arrivals import Responders, Roster, arrival_moments, strength_mixture
 from agents.reasoning.belief_view import expected_answer
 from agents.reasoning.choice import trust_after
 from agents.reasoning.ladder import ATTACK
@@ -53,8 +53,8 @@ def test_r16_the_moments_are_those_of_the_distribution(lead, quorum, us_place):
     random = np.random.default_rng(1)
     chances, arrivals = (tuple(random.random(6).tolist()) for _ in range(2))
     weights = tuple(random.integers(1, 20, 6).tolist())
-    promise = Promise(chances, weights, (0.0, 0.0, 0.3, -0.5, 0.1, 0.9), arrivals, 1.5, lead, quorum)
-    responders = Responders(promise, us_place, logistics=0.6, in_step=0.3)
+    roster = Roster(chances, weights, (0.0, 0.0, 0.3, -0.5, 0.1, 0.9), arrivals, 1.5, lead, quorum)
+    responders = Responders(roster, us_place, logistics=0.6, in_step=0.3)
     moments = np.zeros(2)
     for probability, us_strength, others in strength_mixture(responders, us_place):
         strengths = us_strength + 0.6 * np.arange(len(others))

@@ -12,23 +12,23 @@ from typing import Any
 
 from agents.reasoning.beliefs import (
     ATTACKS,
-    ATTACKS_UNPROMISED,
+    ATTACKS_DISCREDITED,
     OWN,
-    OWN_UNPROMISED,
+    OWN_DISCREDITED,
     PARTNERS,
     Observation,
-    after_broken_promise,
+    after_discredit,
     belief_row,
     credit_lost,
     decay_belief,
     discounted,
-    unpromised_row,
+    discredited_row,
 )
 from agents.reasoning.choice import belief_mean, by_gravity, deliverable, forget, share_after
 from agents.reasoning.delivery import RAMP_STEPS
 from agents.reasoning.doctrine import learned_force
 from agents.reasoning.ladder import ATTACK, LANES, fill_danger
-from agents.reasoning.versions_9_to_12.fields import AS_PROMISED, IN_WAR, UNPROMISED
+from agents.reasoning.versions_9_to_12.fields import CREDITED, DISCREDITED, IN_WAR
 from environment.engine.array_types import Array1, Array3
 from environment.engine.compiler.kernel import compiled, rule
 from environment.engine.record_types import LeaderRecord
@@ -101,9 +101,9 @@ def expects(leader: LeaderRecord, about: int, k: int, seen: Observation) -> floa
     chance = believes(leader, about, k, seen.hours, leader.promised[about, seen.stance, k], seen.ramp)
     if leader.discredit == 0.0 or about == PARTNERS:
         return chance
-    row = unpromised_row(about)
-    unpromised = believes(leader, row, k, seen.hours, leader.promised[row, seen.stance, k], seen.ramp)
-    return after_broken_promise(leader, chance, unpromised, credit_lost(leader, seen.hours))
+    row = discredited_row(about)
+    discredited = believes(leader, row, k, seen.hours, leader.promised[row, seen.stance, k], seen.ramp)
+    return after_discredit(leader, chance, discredited, credit_lost(leader, seen.hours))
 
 
 @compiled
@@ -118,8 +118,8 @@ def expects_at_level(
     chance = by_gravity(usual, odds_ratio)
     if lost == 0.0 or not leader.caps_force:
         return chance
-    as_promised = believes(leader, OWN, k, seen.hours, leader.promised[OWN, seen.stance, k], seen.ramp)
-    return min(chance, by_gravity(as_promised, leader.graver[k, level]))
+    credited = believes(leader, OWN, k, seen.hours, leader.promised[OWN, seen.stance, k], seen.ramp)
+    return min(chance, by_gravity(credited, leader.graver[k, level]))
 
 
 @compiled
@@ -147,11 +147,11 @@ def trust_in_partners(leader: LeaderRecord, about: int, seen: Observation, stanc
 def expects_in_war(leader: LeaderRecord, k: int, seen: Observation, ramp: float) -> float:
     """Return a leadership's probability that tier `k` responds if it ends the cease-fire by war (R16)."""
     about = belief_row(leader, k, MAJOR)
-    chance = _believes_in_war(leader, about, AS_PROMISED, k, seen, ramp)
+    chance = _believes_in_war(leader, about, CREDITED, k, seen, ramp)
     if leader.discredit == 0.0:
         return chance
-    unpromised = _believes_in_war(leader, unpromised_row(about), UNPROMISED, k, seen, ramp)
-    return after_broken_promise(leader, chance, unpromised, credit_lost(leader, seen.hours))
+    discredited = _believes_in_war(leader, discredited_row(about), DISCREDITED, k, seen, ramp)
+    return after_discredit(leader, chance, discredited, credit_lost(leader, seen.hours))
 
 
 @compiled
@@ -221,7 +221,7 @@ def believes(
 @compiled
 def _expected(leader: LeaderRecord, table: Array3[float], kind: int, k: int, lost: float) -> float:
     """Return an entry of a table by view of the promise, once the share `lost` of its credibility is gone."""
-    return after_broken_promise(leader, table[AS_PROMISED, kind, k], table[UNPROMISED, kind, k], lost)
+    return after_discredit(leader, table[CREDITED, kind, k], table[DISCREDITED, kind, k], lost)
 
 
 @compiled
@@ -326,15 +326,15 @@ def expected_answer(russia: Any, tier: int, major: bool, hours: float) -> tuple[
         failed = faded(russia["failed"][about, tier], russia["prior_failed"][about, tier], since)
         return belief_mean(kept, failed)
 
-    def after_breach(as_promised: float, unpromised: float) -> float:
+    def after_breach(credited: float, discredited: float) -> float:
         lost = faded(russia["discredit"], 0.0, russia["discredited_at"])
-        expectation = as_promised + lost * (unpromised - as_promised)
-        return min(expectation, as_promised) if russia["caps_force"] else expectation
+        expectation = credited + lost * (discredited - credited)
+        return min(expectation, credited) if russia["caps_force"] else expectation
 
     if major and russia["attacks_apart"][tier]:
-        response_chance = after_breach(belief(ATTACKS), belief(ATTACKS_UNPROMISED))
+        response_chance = after_breach(belief(ATTACKS), belief(ATTACKS_DISCREDITED))
     else:
-        response_chance = after_breach(belief(OWN), belief(OWN_UNPROMISED))
+        response_chance = after_breach(belief(OWN), belief(OWN_DISCREDITED))
     if not russia["has_doctrine"]:
         return float(response_chance), math.nan
 

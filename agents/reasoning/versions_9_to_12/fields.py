@@ -17,7 +17,7 @@ from environment.engine.compiled_scenario import MAX_TIERS, World
 from environment.engine.reuse import reused
 from environment.parties import AT_START, LESSER, MAJOR
 
-AS_PROMISED, UNPROMISED = 0, 1
+CREDITED, DISCREDITED = 0, 1
 """Indices of what a leadership expects if a doctrine has its initial credibility, and if it has none (R38)."""
 IN_WAR = 2
 """Index of an open war in a table by kind of violation, after `LESSER` and `MAJOR`."""
@@ -34,14 +34,14 @@ def earlier_fields(world: World, side: int, promised: Promised) -> dict[str, Any
         by_stance[about, :, :size] = np.reshape(known.by_stance, shape)
         full_with_late[about, :size] = (known.with_late or known).anchor
 
-    views = promised[side], promised[side].unpromised or promised[side]
+    views = promised[side], promised[side].discredited or promised[side]
     in_war = np.zeros((len(views), *by_stance.shape[1:]))
     for view, known in enumerate(views):
         if known.at_war:
             in_war[view, :, :size] = np.reshape(known.at_war, shape)
     graver_unpromised = np.ones((MAX_TIERS, ATTACK + 1))
     for k in range(size):
-        graver_unpromised[k] = views[UNPROMISED].odds(k)
+        graver_unpromised[k] = views[DISCREDITED].odds(k)
 
     force_prior, response_strength = _expected_responses(world, side, promised[side])
     return {
@@ -67,16 +67,16 @@ def _expected_responses(world: World, side: int, promised: TierProbabilities) ->
     size = world.tiers.size
     fighting = np.zeros((2, IN_WAR + 1, MAX_TIERS))
     strength = np.zeros((2, IN_WAR + 1, MAX_TIERS))
-    for view, against_lesser in ((AS_PROMISED, promised), (UNPROMISED, promised.unpromised)):
-        if not (against_lesser and against_lesser.attacks and against_lesser.by_promise):
+    for view, against_lesser in ((CREDITED, promised), (DISCREDITED, promised.discredited)):
+        if not (against_lesser and against_lesser.attacks and against_lesser.by_doctrine):
             continue
         against_major = against_lesser.attacks
         in_war = against_major.with_late or against_major
         by_own_choice = fighting_shares(world, side)[:size]
         for kind, probabilities in ((LESSER, against_lesser), (MAJOR, against_major), (IN_WAR, in_war)):
-            as_promised = fighting_shares(world, side, world.promise[min(kind, MAJOR)])[:size]
-            promise_weight = np.array(probabilities.by_promise)
-            fighting[view, kind, :size] = by_own_choice + promise_weight * (as_promised - by_own_choice)
+            credited = fighting_shares(world, side, world.promise[min(kind, MAJOR)])[:size]
+            doctrine_weight = np.array(probabilities.by_doctrine)
+            fighting[view, kind, :size] = by_own_choice + doctrine_weight * (credited - by_own_choice)
             strength[view, kind, :size] = probabilities.strength
     return fighting, strength
 

@@ -1,6 +1,6 @@
 """The probability R_k that a substantial force arrives in time, as model versions 9 to 12 compute it (R16).
 
-1. `promise` lists each called state's chance of responding at the start of a cease-fire, and of arriving in time.
+1. `roster` lists each called state's chance of responding at the start of a cease-fire, and of arriving in time.
 2. `_arriving_strength` turns those into the distribution of the strength that arrives (`agents.reasoning.arrivals`).
 3. `_chances_by_step` reads from it the probability of a substantial force, as the force deploys step by step.
 4. `probabilities` repeats this for each level of violation and stance of the United States, and for an open war.
@@ -18,8 +18,8 @@ import numpy as np
 from agents.reasoning.arrivals import (
     NOT_ASKED,
     Mixture,
-    Promise,
     Responders,
+    Roster,
     mean_share_if_reached,
     reaching_chances,
     strength_mixture,
@@ -62,14 +62,14 @@ def in_time(world: World, tier: int, state: int) -> float:
     return arrival_chance(minimum, mean, waits[tier] / HOUR)
 
 
-def promise(world: World, tier: int, side: int) -> Promise:
+def roster(world: World, tier: int, side: int) -> Roster:
     """Return the arguments of `strength_distribution` for a tier: its states' reliabilities, weights and so on."""
     tiers = world.tiers
     called = tiers.called[side][tier]
     weights = tuple(world.weight[state] for state in called)
     if not any(weights):  # nobody takes part, so all reliabilities are 0 and any weights will do
         weights = (1,) * len(called)
-    return Promise(
+    return Roster(
         reliabilities=tuple(world.reliability[tier][state] for state in called),
         weights=weights,
         shifts=tuple(log_odds_shift(world, tier, state, side) for state in called),
@@ -200,9 +200,11 @@ def _by_deployment(world: World, side: int) -> TierProbabilities:
         by_ramp.append(_chances_by_step(world, tier, side, mixture, EVERY_STEP))
         strengths.append(_mean_share_if_delivered(world, tier, side, mixture))
     full = tuple(steps[-1] for steps in by_ramp)
-    by_promise = tuple(_by_promise(world, tier, side, chance) for tier, chance in enumerate(full))
+    by_doctrine = tuple(_by_doctrine(world, tier, side, chance) for tier, chance in enumerate(full))
     fighting = tuple(fighting_shares(world, side)[: world.tiers.size].tolist())
-    return TierProbabilities(full, tuple(by_ramp), tuple(strengths), by_promise=by_promise, fighting=fighting)
+    return TierProbabilities(
+        full, tuple(by_ramp), tuple(strengths), by_doctrine=by_doctrine, fighting=fighting
+    )
 
 
 def lacks_lead(world: World, tier: int, side: int = RUSSIA) -> bool:
@@ -225,15 +227,15 @@ def _if_kept(world: World, tier: int, side: int) -> World | None:
     option = world.promise[MAJOR if is_major else LESSER]
     if option == UNBOUND or side != RUSSIA or not world.tiers.partners[tier]:
         return None
-    return _as_promised(world, option != DECLINE)
+    return _under_doctrine(world, option != DECLINE)
 
 
-def _by_promise(world: World, tier: int, side: int, chance: float) -> float:
+def _by_doctrine(world: World, tier: int, side: int, chance: float) -> float:
     """Return the share of a tier's delivery probability `chance` that comes from a promise being kept."""
-    promise_kept = _if_kept(world, tier, side)
-    if promise_kept is None or chance <= 0.0:
+    doctrine_kept = _if_kept(world, tier, side)
+    if doctrine_kept is None or chance <= 0.0:
         return 0.0
-    return world.p.doctrine_credibility * _at_full(promise_kept, tier, side) / chance
+    return world.p.doctrine_credibility * _at_full(doctrine_kept, tier, side) / chance
 
 
 def _by_level(world: World, tier: int, side: int, reference_chance: float) -> Steps:
@@ -293,12 +295,12 @@ def expected_deliveries(world: World) -> tuple[float, ...]:
 def _expected_strength(world: World, tier: int, side: int) -> Mixture:
     """Return the distribution of a tier's arriving strength, allowing for the chance that a doctrine is followed."""
     by_own_choice = _arriving_strength(world, tier, side)
-    promise_kept = _if_kept(world, tier, side)
-    if promise_kept is None:
+    doctrine_kept = _if_kept(world, tier, side)
+    if doctrine_kept is None:
         return by_own_choice
-    as_promised = _arriving_strength(promise_kept, tier, side)
+    credited = _arriving_strength(doctrine_kept, tier, side)
     credibility = float(world.p.doctrine_credibility)
-    return weighted(1.0 - credibility, by_own_choice) + weighted(credibility, as_promised)
+    return weighted(1.0 - credibility, by_own_choice) + weighted(credibility, credited)
 
 
 def _arriving_strength(world: World, tier: int, side: int) -> Mixture:
@@ -306,7 +308,7 @@ def _arriving_strength(world: World, tier: int, side: int) -> Mixture:
     called = world.tiers.called[side][tier]
     us_place = called.index(world.usa) if world.usa in called else NOT_ASKED
     responders = Responders(
-        promise(world, tier, side), us_place, _logistics(world), float(world.in_step[tier])
+        roster(world, tier, side), us_place, _logistics(world), float(world.in_step[tier])
     )
     return strength_mixture(responders, us_place=0)
 
@@ -384,7 +386,7 @@ def _is_bound(world: World, tier: int, state: int) -> bool:
     return state != world.ukraine_state and world.reliability[tier][state] > 0.0 and not disengaged
 
 
-def _as_promised(world: World, responds: bool) -> World:
+def _under_doctrine(world: World, responds: bool) -> World:
     """Return a copy of the scenario in which every state that a doctrine binds always responds, or never does."""
     reliability = tuple(
         tuple(float(responds) if _is_bound(world, k, i) else r for i, r in enumerate(row))
