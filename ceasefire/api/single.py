@@ -71,7 +71,7 @@ class Run(Result):
     scenario : Scenario
         The framework and the value of every parameter, including those of the parameter set.
     outcomes : mapping
-        Every outcome by name, such as ``days_survived`` and ``ending``.
+        Every outcome by name, such as ``lasted`` (to the horizon), ``major_attacks`` and ``lesser_violations``.
     rows : sequence
         The event log as the model keeps it; `log` has it as a data frame.
     seed, replication : int

@@ -25,6 +25,7 @@ from environment.engine.live import LiveRun
 from environment.errors import RunFailed
 from environment.events.endings import SURVIVED
 from environment.log import FIRST_STATE, Event
+from environment.outcome_names import first_run
 from environment.outcomes import Outcome, outcome_columns
 from environment.parties import DECLINE, Call, Outlook, Reply, Situation
 from environment.rules.draws import HOUR, milliseconds
@@ -137,7 +138,7 @@ class SeatedRun(LiveRun):
         result = self._room.raw[0, : loop.WORDS].view(result_dtype())
         totals = {name: result[column] for name, column in TOTALS.items()}
         columns = outcome_columns(self.scenario.world, totals, result["ending"], result["now"])
-        return {name: c[0] if isinstance(c, list) else c[0].item() for name, c in columns.items()}
+        return first_run(columns)
 
     def payoffs(self) -> list[float]:
         """Return Russia's and Ukraine's payoffs so far, with the credit if the cease-fire has ended early."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import fields
 from typing import Any
 
@@ -13,7 +12,8 @@ from numpy.typing import NDArray
 
 from environment.engine.compiled_scenario import RUSSIA, World
 from environment.engine.layout import result_dtype
-from environment.outcomes import Column, Outcome, Totals, outcome_columns
+from environment.outcome_names import derived_columns
+from environment.outcomes import Column, Totals, outcome_columns
 from environment.rules.draws import HOUR
 
 ONGOING = "ongoing"
@@ -42,11 +42,6 @@ def outcomes_so_far(world: World, states: NDArray[Any], hours: NDArray[np.float6
         ONGOING if on else str(name) for on, name in zip(ongoing, columns["ending"], strict=True)
     ]
     return columns
-
-
-def first_row(columns: Mapping[str, Column]) -> dict[str, Outcome]:
-    """Return the first entry of each column as a plain Python value."""
-    return {k: c[0] if isinstance(c, list) else c[0].item() for k, c in columns.items()}
 
 
 class OutcomeSeries(DataCollector):  # type: ignore[misc]  # Mesa ships no types
@@ -93,7 +88,8 @@ class OutcomeSeries(DataCollector):  # type: ignore[misc]  # Mesa ships no types
         new = slice(len(self._columns.get("ending", ())), len(self._snapshots))
         if hours := self._collection_steps[new]:
             totals = np.concatenate(self._snapshots[new]).view(result_dtype())
-            columns: dict[str, Any] = outcomes_so_far(self._world, totals, np.array(hours, float))
+            stored = outcomes_so_far(self._world, totals, np.array(hours, float))
+            columns: dict[str, Any] = {**derived_columns(stored), **stored}
             columns |= {"hours": hours} | {name: values[new] for name, values in self._of_agents.items()}
             if self._parameter_set is not None:
                 columns["parameter_set"] = [self._parameter_set] * len(hours)

@@ -11,6 +11,7 @@ import pytest
 from environment.engine import live
 from environment.engine.compiler.kernel import ROOT
 from environment.log import Event, lines
+from environment.outcome_names import without_derived
 from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.settings.scenario import resolve
@@ -38,7 +39,7 @@ def test_many_runs_equal_single_ones_on_one_thread_and_on_several():
     columns = engine.simulate_many(scenario, 5, range(10, 43))
     for n, replication in enumerate((10, 25, 42)):
         _, outcomes = engine.run(scenario, 5, replication)
-        assert {name: column[(0, 15, 32)[n]] for name, column in columns.items()} == outcomes
+        assert {name: column[(0, 15, 32)[n]] for name, column in columns.items()} == without_derived(outcomes)
 
 
 def test_full_event_queue_and_log_buffers_grow_without_changing_results(monkeypatch):

@@ -12,6 +12,7 @@ from unittest.mock import patch
 import numpy as np
 
 import ceasefire
+from environment.outcome_names import derived_columns
 from experiments.storage.store import load
 from experiments.sweep import run_sweep
 
@@ -51,7 +52,7 @@ def assert_as_in_single_run(habit, outcomes):
     """Check that a habit has an effect, and that all outcomes equal those of `ceasefire.run`."""
     expected = _single_run(habit)
     assert expected["russia_noted"] > 0, habit
-    np.testing.assert_equal({name: outcomes[name] for name in expected}, expected, err_msg=habit)
+    np.testing.assert_equal({name: outcomes[name] for name in expected}, dict(expected), err_msg=habit)
 
 
 def assert_sweep_agrees(out, form, habits, **options):
@@ -63,5 +64,6 @@ def assert_sweep_agrees(out, form, habits, **options):
     runs = load(run_sweep(study, out, simulate="mesa", progress=False, **options))
     assert runs["error"].isna().all(), set(runs["error"])
     last = runs.query("arm == 'full' and replication == 1")
+    last = last.assign(**derived_columns(last))
     for habit, outcomes in zip(habits, last.to_dict("records"), strict=True):
         assert_as_in_single_run(habit, outcomes)
