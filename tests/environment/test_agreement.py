@@ -21,12 +21,29 @@ from tests.support.agreement import (
     run_mesa,
 )
 from tests.support.command_line import printed
-from tests.support.configurations import WITH_DEFAULT_RULES, Configuration, configuration, scenario_of
+from tests.support.configurations import (
+    WITH_DEFAULT_RULES,
+    WITH_REPUTATION,
+    Configuration,
+    configuration,
+    scenario_of,
+)
 from tests.support.faults import FAULTS
 from tests.support.tiers import long_except
 
 COUNT, FEW = 2000, 120
-COVERING = [*range(200), 746, 854, 944, 1041, 1089, 1204, *WITH_DEFAULT_RULES[:60]]
+COVERING = [
+    *range(200),
+    746,
+    854,
+    944,
+    1041,
+    1089,
+    1204,
+    *WITH_DEFAULT_RULES[:60],
+    *WITH_REPUTATION[:12],
+    5551,
+]
 """Enough configurations to contain every event and ending. A new parameter may require others."""
 LONG = int(os.environ.get("CEASEFIRE_CONFIGURATIONS", "10000"))
 

@@ -146,6 +146,16 @@ def test_own_agents(capsys):
 
 
 @pytest.mark.long
+def test_reputation(capsys):
+    from benchmarks import reputation
+
+    reputation.benchmark(runs=1)
+    assert_positive(
+        last_line(capsys.readouterr().out), {"margin_against_reliability", "margin_against_delivery"}
+    )
+
+
+@pytest.mark.long
 def test_replay(capsys):
     from benchmarks import replay
 

@@ -12,6 +12,7 @@ import pytest
 
 from agents.reasoning import ladder
 from environment import loop
+from environment.engine.compiler import inner
 from environment.engine.compiler.inner import patch_inner_compiler
 from environment.engine.compiler.kernel import compiled
 from environment.engine.compiler.numba_patches import LOOP, patch_numba
@@ -82,6 +83,12 @@ def test_negative_index_wraparound_is_disabled_only_in_inner_functions():
         return table[index], theirs(table, index)
 
     assert numba.njit(lambda table, index: ours(table, index))(np.arange(5)[1:], -1) == (0, 4)
+
+
+def test_an_inner_function_compiles_if_numba_renames_the_pass_that_adds_deletions(monkeypatch):
+    monkeypatch.setattr(inner, "ADDS_DELETIONS", "NoSuchPass")
+    successor = compiled(lambda number: number + 1)
+    assert numba.njit(lambda number: successor(number))(1) == 2
 
 
 def test_an_inner_function_releases_the_arrays_that_it_refers_to():
