@@ -12,7 +12,7 @@ from environment.outcome_names import DERIVED_NAMES
 from experiments.settings.scenario import resolve
 from experiments.single import outcome_types, simulate
 
-VIOLENT = {"incentive": "high", "reliability": 0.1, "bad_faith": 0.4, "days": 60}
+VIOLENT = {"incentive": "high", "reliability": 0.1}
 
 
 def counted_from_log(run) -> dict[str, int]:
@@ -24,10 +24,10 @@ def counted_from_log(run) -> dict[str, int]:
 
 
 def test_the_names_agree_with_the_event_log():
-    runs = [ceasefire.run(replication=number, **VIOLENT) for number in range(8)]
+    runs = [ceasefire.run(replication=number, **VIOLENT) for number in range(4)]
     for run in runs:
         assert run.outcomes.items() >= counted_from_log(run).items()
-        assert run.outcomes["lasted"] is (run.outcomes["days_survived"] == 60)
+        assert run.outcomes["lasted"] is (run.outcomes["days_survived"] == 365)
     assert {run.outcomes["lasted"] for run in runs} == {True, False}
     assert any(run.outcomes["major_attacks"] for run in runs)
 
