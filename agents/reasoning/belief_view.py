@@ -17,6 +17,7 @@ from agents.reasoning.versions_9_to_12 import expectations as earlier
 from environment.engine.compiled_scenario import RUSSIA
 from environment.engine.compiler.kernel import enter, entry_point
 from environment.engine.record_types import LeaderRecord
+from environment.mesa_support.indices import check_indices
 from environment.parties import AT_START
 from environment.rules.draws import HOUR
 
@@ -72,6 +73,7 @@ def expected_answer(
     stance
         The US stance that Russia perceives.
     """
+    check_indices(tier=tier, stance=stance)
     if not russia["forecast_tiers"] & (1 << tier):
         return earlier.expected_answer(russia, tier, major, hours)
     expectation = _expectation(russia, OWN, tier, ATTACK if major else REFERENCE, hours, 1.0, stance)
@@ -134,6 +136,7 @@ class Beliefs:
 
     def mean(self, tier: int, hours: float) -> float:
         """Return the believed probability that a tier (0 for the first) responds at full deployment (R21)."""
+        check_indices(tier=tier)
         if self._lacks(tier):
             return 0.0
         if self._has_forecast(tier):
@@ -142,6 +145,7 @@ class Beliefs:
 
     def at(self, tier: int, hours: float) -> Counts:
         """Return a tier's pseudo-counts of substantial and failed responses, decayed to the given hour (R21)."""
+        check_indices(tier=tier)
         record = self._leadership.record
         kept, failed, since = (float(record[name][self._about, tier]) for name in ("kept", "failed", "since"))
         days = (hours - since) / 24.0
@@ -161,10 +165,11 @@ class Beliefs:
         level: int = REFERENCE,
     ) -> float:
         """Return the believed probability that a tier responds to a level of violation; 0 if not in force (R16)."""
-        if self._lacks(tier) or (self._needs_guarantee(tier) and not in_force):
-            return 0.0
         if stance is None:
             stance = self.present_stance()
+        check_indices(tier=tier, ramp=ramp, stance=stance, level=level)
+        if self._lacks(tier) or (self._needs_guarantee(tier) and not in_force):
+            return 0.0
         if self._has_forecast(tier):
             return self._forecast(tier, level, hours, ramp, stance).chance
         promised = self.promised
@@ -173,6 +178,7 @@ class Beliefs:
 
     def cost(self, tier: int, level: int = REFERENCE) -> float:
         """Return the utility that the leadership expects to lose if a tier responds to a level of violation now."""
+        check_indices(tier=tier, level=level)
         if not self._has_forecast(tier):
             return float(self._leadership.record["punishment"][tier])
         live = self._leadership.model.live
