@@ -16,6 +16,8 @@ from environment.parameters import Value, schema
 
 STATE, SCHEDULE = "state.", "schedule."
 PREFIXES = (STATE, SCHEDULE)
+SIGNING = f"{SCHEDULE}United_States_signs"
+"""The scheduled change into which `experiments.settings.us_signature` translates a late US signature."""
 WITHDRAWAL, STANCE, RELIABILITY = "withdrawal", "us.stance", "reliability"
 """Kinds of scheduled change."""
 GROUPS = {
@@ -45,6 +47,8 @@ class Change(NamedTuple):
         The new reliability or stance.
     public : bool
         Whether Russia and Ukraine know of it.
+    is_signature : bool
+        Whether it is a late US signature, before which the United States has no reliability.
     """
 
     day: float
@@ -52,6 +56,7 @@ class Change(NamedTuple):
     states: tuple[int, ...]
     value: Value = 0.0
     public: bool = True
+    is_signature: bool = False
 
     def settings(self) -> dict[str, Value]:
         """Return the settings of a scenario that has this change from the start."""
@@ -137,7 +142,7 @@ def _scheduled(given: Mapping[str, Value]) -> Iterator[Change]:
         else:
             who = GROUPS.get(field) or (field.split(".")[1],)
             concerned = tuple(i for i, s in enumerate(states) if s.group in who or s.iso3 in who)
-            yield Change(day, RELIABILITY, concerned, value, public)
+            yield Change(day, RELIABILITY, concerned, value, public, is_signature=key.startswith(SIGNING))
 
 
 def periods(values: Mapping[str, Value]) -> list[Period]:

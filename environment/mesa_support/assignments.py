@@ -84,18 +84,19 @@ class Assignments:
             return 0.0
         return stated[0] if len(set(stated)) == 1 else float(np.mean(stated))
 
-    def _reliabilities(self, preagreed: tuple[bool, ...]) -> NDArray[np.float64]:
-        """Return the reliabilities by tier and state."""
-        values = self._periods[int(self._live.state["period"])].actual
+    def _reliabilities(self, preagreed: tuple[bool, ...], public: bool = False) -> NDArray[np.float64]:
+        """Return the reliabilities by tier and state: the true ones, or those that the sides take for true."""
+        period = self._periods[int(self._live.state["period"])]
+        values = period.public if public else period.actual
         single = dict(read_what_ifs(values).reliabilities)
-        for change in self.queued:
+        for change in _held_back(self.queued, self._later_changes()):
             if change.kind == RELIABILITY:
                 single |= dict.fromkeys(change.states, float(change.value))
         return np.array(reliability_table(values, preagreed, self._world.ukraine_state, single))
 
-    def _stated(self, states: tuple[int, ...]) -> list[float]:
+    def _stated(self, states: tuple[int, ...], public: bool = False) -> list[float]:
         """Return the reliability of each remaining state at each tier that asks it, as if all were pre-agreed."""
-        table, tiers = self._reliabilities((True,) * MAX_TIERS), self._world.tiers
+        table, tiers = self._reliabilities((True,) * MAX_TIERS, public), self._world.tiers
         stated = []
         for state in filter(self.takes_part, states):
             asking = [k for k in range(tiers.size) if any(state in side[k] for side in tiers.called)]
@@ -105,7 +106,7 @@ class Assignments:
     def set_reliability(self, value: object, state: int | None = None) -> None:
         """Queue a new reliability for one partner, or by default for all."""
         given, tiers = plain(value), self._world.tiers
-        if given == (self.mean_reliability() if state is None else self.reliability_by_tier(state).tolist()):
+        if self._is_read_back(given, state):
             return
         if isinstance(given, list) and len(given) == MAX_TIERS:  # as after `state.reliability *= 0.5`
             if not all(given[k] == given[0] and tiers.preagreed[k] for k in range(tiers.size)):
@@ -114,6 +115,13 @@ class Assignments:
         number = _checked(RELIABILITY, given, "reliability.coalition")
         states = tuple(sorted(tables.members(GROUPS[RELIABILITY]))) if state is None else (state,)
         self.add(Change(0, RELIABILITY, states, number))
+
+    def _is_read_back(self, given: object, state: int | None) -> bool:
+        """Return whether an assigned value is the present summary of several reliabilities, which must stay apart."""
+        if state is not None:
+            return bool(given == self.reliability_by_tier(state).tolist())
+        stated = self._stated(tables.members(GROUPS[RELIABILITY]))
+        return len(set(stated)) > 1 and given == self.mean_reliability()
 
     def set_stance(self, value: object) -> None:
         """Queue a lasting stance for the United States, given by its name or by its code in a `Call`."""
@@ -136,9 +144,31 @@ class Assignments:
         ]
         if change.kind == STANCE and change.value == self.stance():
             return
-        if change.kind == RELIABILITY and set(self._stated(change.states)) == {change.value}:
+        if change.kind == RELIABILITY and self._is_in_effect(change):
             return
         self.queued.append(change)
+
+    def _is_in_effect(self, change: Change) -> bool:
+        """Return whether the sides know that some states have a reliability, or will have it from their signature."""
+        later = self._later_changes()
+        if _with_new_signature(later, [*self.queued, change]) != _with_new_signature(later, self.queued):
+            return False
+        unsigned = {state for each in later if each.is_signature for state in each.states}
+        states = tuple(set(change.states) - unsigned)
+        return {*self._stated(states), *self._stated(states, public=True)} <= {change.value}
+
+    def _later_changes(self) -> list[Change]:
+        """Return the scheduled changes that are still to come for the remaining states, even after the horizon."""
+        number = int(self._live.state["period"])
+        changes = [
+            change for later in self._periods if later > number for change in self._periods[later].changes
+        ]
+        changes += [change for change in self._world.what_ifs.changes if change.day >= self._horizon]
+        return [change for change in changes if any(map(self.takes_part, change.states))]
+
+    @property
+    def _horizon(self) -> float:
+        return float(self._world.values["scenario.days"])
 
     def schedule(self, promised_in: Callable[[World], Any]) -> None:
         """Pass the queued changes to the event loop, ahead of the changes that are still scheduled.
@@ -146,11 +176,10 @@ class Assignments:
         `promised_in` returns a scenario's delivery probabilities against each side.
         """
         number = int(self._live.state["period"])
-        changes = [change._replace(day=self._live.next_instant / DAY) for change in self.queued]
-        for later in range(number + 1, max(self._periods) + 1):
-            changes += [
-                each for each in self._periods[later].changes if any(map(self.takes_part, each.states))
-            ]
+        assigned = [change._replace(day=self._live.next_instant / DAY) for change in self.queued]
+        later = self._later_changes()
+        changes = _held_back(assigned, later)
+        changes += [change for change in _with_new_signature(later, assigned) if change.day < self._horizon]
         coming = periods_after(self._periods[number], changes)
         promised = [promised_in(World(self._world.framework, period.public)) for period in coming]
         self._live.reschedule(self._world, coming, promised)
@@ -158,6 +187,49 @@ class Assignments:
         self.promised = dict(enumerate(promised, number + 1))
         self.scheduled += self.queued
         self.queued = []
+
+
+def _held_back(assigned: list[Change], later: list[Change]) -> list[Change]:
+    """Return assignments that give the United States no reliability before a signature among the `later` changes."""
+    signature = next((change for change in later if change.is_signature), None)
+    if signature is None:
+        return assigned
+    changes = []
+    for change in assigned:
+        is_premature = _sets_reliability(change, signature.states) and change.day < signature.day
+        if not is_premature or change.states != signature.states:
+            changes.append(change)
+        if is_premature:
+            changes.append(change._replace(states=signature.states, value=0.0))
+    return changes
+
+
+def _with_new_signature(later: list[Change], assigned: list[Change]) -> list[Change]:
+    """Return later changes in which any US signature brings the reliability that would apply without its delay."""
+    signatures = [change for change in later if change.is_signature]
+    if not signatures:
+        return later
+    announced, actual = signatures[0], signatures[-1]
+    values = [change.value for change in assigned if _sets_reliability(change, announced.states)]
+    if not values:
+        return later
+    others = [change for change in later if not change.is_signature]
+    overriding = [
+        change
+        for change in others
+        if _sets_reliability(change, announced.states) and change.day <= announced.day
+    ]
+    if not any(change.public for change in overriding):
+        announced = announced._replace(value=values[-1])
+    new_signatures = [announced]
+    if overriding and actual.value != announced.value:
+        new_signatures.append(actual._replace(public=False))
+    place = later.index(signatures[0])
+    return [*others[:place], *new_signatures, *others[place:]]
+
+
+def _sets_reliability(change: Change, states: tuple[int, ...]) -> bool:
+    return change.kind == RELIABILITY and set(states) <= set(change.states)
 
 
 def _checked(name: str, value: object, parameter: str) -> Value:

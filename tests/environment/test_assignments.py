@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import copy
 import pickle
+import random
 import re
+import warnings
 
 import pytest
 from mesa.experimental.scenarios import Scenario
@@ -16,6 +18,7 @@ from ceasefire import BadInput, CeasefireModel
 from environment.log import Event
 from environment.rules.draws import DAY, HOUR
 from experiments import compose
+from experiments.settings.table import all_settings
 
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")
 USUAL = {"days": 90, "seed": 24, "us.changes_per_year": 0}
@@ -68,6 +71,79 @@ def test_an_assignment_gives_the_log_and_beliefs_of_the_scheduled_setting(key, o
         model.datacollector.model_vars["belief_2"][-1] == scheduled.datacollector.model_vars["belief_2"][-1]
     )
     assert model.parties.defender.partner_beliefs.prior == scheduled.parties.defender.partner_beliefs.prior
+
+
+def random_schedule(rng, name, day, public):
+    """Return the settings of a random change in reliability."""
+    field = rng.choice(["reliability", "reliability", "state.USA.reliability", "state.DEU.reliability"])
+    value = rng.choice([0, 0.6, rng.random()])  # so that it may equal a value that the sides do not know
+    return {f"schedule.{name}.day": day, f"schedule.{name}.public": public, f"schedule.{name}.{field}": value}
+
+
+def reliabilities(model):
+    """Return what the partners would do, and what Russia expects of them."""
+    expected = model.parties.leaderships[0].beliefs.promised.full
+    return [agent(model, code).reliability.tolist() for code in ("USA", "DEU", "FRA")], expected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(16))
+def test_assignments_equal_their_schedule_beside_a_late_us_signature_and_other_schedules(seed):
+    rng = random.Random(seed)
+    days = rng.sample(range(1, 8), 4)
+    around = {"days": 10, "us_signature_day": rng.choice([0, 5, 7, 7, 12]), "fixed_parameters": True}
+    around |= {"reliability": 0.6, **rng.choice([{}, {"believed_reliability": 0.2}])}
+    for name, day in zip("cd", days[2:], strict=True):
+        around |= random_schedule(rng, name, day, public=0 if name == "d" else rng.randint(0, 1))
+    changes = {day: random_schedule(rng, name, day, public=1) for name, day in zip("ab", days, strict=False)}
+    model, scheduled = new(around), new(around | changes[days[0]] | changes[days[1]])
+    for day in range(1, 9):
+        model.run_before(day * DAY)
+        if day in changes:
+            *_, (key, value) = changes[day].items()
+            target = agent(model, key.split(".")[3]) if ".state." in key else model
+            target.reliability = value
+        for each in (model, scheduled):
+            each.run_before(day * DAY + HOUR)
+        assert reliabilities(model) == reliabilities(scheduled)
+    assert model.run() == scheduled.run()
+
+
+@pytest.mark.parametrize(
+    "unknown",
+    [
+        {"reliability": 0.6, "believed_reliability": 0.2},
+        {"schedule.b.day": 0, "schedule.b.reliability": 0.6, "schedule.b.public": 0},
+    ],
+)
+def test_assigning_a_reliability_that_the_sides_do_not_know_announces_it(unknown):
+    model = new(unknown, days=5)
+    model.run_before(2 * DAY)
+    model.reliability = 0.6
+    scheduled = new(unknown | {"schedule.a.day": 2, "schedule.a.reliability": 0.6}, days=5)
+    assert finished(model) == finished(scheduled) and 2 * DAY in times(model)
+
+
+def test_an_assignment_before_the_us_signature_gives_the_log_of_the_schedule_and_is_made_once():
+    late = {"us_signature_day": 40, "days": 50}
+    model = new(late)
+    for day in range(30, 35):
+        model.run_before(day * DAY)
+        model.reliability = 0.9
+        assert agent(model, "USA").reliability.max() == 0
+    assert finished(model) == finished(new(late | {"schedule.a.day": 30, "schedule.a.reliability": 0.9}))
+
+
+def test_assigning_any_other_setting_warns():
+    model, silent = new(), []
+    for name in {setting.key for setting in all_settings()} - {"reliability"}:
+        for spelling in {name} if name.startswith("schedule.") else {name, name.replace(".", "_")}:
+            with warnings.catch_warnings(record=True) as caught:
+                warnings.simplefilter("always")
+                setattr(model, spelling, 77.5)
+            if not caught:
+                silent.append(spelling)
+    assert sorted(silent) == []
 
 
 def test_assignments_read_back_keep_earlier_rows_and_are_repacked_once(monkeypatch):
