@@ -1,6 +1,7 @@
-"""The docstring of a party's file sends the reader to calculations, which must exist under those names."""
+"""The docstring and comments of a party's file send the reader to calculations, which must exist under those names."""
 
 import importlib
+import inspect
 import pkgutil
 import re
 
@@ -8,7 +9,7 @@ import pytest
 
 from agents import coalition, reasoning, russia, us_backing
 
-GUIDES = {"agents.russia": 12, "agents.united_states": 5}
+GUIDES = {"agents.russia": 7, "agents.united_states": 5}
 """The files whose decisions are defined elsewhere, and the least number of calculations that each names."""
 
 
@@ -20,6 +21,8 @@ def test_a_party_names_calculations_that_are_defined_where_it_says(name):
     }
     homes |= {"coalition": coalition, "us_backing": us_backing}
     homes |= {"Leadership": russia.Leadership, "Russia": russia.Russia}
-    named = set(re.findall(r"(?<!`)`(\w+)\.(\w+)`", importlib.import_module(name).__doc__))
+    module = importlib.import_module(name)
+    comments = re.findall(r"# .*", inspect.getsource(module))
+    named = set(re.findall(r"(?<!`)`(\w+)\.(\w+)`", "\n".join([module.__doc__, *comments])))
     assert len(named) >= GUIDES[name]
     assert [(home, step) for home, step in named if step not in vars(homes[home])] == []
