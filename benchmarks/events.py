@@ -1,6 +1,6 @@
 """Check the event-data comparison on simulated cease-fires and real truces, and time reading large files.
 
-``--export FILE`` takes a UCDP or ACLED export for Ukraine that covers 2014 to 2020.
+``--export FILE`` takes a UCDP export for Ukraine that covers 2014 to 2020.
 """
 
 from __future__ import annotations
@@ -27,24 +27,16 @@ from analysis.evidence.events import interpret_events
 from analysis.evidence.measures import Tally
 from analysis.evidence.outlook import HORIZONS
 from analysis.evidence.simulated_events import Batch, SimulatedCeasefire, simulate
+from benchmarks import donbas
 from benchmarks.common import Figures, finish, say_machine, timed
 from environment.engine.compiler.kernel import ROOT
 from experiments.running.warmup import warm
 from experiments.uncertainty.posterior import draws
-from experiments.versioning.identity import SEMANTICS
 
 DOCS = ROOT / "docs"
 PAGE, HEADING = DOCS / "validation.md", "Truces in Donbas"
 """Where the documentation shows the comparison with real truces."""
 START = date(2025, 6, 12)
-TRUCES = {
-    "Minsk Protocol 2014": (date(2014, 9, 5), date(2014, 12, 31)),
-    "Minsk II 2015": (date(2015, 2, 15), date(2015, 8, 31)),
-    "school truce 2017": (date(2017, 8, 25), date(2017, 10, 14)),
-    "harvest truce 2018": (date(2018, 7, 1), date(2018, 8, 31)),
-    "additional measures 2020": (date(2020, 7, 27), date(2020, 11, 30)),
-}
-"""First and last day compared for each truce, ending before it collapsed or the next one began."""
 COLUMNS = ("truce", "measure", "observed", "model", "verdict")
 SUBTYPES = (
     ("Battles", "Armed clash"),
@@ -64,7 +56,8 @@ LEVELS = (0.0, 0.25, 0.5, 0.75, 0.9, 1.01)
 """Bin edges for comparing estimated survival probabilities with outcomes."""
 WHOLE = "all"
 """Key of the overall verdict among the verdicts by measure."""
-MADE = f"These results are for model version {SEMANTICS}, from `python -m benchmarks.events --export FILE --write`."
+MINSK_RUNS = 4
+"""Multiple of ``--runs`` for the further tests on Minsk, whose ranges and shares the page prints."""
 
 
 def acled(tally: Tally, start: date = START) -> pd.DataFrame:
@@ -140,18 +133,23 @@ def _share(values: Sequence[bool]) -> dict[str, float]:
     return {"share": test.statistic, "low": low, "high": high, "of": len(values)}
 
 
-def truces(export: str, runs: int) -> list[dict[str, str]]:
-    """Return the observed value, model range and verdict for each real truce and measure.
-
-    Each row's `finding` is the truce's overall verdict from ``ceasefire validate --events``.
-    """
-    comparisons = {name: compare_events(export, *days, runs=runs) for name, days in TRUCES.items()}
-    return [
+def truces(export: str, runs: int, write: bool) -> list[dict[str, str]]:
+    """Print the comparisons with real truces, and return each measure's observed value, model range and verdict."""
+    comparisons = {name: compare_events(export, *days, runs=runs) for name, days in donbas.TRUCES.items()}
+    rows = [
         dict(zip(COLUMNS, (name, what, seen, span, verdict), strict=True), finding=comparison.finding)
         for name, comparison in comparisons.items()
         for what, seen, span, verdict in comparison.rows
         if seen != "-" and what != WHAT["a_day"][0]
     ]
+    record = donbas.measure(comparisons, MINSK_RUNS * runs)
+    section = donbas.section(record)
+    measures = [[row[column] for column in COLUMNS] for row in rows]
+    print(f"\n{section}\n\n{tabulate(measures, COLUMNS, 'github')}")
+    if write:
+        donbas.save(record)
+        PAGE.write_text(published(PAGE.read_text("utf-8"), HEADING, section), "utf-8")
+    return rows
 
 
 def size(events: int) -> Mapping[str, float]:
@@ -211,25 +209,6 @@ def report(found: Mapping[str, Any]) -> str:
     return "\n\n".join(parts)
 
 
-def compared(rows: Sequence[Mapping[str, str]]) -> str:
-    """Format the comparisons with real truces as Markdown."""
-    findings = {row["truce"]: f"{row['finding']}." for row in rows}
-    parts = [
-        MADE,
-        "Five truces are compared with simulated cease-fires with monitoring only: the two Minsk agreements, and the "
-        "three later truces for which monitors published a fall in violations.",
-        tabulate(findings.items(), ("truce", "verdict"), "github"),
-        "Neither verdict is strong evidence. The data include only events in which someone died, so the later truces "
-        "have small counts and wide ranges, and the model was calibrated to monitors' counts from the same years. "
-        "Both Minsk agreements followed major battles, whereas the model's pre-truce period has no open war, so a "
-        "larger fall than in the model is to be expected.",
-        "The command also prints the observed value and the model's range for each [measure](events.md#measures).",
-        "Data: Georeferenced Event Dataset, [Uppsala Conflict Data Program](https://ucdp.uu.se), Uppsala University, "
-        "CC BY 4.0.",
-    ]
-    return "\n\n".join(parts)
-
-
 def published(page: str, heading: str, text: str) -> str:
     """Return a Markdown page with the section under `heading` replaced by `text`."""
     before, _, rest = page.partition(f"\n## {heading}\n")
@@ -250,15 +229,9 @@ def benchmark(
         "inside": inside,
         "held": held,
         "sizes": [size(number) for number in (events // 10, events)],
-        "truces": truces(export, runs) if export else [],
     }
     print(report(found))
-    if export:
-        section = compared(found["truces"])
-        measures = [[row[column] for column in COLUMNS] for row in found["truces"]]
-        print(f"\n{section}\n\n{tabulate(measures, COLUMNS, 'github')}")
-        if write:
-            PAGE.write_text(published(PAGE.read_text("utf-8"), HEADING, section), "utf-8")
+    found["truces"] = truces(export, runs, write) if export else []
     return finish(found)
 
 

@@ -1,6 +1,6 @@
 """Recorded predictions of how violations will change during a future cease-fire.
 
-Measures are relative to days 1 to 14, because the model does not simulate the open war that precedes the cease-fire.
+Measures are relative to two weeks of the cease-fire, because the model does not simulate the open war that precedes it.
 A comparison with event data only reads the recorded ranges, so later changes to the model cannot affect the test.
 """
 
@@ -19,7 +19,7 @@ import pandas as pd
 
 from analysis.evidence.comparison import central_range
 from analysis.evidence.events import Events, with_notes
-from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places, longest_quiet
+from analysis.evidence.measures import WEEK, Floats, Tally, effective_places, longest_quiet
 from analysis.evidence.simulated_events import written
 from environment.engine.compiled_scenario import RUSSIA
 from environment.engine.sources import rules_digest
@@ -33,24 +33,29 @@ from experiments.settings.scenario import resolve
 from experiments.versioning.identity import SEMANTICS
 
 FILE = Path(__file__).with_name("prediction.json")
-REGISTERED = {7: FILE, 9: FILE.with_name("prediction-9.json"), 10: FILE.with_name("prediction-10.json")}
+REGISTERED = {
+    7: FILE,
+    9: FILE.with_name("prediction-9.json"),
+    10: FILE.with_name("prediction-10.json"),
+    13: FILE.with_name("prediction-13.json"),
+}
 """The files of the recorded predictions by model version. They are never edited or replaced."""
 LATEST = REGISTERED[max(REGISTERED)]
-LOOKS = (21, 90)
-"""Days on which the prediction is evaluated. A cease-fire signed in bad faith seldom lasts until the second."""
+PERIODS = (7, 76)
+"""Numbers of days after the baseline on which a prediction is evaluated."""
 FRAMEWORKS = {"observe-only": "monitoring only", PLAN: "the plan"}
 INTENTS = {"taken hold": 0.0, "not meant": 1.0}
 """The value of ``truce.unmeant`` for signing in good faith and in bad faith, keyed as in the prediction files."""
 SIZES = (30, 100, 300)
-"""Numbers of violations recorded in days 1 to 14 for which ranges are given; sparser data need wider ranges."""
+"""Numbers of violations recorded in the baseline for which ranges are given; sparser data need wider ranges."""
 RELAPSE_MULTIPLE, QUIET = 2.0, 0.5
-"""Multiples of the level in days 1 to 14 that define the return of violence and a quiet day."""
+"""Multiples of the baseline that define the return of violence and a quiet day."""
 FINDINGS, LEAST = 5, 40
 """Minimum numbers of attributed breaches needed for a share, and of simulated cease-fires needed for a range."""
 MEASURES = {
     "level": "level: violations per day, as a multiple of the baseline",
     "return": "return of violence: the day on which the seven-day mean first reaches twice the baseline",
-    "places": "spread: the effective number of places with violations, as a multiple of that in days 1 to 14",
+    "places": "spread: the effective number of places with violations, as a multiple of that in {baseline}",
     "quiet": "longest quiet spell: the most consecutive days at or below half the baseline",
     "accused": "attributed to Russia: the share of attributed breaches for which monitors name Russia",
 }
@@ -60,16 +65,45 @@ NEVER = 999.0
 type Prediction = dict[str, Any]
 
 
-def changes(tally: Tally, accused: Sequence[bool]) -> dict[str, float]:
+class Baseline(NamedTuple):
+    """The first and last day to which a prediction's measures are relative; the cease-fire starts on day 1."""
+
+    first: int
+    last: int
+
+    def __str__(self) -> str:
+        return f"days {self.first} to {self.last}"
+
+    @property
+    def looks(self) -> list[int]:
+        """The days on which the prediction is evaluated."""
+        return [self.last + days for days in PERIODS]
+
+    def counts(self, tally: Tally) -> Floats:
+        """Return the number of violations on each day of the baseline."""
+        return tally.daily()[1][self.first - 1 : self.last]
+
+
+FIRST_WEEKS = Baseline(1, 14)
+"""The baseline of predictions whose files name none."""
+AFTER_WIND_DOWN = Baseline(15, 28)
+"""The baseline of new predictions. It omits the first days, in which open war winds down."""
+
+
+def baseline_of(prediction: Prediction) -> Baseline:
+    """Return the baseline of a prediction."""
+    return Baseline(*prediction.get("baseline", FIRST_WEEKS))
+
+
+def changes(tally: Tally, accused: Sequence[bool], baseline: Baseline = FIRST_WEEKS) -> dict[str, float]:
     """Return the prediction's measures for one cease-fire's counts of violations; NaN where data are lacking.
 
     Parameters
     ----------
     accused
-        For each breach attributed from day 15 on, whether it was attributed to Russia.
+        For each breach attributed after the baseline, whether it was attributed to Russia.
     """
-    daily = tally.daily()[1]
-    first, later = daily[:FIRST_DAYS].mean(), daily[FIRST_DAYS:]
+    first, later = baseline.counts(tally).mean(), tally.daily()[1][baseline.last :]
     found = dict.fromkeys(MEASURES, math.nan)
     if len(accused) >= FINDINGS:
         found["accused"] = float(np.mean(accused))
@@ -77,11 +111,11 @@ def changes(tally: Tally, accused: Sequence[bool]) -> dict[str, float]:
         above = np.flatnonzero(
             np.convolve(later, np.ones(WEEK), "valid") >= RELAPSE_MULTIPLE * WEEK * first - 1e-9
         )
-        early = (tally.day >= 0) & (tally.day < FIRST_DAYS)
+        early = (tally.day >= baseline.first - 1) & (tally.day < baseline.last)
         found |= {
             "level": float(later.mean() / first),
-            "return": float(FIRST_DAYS + WEEK + above[0]) if len(above) else NEVER,
-            "places": effective_places(tally, tally.day >= FIRST_DAYS) / effective_places(tally, early),
+            "return": float(baseline.last + WEEK + above[0]) if len(above) else NEVER,
+            "places": effective_places(tally, tally.day >= baseline.last) / effective_places(tally, early),
             "quiet": longest_quiet(later, QUIET * first),
         }
     return found
@@ -95,12 +129,15 @@ class Task(NamedTuple):
     draw: Mapping[str, float]
     seed: int
     replications: range
+    baseline: Baseline = FIRST_WEEKS
 
 
-def tasks(draws: Sequence[Mapping[str, float]], each: int, seed: int) -> list[Task]:
+def tasks(
+    draws: Sequence[Mapping[str, float]], each: int, seed: int, baseline: Baseline = FIRST_WEEKS
+) -> list[Task]:
     """Return batches of `each` runs for every posterior draw, framework and intent, on common random numbers."""
     return [
-        Task(framework, intent, draw, seed, range(number * each, (number + 1) * each))
+        Task(framework, intent, draw, seed, range(number * each, (number + 1) * each), baseline)
         for number, draw in enumerate(draws)
         for framework in FRAMEWORKS
         for intent in INTENTS
@@ -110,28 +147,41 @@ def tasks(draws: Sequence[Mapping[str, float]], each: int, seed: int) -> list[Ta
 def measured(task: Task) -> list[dict[str, Any]]:
     """Simulate a batch and return the measures for each run, evaluation day reached and size of data source."""
     settings = {**task.draw, "truce.unmeant": INTENTS[task.intent]}
-    scenario, rows = resolve(task.framework, settings=settings, days=max(LOOKS) + 1), []
+    baseline, rows = task.baseline, []
+    scenario = resolve(task.framework, settings=settings, days=max(baseline.looks) + 1)
     for replication in task.replications:
         log, outcomes = run(scenario, task.seed, replication)
         rng = np.random.default_rng([task.seed, replication])
-        for look in (look for look in LOOKS if float(outcomes["days_survived"]) > look):
+        for look in (look for look in baseline.looks if float(outcomes["days_survived"]) > look):
             so_far = [row for row in log if row.time <= look * DAY]
             tally = Tally(*written(so_far, scenario, look, rng), 0, look)
-            found = (row for row in so_far if row.event == Event.VERIFIED and row.time >= FIRST_DAYS * DAY)
+            found = (row for row in so_far if row.event == Event.VERIFIED and row.time >= baseline.last * DAY)
             accused = [row.actor == RUSSIA for row in found]
-            early = max(1.0, float(tally.daily()[1][:FIRST_DAYS].sum()))
             about = {"framework": task.framework, "intent": task.intent, "look": look}
             for size in SIZES:
-                noted = tally.thinned(min(1.0, size / early), rng)
-                rows.append(about | {"size": size} | changes(noted, accused))
+                noted = thinned_to(size, tally, baseline, rng)
+                rows.append(about | {"size": size} | changes(noted, accused, baseline))
     return rows
 
 
-def predict(rows: Iterable[Mapping[str, Any]], runs: int, draws: int, seed: int, day: date) -> Prediction:
+def thinned_to(size: int, tally: Tally, baseline: Baseline, rng: np.random.Generator) -> Tally:
+    """Return a random subsample of violations, as from a source that records about `size` in the baseline."""
+    recorded = max(1.0, float(baseline.counts(tally).sum()))
+    return tally.thinned(min(1.0, size / recorded), rng)
+
+
+def predict(
+    rows: Iterable[Mapping[str, Any]],
+    runs: int,
+    draws: int,
+    seed: int,
+    day: date,
+    baseline: Baseline = FIRST_WEEKS,
+) -> Prediction:
     """Return a prediction record: the ranges of the simulated measures, with date, model version and checksum."""
     table = pd.DataFrame([*rows], columns=["framework", "intent", "look", "size", *MEASURES])
     cases = []
-    for look, size in ((look, size) for look in LOOKS for size in SIZES):
+    for look, size in ((look, size) for look in baseline.looks for size in SIZES):
         alike = table[(table["look"] == look) & (table["size"] == size)]
         for intent, framework in ((intent, framework) for intent in INTENTS for framework in FRAMEWORKS):
             same = alike[alike["intent"] == intent]
@@ -141,7 +191,7 @@ def predict(rows: Iterable[Mapping[str, Any]], runs: int, draws: int, seed: int,
             outside = {"own_outside": _outside(own, ranges), "other_outside": _outside(other, ranges)}
             cases.append(about | {"ranges": ranges} | outside)
     made = {"date": str(day), "semantics": SEMANTICS, "rules": rules_digest()}
-    made_of = made | {"runs": runs, "draws": draws, "seed": seed, "cases": cases}
+    made_of = made | {"runs": runs, "draws": draws, "seed": seed, "baseline": [*baseline], "cases": cases}
     return made_of | {"digest": digest(made_of)}
 
 
@@ -211,28 +261,59 @@ class Observed(NamedTuple):
         return outside if known else None
 
 
-def observe(events: Events, start: date, end: date | None = None) -> Observed:
+def observe(
+    events: Events, start: date, end: date | None = None, baseline: Baseline = FIRST_WEEKS
+) -> Observed:
     """Return the prediction's measures for a real cease-fire from `start` to `end` (by default the data's last day).
 
     Raises
     ------
     BadInput
-        If the counts are weekly, cover too few days, or have too few violations in the first two weeks.
+        If the counts are weekly, cover too few days, or have too few violations in the baseline.
     """
     if events.weekly:
         raise BadInput("events", "weekly counts", "a row for each day or event")
     last = end or events.last
     days = events.tally(start, last).after
-    if days < LOOKS[0]:
-        allowed = with_notes(f"at least {LOOKS[0]} days", events.notes)
+    if days < baseline.looks[0]:
+        allowed = with_notes(f"at least {baseline.looks[0]} days", events.notes)
         raise BadInput("events", f"{days} days from {start} to {last}", allowed)
-    look = max(look for look in LOOKS if look <= days)
+    look = max(look for look in baseline.looks if look <= days)
     tally = events.tally(start, start + timedelta(look - 1))
-    early = int(tally.daily()[1][:FIRST_DAYS].sum())
+    early = int(baseline.counts(tally).sum())
     if early < SIZES[0]:
         allowed = with_notes(f"at least {SIZES[0]}, because these days are the baseline", events.notes)
-        raise BadInput("events", f"{early} violations in the first {FIRST_DAYS} days", allowed)
+        raise BadInput("events", f"{early} violations in {baseline}", allowed)
     day = (events.table["day"] - pd.Timestamp(start)).dt.days
-    named = events.table[(day >= FIRST_DAYS) & (day < look) & (events.table["accused"] >= 0)]
+    named = events.table[(day >= baseline.last) & (day < look) & (events.table["accused"] >= 0)]
     accused = np.repeat(named["accused"].to_numpy() == RUSSIA, named["number"].to_numpy()).tolist()
-    return Observed(start, look, max(size for size in SIZES if size <= early), changes(tally, accused), days)
+    size = max(size for size in SIZES if size <= early)
+    return Observed(start, look, size, changes(tally, accused, baseline), days)
+
+
+class Trial(NamedTuple):
+    """A prediction with a real cease-fire's measures, which are None if the data cannot test it."""
+
+    prediction: Prediction
+    observed: Observed | None
+
+
+def trials(predictions: Sequence[Prediction], events: Events, start: date, end: date | None) -> list[Trial]:
+    """Measure a real cease-fire against the baseline of each prediction.
+
+    Raises
+    ------
+    BadInput
+        If the data can test none of the predictions. It gives the reason for the first.
+    """
+    found, errors = [], []
+    for prediction in predictions:
+        try:
+            observed = observe(events, start, end, baseline_of(prediction))
+        except BadInput as error:
+            observed = None
+            errors.append(error)
+        found.append(Trial(prediction, observed))
+    if len(errors) == len(found):
+        raise errors[0]
+    return found

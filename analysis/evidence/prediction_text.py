@@ -13,12 +13,14 @@ from analysis.evidence.prediction import (
     FINDINGS,
     FRAMEWORKS,
     INTENTS,
-    LOOKS,
     MEASURES,
     NEVER,
     SIZES,
+    Baseline,
     Observed,
     Prediction,
+    Trial,
+    baseline_of,
     case_of,
 )
 from analysis.formats.tables import text_table
@@ -34,9 +36,8 @@ WIDTH = 116
 
 PAGE = """# A recorded prediction
 
-A model cannot be tuned to events that have not happened yet. This page records what the model predicts about
-violations during a future cease-fire between Russia and Ukraine, so that anyone can test it later. It does not
-predict whether a cease-fire will be signed or how long it will last.
+This page records what the model predicts about violations during a future cease-fire between Russia and Ukraine, so
+that anyone can test it later. It does not predict whether a cease-fire will be signed or how long it will last.
 
 {answer}
 
@@ -48,7 +49,7 @@ The prediction was made on {date} with model version {semantics}. When you cite 
 
 ## Measures
 
-The *baseline* is the mean daily number of violations in days 1 to 14 of the cease-fire. Five measures describe the
+The *baseline* is the mean daily number of violations in {baseline} of the cease-fire. Five measures describe the
 days that follow:
 
 {measures}
@@ -57,10 +58,10 @@ days that follow:
 
 Each cell gives the median and, in brackets, the central 95% range of the simulated cease-fires that are still in
 force at the end of the period. "None" means that violence has not returned by then. A dash means that too few
-simulated cease-fires last that long or have enough data for the measure.
+of them have enough data for the measure.
 
-A Russia that signs in *good faith* values the peace. A Russia that signs in *bad faith* wants a pause and
-reconsiders within the first month; its behaviour is assumed, not calibrated.
+A Russia that signs in *good faith* values the peace. One that signs in *bad faith* is assumed to reconsider within
+the first month, and has columns only if enough of its cease-fires last.
 
 {tables}
 
@@ -68,8 +69,7 @@ reconsiders within the first month; its behaviour is assumed, not calibrated.
 
 {chance}
 
-The ranges are wide, and a cease-fire in which nothing changes can fall within them. An early end is not a miss,
-because the prediction makes no claim about duration.
+The ranges are wide, and a cease-fire in which nothing changes can fall within them. An early end is not a miss.
 
 ## Compare it with event data
 
@@ -77,17 +77,13 @@ because the prediction makes no claim about duration.
 ceasefire predict --events events.csv --from 2027-03-01
 ```
 
-`--from` is the first day of the cease-fire. If the cease-fire has ended, give its last day with `--to`. The command
-uses the later of days {looks} that the data reach. It reads [the same files](events.md#data) as
-`validate --events` and runs no simulation. It uses the latest built-in prediction, unless `--prediction` names
-another model version or a file.
-
-Sparse data are noisier, so there are separate ranges for sources that record {sizes} violations in days 1
-to 14. The tables above show the largest size, and the command uses the largest that your data reach.
+The command reads [event data](events.md#data) from the cease-fire's first day; if it has ended, add `--to`. Sparse
+data are noisier, so there are ranges for sources that record {sizes} violations in {baseline}. The
+tables show the largest size. The command uses the largest size and the longest period that your data reach.
 
 To compare attribution, add a column `accused` with `Russia` or `Ukraine` for each incident that monitors have
-attributed. At least {findings} are needed from day 15 on. This measure has no baseline, because too few breaches are
-attributed in the first two weeks.
+attributed. At least {findings} are needed from day {following} on. This measure has no baseline, because too few
+breaches are attributed in two weeks.
 
 ## Method and limits
 
@@ -104,8 +100,11 @@ digest of the model's rules at the time began with `{rules}`.
 EARLIER = """
 ## Earlier predictions
 
-A recorded prediction is never edited or replaced. The comparison above also reports the verdict of each
-earlier prediction. Add the option in the last column to see its full table.
+**The predictions whose baseline is days 1 to 14 [fail on both Minsk agreements](validation.md#truces-in-donbas)**,
+because open war was still winding down. We moved the baseline after seeing this, so Minsk is no blind test of it.
+
+A recorded prediction is never edited or replaced. The command gives the verdict of each, and the table of the latest
+that the data can test. `--prediction` selects one by its model version or file.
 
 {table}
 """
@@ -113,22 +112,22 @@ earlier prediction. Add the option in the last column to see its full table.
 
 def page(prediction: Prediction, earlier: Sequence[Prediction] = ()) -> str:
     """Return the Markdown page that states a prediction and lists the `earlier` ones."""
-    monitors, plan = (case_of(prediction, each, GOOD_FAITH, LOOKS[-1], SIZES[-1]) for each in FRAMEWORKS)
+    baseline = baseline_of(prediction)
+    looks = baseline.looks
+    monitors, plan = (case_of(prediction, each, GOOD_FAITH, looks[-1], SIZES[-1]) for each in FRAMEWORKS)
     tables = []
-    for look in reversed(LOOKS):
-        cases = [case_of(prediction, *each, look, SIZES[-1]) for each in CASES]
-        rows = [[label, *(_range(name, case, True) for case in cases)] for name, label in LABELS.items()]
-        rows.append(["simulated cease-fires in force", *(f"{case['lasted']:,}" for case in cases)])
-        tables += [f"### Days 15 to {look}", text_table(["measure", *HEADS], "l", rows).text("pipe")]
-    definitions = [text.split(": ") for text in MEASURES.values()]
+    for look in reversed(looks):
+        tables += [f"### Days {baseline.last + 1} to {look}", _ranges_table(prediction, look)]
+    definitions = [text.format(baseline=baseline).split(": ") for text in MEASURES.values()]
     words = {
-        "answer": textwrap.fill(_headline(monitors, plan), WIDTH, break_on_hyphens=False),
+        "answer": textwrap.fill(_headline(monitors, plan, baseline), WIDTH, break_on_hyphens=False),
         "chance": textwrap.fill(_miss_rates(monitors, plan), WIDTH, break_on_hyphens=False),
         "date": _date(prediction),
         "rules": prediction["rules"][:16],
         "measures": text_table(["measure", "definition"], "l", definitions).text("pipe"),
         "tables": "\n\n".join(tables),
-        "looks": listed([str(look) for look in LOOKS]),
+        "baseline": str(baseline),
+        "following": baseline.last + 1,
         "sizes": listed([str(size) for size in SIZES]),
     }
     return PAGE.format(**prediction | words, findings=FINDINGS) + (
@@ -136,29 +135,39 @@ def page(prediction: Prediction, earlier: Sequence[Prediction] = ()) -> str:
     )
 
 
+def _ranges_table(prediction: Prediction, look: int) -> str:
+    """Return the ranges for one evaluation day, without the cases of bad faith that have none."""
+    every = zip(HEADS, (case_of(prediction, *each, look, SIZES[-1]) for each in CASES), strict=True)
+    columns = {head: case for head, case in every if case["ranges"] or case["intent"] == GOOD_FAITH}
+    cases = columns.values()
+    rows = [[label, *(_range(name, case, True) for case in cases)] for name, label in LABELS.items()]
+    rows.append(["simulated cease-fires in force", *(f"{case['lasted']:,}" for case in cases)])
+    return text_table(["measure", *columns], "l", rows).text("pipe")
+
+
 def _earlier_section(predictions: Sequence[Prediction]) -> str:
     rows = [
         [
             "[model version {semantics}](prediction-{semantics}.md)".format_map(each),
             _date(each),
+            str(baseline_of(each)),
             f"`{each['digest'][:16]}`",
-            f"`--prediction {each['semantics']}`",
         ]
         for each in predictions
     ]
-    heads = ["original text", "date", "digest begins with", "option"]
+    heads = ["original text", "date", "baseline", "digest begins with"]
     return EARLIER.format(table=text_table(heads, "l", rows).text("pipe"))
 
 
-def _headline(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
+def _headline(monitors: Mapping[str, Any], plan: Mapping[str, Any], baseline: Baseline) -> str:
     if "level" not in monitors["ranges"] or "level" not in plan["ranges"]:
         return "Too few cease-fires were simulated to give a range."
     (low, median, high), with_plan = monitors["ranges"]["level"], plan["ranges"]["level"]
     return (
-        f"With monitoring only, the model predicts {median:.1f} times as many violations per day in days 15 to "
-        f"{LOOKS[-1]} as in the first two weeks (95% range {low:.1f} to {high:.1f}). Under the plan, an agreed "
-        f"multi-tier response to violations, it predicts {with_plan[1]:.1f} times as many ({with_plan[0]:.1f} to "
-        f"{with_plan[2]:.1f}). This assumes that Russia does not sign merely to gain a pause."
+        f"With monitoring only, the model predicts {median:.1f} times as many violations per day in days "
+        f"{baseline.last + 1} to {plan['look']} as in {baseline} (95% range {low:.1f} to {high:.1f}). Under the plan, "
+        f"an agreed multi-tier response to violations, it predicts {with_plan[1]:.1f} times as many "
+        f"({with_plan[0]:.1f} to {with_plan[2]:.1f}). This assumes that Russia does not sign merely to gain a pause."
     )
 
 
@@ -169,7 +178,7 @@ def _miss_rates(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
     if own is None or other is None:
         return text
     text += (
-        f" One narrow miss is weak evidence: by day {LOOKS[-1]}, {own:.0%} of the model's own cease-fires with "
+        f" One narrow miss is weak evidence: by day {plan['look']}, {own:.0%} of the model's own cease-fires with "
         f"monitoring only have at least one, as do {plan['own_outside']:.0%} of those under the plan. If each is "
         f"compared with the other framework's ranges instead, the shares are {reverse:.0%} and {other:.0%}."
     )
@@ -178,14 +187,28 @@ def _miss_rates(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
     return text
 
 
-def comparison(
-    prediction: Prediction, observed: Observed, notes: list[str], earlier: Sequence[Prediction] = ()
-) -> str:
-    """Return a text that compares a real cease-fire with a prediction, and gives the verdicts of `earlier` ones.
+def report(trials: Sequence[Trial], notes: list[str]) -> str:
+    """Return the comparison with the last prediction that the data can test, and the verdicts of the others."""
+    *_, (shown, observed) = ((each, observed) for each, observed in trials if observed)
+    paragraphs = [comparison(shown, observed, notes)]
+    paragraphs += [_other_verdict(trial) for trial in trials if trial.prediction is not shown]
+    return "\n\n".join(paragraphs)
 
-    `notes` describe how the event data were read.
-    """
-    cases = _cases(prediction, observed)
+
+def _other_verdict(trial: Trial) -> str:
+    prediction, observed = trial
+    baseline = baseline_of(prediction)
+    heading = f"Prediction of {_citation(prediction)}, relative to {baseline}:"
+    if observed:
+        return "\n".join([heading, *_verdict(prediction, observed)])
+    needed = f"at least {baseline.looks[0]} days, and at least {SIZES[0]} violations in {baseline}"
+    return f"{heading}\nThe data cannot test it. It needs {needed}."
+
+
+def comparison(prediction: Prediction, observed: Observed, notes: list[str]) -> str:
+    """Return a text that compares a real cease-fire with a prediction; `notes` say how the event data were read."""
+    cases, baseline = _cases(prediction, observed), baseline_of(prediction)
+    last_look = baseline.looks[-1]
 
     def marked_range(name: str, case: Mapping[str, Any]) -> str:
         text = _range(name, case, False)
@@ -198,24 +221,22 @@ def comparison(
     ]
     heads = ["measure", "observed", *(head.replace(", ", ",\n") for head in HEADS)]
     lines = _verdict(prediction, observed)
-    if observed.look < observed.days < LOOKS[-1]:
+    if observed.look < observed.days < last_look:
         lines.append(
-            f"Days {observed.look + 1} to {observed.days} were not compared: the next ranges are for day {LOOKS[-1]}."
+            f"Days {observed.look + 1} to {observed.days} were not compared: the next ranges are for day {last_look}."
         )
     lines += [
         "",
         text_table(heads, "l", rows).text(),
         "",
-        f"Days 15 to {observed.look} are compared with days 1 to 14. The ranges cover 95% of simulated cease-fires, "
-        f"for a source that records {observed.size} violations in the first two weeks.",
+        f"Days {baseline.last + 1} to {observed.look} are compared with {baseline}. The ranges cover 95% of "
+        f"simulated cease-fires, for a source that records {observed.size} violations in {baseline}.",
     ]
     if (own := cases[0]["own_outside"]) is not None:
         lines.append(f"By chance alone, {own:.0%} of the model's own cease-fires miss at least one range.")
     lines.append(f"Prediction of {_citation(prediction)}.")
     if notes:
         lines.append(f"Data: {'; '.join(notes)}.")
-    for each in earlier:
-        lines += ["", f"Earlier prediction of {_citation(each)}:", *_verdict(each, observed)]
     return "\n".join(lines)
 
 

@@ -37,13 +37,13 @@ def predict_command(
     if folder := check_out(out, names=(FILE.name, PAGE_FILE)):
         _make(folder, runs, workers, seed)
         return
-    *earlier, prediction = _chosen(made)
+    predictions = _chosen(made)
     if file is None:
-        print(prediction_text.page(prediction, earlier), end="")
+        print(prediction_text.page(predictions[-1], predictions[:-1]), end="")
         return
     if start is None:
         raise BadInput("--from", "nothing", "the first day of the cease-fire, e.g. --from 2027-03-01")
-    print(prediction_text.comparison(prediction, *observe_file(file, start, end, country), earlier))
+    print(prediction_text.report(*observe_file(file, start, end, country, predictions)))
 
 
 def _chosen(choice: str | None) -> list[Prediction]:

@@ -23,7 +23,7 @@ from analysis.evidence.events import Events, interpret_events
 from analysis.evidence.measures import KINDS, Tally, by_kind, levels, measures
 from analysis.evidence.outlook import FEWEST_SIMILAR, standing
 from analysis.evidence.simulated_events import SimulatedCeasefire
-from benchmarks.events import ACLED, START, acled, compared, published
+from benchmarks.events import ACLED, START, acled, published
 from ceasefire import compare_events
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
@@ -528,16 +528,3 @@ def test_publishing_replaces_only_the_named_section():
     assert published(page, "Truces", "new") == page.replace("old", "new")
     assert published(page, "More", "new") == page.replace("kept", "new")
     assert published(page, "Another", "new") == f"{page}\n## Another\n\nnew\n"
-
-
-def test_the_page_gives_one_verdict_for_a_truce():
-    same = {
-        "truce": "a truce",
-        "measure": "longest quiet",
-        "observed": "9 days",
-        "finding": "It lies outside",
-    }
-    spans = {"5 to 28 days": INSIDE, "1 to 2 days": OUTSIDE, "": f"{NO}: too few"}
-    text = compared([same | {"model": span, "verdict": verdict} for span, verdict in spans.items()])
-    assert text.count("It lies outside") == 1 and text.count("| a truce") == 1
-    assert "longest quiet" not in text and "1 of 2" not in text

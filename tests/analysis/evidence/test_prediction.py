@@ -11,11 +11,14 @@ import pytest
 
 from analysis.evidence.measures import Tally
 from analysis.evidence.prediction import (
+    AFTER_WIND_DOWN,
     FILE,
+    FIRST_WEEKS,
     NEVER,
     REGISTERED,
     Observed,
     Task,
+    baseline_of,
     case_of,
     changes,
     measured,
@@ -61,6 +64,8 @@ def test_the_published_page_is_the_stored_prediction():
         (REGISTERED[9], "239590d42dd8d05a"),
         (ROOT / "docs" / "prediction-9.md", "12bb4a23ff07aa0f"),
         (REGISTERED[10], "285d6b3b7735d9f8"),
+        (ROOT / "docs" / "prediction-10.md", "753bf9c1eb2e5db2"),
+        (REGISTERED[13], "b14737b62a8d5f94"),
     ],
 )
 def test_recorded_predictions_are_unchanged(path, checksum):
@@ -71,6 +76,7 @@ def test_each_recorded_prediction_judges_events_by_its_own_ranges(tmp_path):
     highs = {
         version: case_of(stored(path), "observe-only", "taken hold", 90, 300)["ranges"]["level"][2]
         for version, path in REGISTERED.items()
+        if baseline_of(stored(path)) == FIRST_WEEKS
     }
     between = (highs[7] + highs[9]) / 2
     daily, verdicts = [1000] * 14 + [round(1000 * between)] * 76, {}
@@ -81,16 +87,62 @@ def test_each_recorded_prediction_judges_events_by_its_own_ranges(tmp_path):
     for version, high in highs.items():
         printed = compared(tmp_path, daily, "--prediction", str(version)).stdout
         assert ("MISS" in row(printed, "level")[1]) == (between > high)
-        assert f"model version {version}," in printed and "Earlier" not in printed
+        assert f"model version {version}," in printed and printed.count("Prediction of") == 1
         verdicts[version] = printed.splitlines()[0]
-    both = compared(tmp_path, daily).stdout.splitlines()
-    assert both[0] == verdicts[10] and verdicts[9] != verdicts[7]
-    assert {verdicts[7], verdicts[9]} <= set(both[1:])
+    every = compared(tmp_path, daily).stdout
+    assert every.startswith("Up to day 35") and verdicts[9] != verdicts[7]
+    for version, verdict in verdicts.items():
+        assert re.search(rf"version {version}, .*, relative to days 1 to 14:\n{re.escape(verdict)}", every)
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_the_later_baseline_measures_the_cease_fire_without_its_first_two_weeks(seed):
+    rng = np.random.default_rng(seed)
+    daily = rng.poisson(np.r_[[rng.uniform(0, 500)] * 14, np.linspace(4, rng.uniform(2, 30), 90)]).tolist()
+    places = rng.integers(0, 4, len(daily)).tolist()
+    found, expected = (
+        changes(tally(daily, places), [], AFTER_WIND_DOWN),
+        changes(tally(daily[14:], places[14:]), []),
+    )
+    if expected["return"] != NEVER:
+        expected["return"] += 14
+    assert found == pytest.approx(expected, nan_ok=True)
+
+
+def test_a_war_that_winds_down_misses_only_the_earlier_predictions(tmp_path):
+    latest, *earlier = compared(tmp_path, [300] * 5 + [30] * 23 + [39] * 76).stdout.split(
+        "relative to days 1 to 14:"
+    )
+    assert (
+        latest.startswith("Up to day 104 this cease-fire lies within") and row(latest, "level")[0] == "1.30"
+    )
+    assert len(earlier) == 3 and all("matches none" in each for each in earlier)
+
+
+@pytest.mark.parametrize("daily", [[30] * 34, [30] * 14 + [2] * 100])
+def test_data_that_cannot_test_the_latest_prediction_are_compared_with_an_earlier_one(tmp_path, daily):
+    printed = compared(tmp_path, daily).stdout
+    assert printed.startswith(compared(tmp_path, daily, "--prediction", "10").stdout)
+    assert printed.endswith("It needs at least 35 days, and at least 30 violations in days 15 to 28.\n")
+    assert compared(tmp_path, daily, "--prediction", "13").exit_code == 2
+
+
+def test_quiet_first_weeks_do_not_prevent_a_test_of_the_latest_prediction(tmp_path):
+    printed = compared(tmp_path, [1] * 14 + [30] * 90).stdout
+    assert printed.startswith("Up to day 104") and printed.count("The data cannot test it") == 3
+
+
+def test_attribution_is_counted_from_the_end_of_each_baseline(tmp_path):
+    rows = (f"{START + timedelta(day)},10,{'Ukraine' if day < 28 else 'Russia'}" for day in range(104))
+    (tmp_path / "events.csv").write_text("\n".join(["date,count,accused", *rows]), "utf-8")
+    words = ("predict", "--events", str(tmp_path / "events.csv"), "--from", str(START), "--prediction")
+    shares = [row(ceasefire(*words, version).stdout, "attributed to Russia")[0] for version in ("10", "13")]
+    assert shares == [f"{62 / 76:.0%}", "100%"]
 
 
 def test_a_model_version_without_a_prediction_is_refused():
     done = ceasefire("predict", "--prediction", "8")
-    assert done.exit_code == 2 and "7, 9 or 10" in done.stderr
+    assert done.exit_code == 2 and "7, 9, 10 or 13" in done.stderr
 
 
 def test_a_prediction_that_was_edited_is_refused(tmp_path):
@@ -113,23 +165,27 @@ def row(printed, measure):
     return re.split(r"\s{2,}", line)[1:]
 
 
-def test_a_typical_rise_matches_and_a_tenfold_rise_does_not(tmp_path):
-    usual = compared(tmp_path, [30] * 14 + [39] * 100, accused="russia").stdout
-    assert usual.startswith('Up to day 90 this cease-fire lies within the ranges predicted for "good faith')
+@pytest.mark.parametrize(("version", "last"), [(10, 14), (13, 28)])
+def test_a_typical_rise_matches_and_a_tenfold_rise_does_not(tmp_path, version, last):
+    words = ("--prediction", str(version))
+    usual = compared(tmp_path, [30] * last + [39] * 100, *words, accused="russia").stdout
+    assert usual.startswith(
+        f'Up to day {last + 76} this cease-fire lies within the ranges predicted for "good faith'
+    )
     assert "bad faith" not in usual.splitlines()[0] and "not a blind" not in usual
     assert (row(usual, "level")[0], row(usual, "attributed to Russia")[0]) == ("1.30", "100%")
-    risen = compared(tmp_path, [30] * 14 + [300] * 100).stdout
+    risen = compared(tmp_path, [30] * last + [300] * 100, *words).stdout
     assert "matches none" in risen and all("MISS" in cell for cell in row(risen, "level")[1:3])
 
 
 def test_short_and_sparse_data_use_the_matching_ranges(tmp_path):
     printed = compared(tmp_path, [3] * 100, "--to", str(START + timedelta(40))).stdout
-    low, _, high = case_of(stored(), "observe-only", "taken hold", 21, 30)["ranges"]["level"]
-    assert printed.startswith("Up to day 21") and row(printed, "level")[1] == f"{low:.2f} to {high:.2f}"
+    low, _, high = case_of(stored(), "observe-only", "taken hold", 35, 30)["ranges"]["level"]
+    assert printed.startswith("Up to day 35") and row(printed, "level")[1] == f"{low:.2f} to {high:.2f}"
 
 
 def test_days_after_the_last_evaluation_day_are_reported_as_unused(tmp_path):
-    assert "Days 22 to 85 were not compared" in compared(tmp_path, [30] * 22 + [900] * 63).stdout
+    assert "Days 36 to 85 were not compared" in compared(tmp_path, [30] * 22 + [900] * 63).stdout
 
 
 def test_the_share_attributed_to_russia_counts_incidents_not_rows(tmp_path):
@@ -155,6 +211,7 @@ def test_a_new_prediction_can_be_used_and_is_never_written_over(tmp_path):
     assert ceasefire(*words).exit_code == 0
     shown = ceasefire("predict", "--prediction", str(tmp_path / "new" / "prediction.json")).stdout
     assert shown == (tmp_path / "new" / "prediction.md").read_text("utf-8") and "Too few" in shown
+    assert baseline_of(stored(tmp_path / "new" / "prediction.json")) == AFTER_WIND_DOWN
     assert ceasefire(*words).exit_code == 2
 
 
@@ -164,12 +221,12 @@ def test_new_runs_miss_the_ranges_at_the_stated_rate():
 
     def simulated(seed, each):
         tasks = (
-            Task("observe-only", "taken hold", draw, seed, range(each * n, each * (n + 1)))
+            Task("observe-only", "taken hold", draw, seed, range(each * n, each * (n + 1)), AFTER_WIND_DOWN)
             for n, draw in enumerate(spaced_draws(100))
         )
-        return [row for task in tasks for row in measured(task) if (row["look"], row["size"]) == (90, 300)]
+        return [row for task in tasks for row in measured(task) if (row["look"], row["size"]) == (104, 300)]
 
-    prediction, rows = predict(simulated(76, 4), 400, 100, 76, START), simulated(77, 2)
-    case = case_of(prediction, "observe-only", "taken hold", 90, 300)
-    missed = np.mean([bool(Observed(START, 90, 300, each).misses(case)) for each in rows])
+    prediction, rows = predict(simulated(76, 4), 400, 100, 76, START, AFTER_WIND_DOWN), simulated(77, 2)
+    case = case_of(prediction, "observe-only", "taken hold", 104, 300)
+    missed = np.mean([bool(Observed(START, 104, 300, each).misses(case)) for each in rows])
     assert missed == pytest.approx(case["own_outside"], abs=0.08)
