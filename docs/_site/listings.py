@@ -19,6 +19,7 @@ from analysis.estimation.talks_quantities import LISTED_QUANTITIES, TOPIC
 from analysis.wording.phrases import capital
 from docs._site.subpages import Subpage
 from environment import parameters
+from environment.data import tables
 from environment.frameworks import framework as frameworks
 from environment.frameworks.measures import load_measures
 from environment.frameworks.text import describe, describe_key
@@ -155,6 +156,18 @@ def switches() -> Iterator[str]:
     yield table(["Key", "Assumption", "What its switch removes", "Settings"], rows)
 
 
+def states() -> Iterator[str]:
+    """Yield a table of the partners, strongest first."""
+    yield "[States](../states.md) explains the columns. Wills and pledges are model-labelled."
+    partners = [state for state in tables.states() if state.group != "ukraine"]
+    rows = []
+    for state in sorted(partners, key=lambda state: (-state.weight, state.name)):
+        fights = "no" if state.neutral or state.rules_out_troops else "yes"
+        will = f"{state.will:.2f}"
+        rows.append((state.name, state.iso3, state.weight, will, fights, state.pledge, state.pledge_status))
+    yield table(["State", "Code", "Strength", "Will", "May fight", "Pledge", "Status"], rows)
+
+
 def quantities() -> Iterator[str]:
     """Yield a table of the quantities of each topic."""
     yield "Where a quantity has two names, both work. `Results.estimates` and reports use the second."
@@ -209,6 +222,7 @@ SUBPAGES: dict[str, Callable[[], Iterable[Subpage]]] = {
         Subpage("studies", "Studies and scenarios", studies()),
         Subpage("mechanisms", "Mechanisms", switches()),
     ],
+    "states": lambda: [Subpage("states", "List of states", states())],
     "events": lambda: [Subpage("events", "List of events", events())],
     "files": lambda: [
         Subpage("keys-of-frameworks", "Keys of a framework file", framework_keys()),

@@ -46,7 +46,7 @@ def test_the_study_and_the_reference_page_list_every_partner():
     partners = [state for state in tables.states() if state.group != "ukraine"]
     absent = {state.name: {f"state.{state.iso3}.takes_part": 0} for state in partners}
     assert load_study("states").named["without"] == {"nobody": {}} | absent
-    page = (ROOT / "docs" / "reference" / "states.md").read_text("utf-8")
+    page = (ROOT / "docs" / "reference" / "generated" / "states.md").read_text("utf-8")
     for state in partners:
         fights = "no" if state.neutral or state.rules_out_troops else "yes"
         assert (
