@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.range_results import RangeResults, ranged_points
@@ -11,9 +10,6 @@ from analysis.answers.words.factor_tables import FactorTables
 from analysis.answers.words.gap_words import words_for
 from analysis.answers.words.paragraph import Paragraph
 from environment.errors import BadInput
-
-if TYPE_CHECKING:
-    pass
 
 
 class QuantitySubject:
@@ -62,7 +58,7 @@ class QuantitySubject:
 
     @cached_property
     def paragraph(self) -> Paragraph:
-        """The statements that the answer can make."""
+        """The sentences of the answer."""
         return Paragraph(self.experiment, self.factorial.in_own_units, self.scope)
 
     @property

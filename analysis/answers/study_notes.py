@@ -35,7 +35,7 @@ from analysis.wording.notes import (
     definitions,
     unit_notes,
 )
-from analysis.wording.phrases import MONTE_CARLO, OVER_RANGES, OVER_SETS, monte_carlo
+from analysis.wording.phrases import MONTE_CARLO, OVER_SETS, monte_carlo
 from analysis.wording.setting_words import exact_value_note
 from environment.support.formatting import (
     BARE,
@@ -84,9 +84,6 @@ class StudyNotes(StudyFacts):
         if math.isnan(low) or low == high:
             return ""
         ends = between(low, high, digits, BARE, format_points)
-        if named and is_change and self.has_ranges and row.p05 < row.p95:
-            over_ranges = between(row.p05, row.p95, digits, BARE, format_points)
-            return f" ({self.name_of_interval(row, is_change)} {ends}; {OVER_RANGES} {over_ranges})"
         if named:
             return f" ({self.name_of_interval(row, is_change)} {ends})"
         if self.shows_sets and not self.is_over_sets(row, is_change):
@@ -168,7 +165,7 @@ class StudyNotes(StudyFacts):
         """The notes that explain the names of the study's frameworks."""
         shown_subjects = {self.subject(point) for point in self.table.points}
         names = sorted(name for name, subject in self._subjects.items() if subject in shown_subjects)
-        return definitions(define_framework(name, self.study) for name in names)
+        return [Note(text, Rank.METHOD) for name in names if (text := define_framework(name, self.study))]
 
     @property
     def factor_definitions(self) -> list[Note]:

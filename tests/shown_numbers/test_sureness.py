@@ -10,6 +10,7 @@ import pytest
 import ceasefire
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.documents.stored_answer.single_file import answer_file
+from analysis.wording.setting_words import setting_name
 from ceasefire.commands.sweep_results import changes_json
 from environment.errors import BadInput
 from experiments.designs.study import stored_study
@@ -85,17 +86,17 @@ def test_the_numbers_over_the_assumptions_are_in_every_file(capped):
 def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     monkeypatch.setattr("analysis.answers.exports.memo._Page.add_chart", lambda *arguments: None)
     answer = capped.answer()
-    assert len(answer.sentences) == 4
+    assert not answer.is_long
     low, high = (f"{100 * end.value:.1f}" for end in capped.over_assumptions.deciding[0][1:3])
     memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert "a loss in nearly all of 40 plausible sets, and lies between about -10 and -4 points" in text
         assert (
-            f"(army_exponent), going from {low} points at the low end" in text
-            and f"to {high} at the high" in text
+            "this loss holds: the change averages -7 percentage points, and usually lies between -10 and -4"
+            in text
         )
-        assert "survival with Ukraine alone falls from 38% to 34%" in text
+        assert f"The change depends most on {setting_name('army_exponent')}" in text
+        assert "With Ukraine alone, the figure falls from 38% to 34%" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
@@ -135,12 +136,12 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     """With 400,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
     grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
-    assert "survival with Ukraine alone falls from 38% to 31%." in results.answer().paragraph
-    assert "with Ukraine alone rises from 8.4" in results.about("major_attacks").answer().paragraph
+    assert "With Ukraine alone, the figure rises from 31% to 38% as" in results.answer().paragraph
+    assert "With Ukraine alone, the figure falls from" in results.about("major_attacks").answer().paragraph
     moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 400_000})
-    assert "Ukraine alone falls" not in unmoved.answer().paragraph
+    assert "With Ukraine alone, the figure rises" not in unmoved.answer().paragraph
 
 
 def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):
@@ -153,7 +154,7 @@ def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):
     row = row_of(answer_table(answer), "^change in one-year survival$")
     assert (row["low_90"], row["high_90"]) == pytest.approx((0.5 * POINTS, 3.5 * POINTS), abs=1.5)
     ends = f"{row['low_90']:+.0f} to {row['high_90']:+.0f}"
-    assert f"90% interval with the given ranges {ends}" in answer.paragraph
+    assert f"the change probably lies between {ends.replace(' to ', ' and ')}" in answer.paragraph
     assert answer.rows[-1][1].endswith(f"({ends})")
 
 

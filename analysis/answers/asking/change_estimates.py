@@ -70,6 +70,11 @@ class ChangeEstimates:
         after = [self.after.points[self.changed(point, change)].arms[arm] for point, arm in arms]
         return _terms_of_change(before, after)
 
+    def lead_after(self, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
+        """Estimate survival in one arm minus that in another after a change, as one of all the changes."""
+        first, second = (self.after.points[self.changed(point, change)].arms[arm] for point, arm in arms)
+        return linear_combination(self.survival, [first], [second]).corrected(len(self.changes))
+
     @cached_property
     def answer_arms(self) -> list[tuple[int, str]]:
         """The (design point, arm) pairs whose difference in survival is the main result."""

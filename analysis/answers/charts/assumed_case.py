@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from analysis.answers.words.survival_words import lasting
+from analysis.answers.words.level_words import LevelWords
 from analysis.effects.factorial import Factorial
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import NOTHING
@@ -23,7 +23,7 @@ def assumed_reliability_finding(survival: Factorial, scope: str) -> str:
     alone = survival.baselines[UKRAINE_ALONE].get(place, NOTHING)
     if not (own.is_known and alone.is_known):
         return ""
-    level = f"{lasting(survival, own.value)} {scope}".rstrip()
+    level = LevelWords(survival, scope).stating(format_percent(own.value))
     return (
         f"{level} at the partners' assumed reliability ({factor.labels[factor.reported]}), "
         f"compared with {format_percent(alone.value)} with {UKRAINE_ALONE}"

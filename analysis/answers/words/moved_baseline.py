@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
 from analysis.answers.exports.number_rows import NumberRow, effect_rows
 from analysis.answers.words.effect_words import EffectWords
+from analysis.answers.words.level_words import LevelWords, ascending
 from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.vocabulary import Selection
 from analysis.wording import phrases
 
 
 class MovedBaseline(NamedTuple):
-    """A rise or fall of a quantity with Ukraine `alone`."""
+    """A rise or fall of a quantity with Ukraine `alone`, and the `noun` by which the paragraph refers to it."""
 
     alone: Factorial
     effect: Effect
+    noun: str
 
     @classmethod
     def of(cls, factorial: Factorial, varied_keys: Collection[str]) -> MovedBaseline | None:
@@ -39,21 +43,28 @@ class MovedBaseline(NamedTuple):
             for effect in alone.listed
             if effect.is_change and factors[effect.factor].key in setting_keys
         ]
-        return cls(alone, max(changes, key=Effect.strength)) if changes else None
+        noun = replace(alone.measure, selection=Selection(alone.measure.selection.key)).noun
+        return (
+            cls(alone, max(changes, key=Effect.strength), noun if selection.baseline else "the figure")
+            if changes
+            else None
+        )
 
     @property
     def sentence(self) -> str:
         """The sentence with both levels."""
-        effect = self.effect
+        factors = self.alone.layout.factors
+        effect = ascending(self.effect, factors[self.effect.factor])
         words = EffectWords(self.alone)
-        old = words.level(effect.means[effect.start])
-        new = words.level(effect.means[effect.end], with_unit=True)
-        measure = self.alone.measure
-        noun = f"survival with {UKRAINE_ALONE}" if measure.is_survival else measure.noun
-        claim = f"{noun} {phrases.direction(effect.change)} from {old} to {new}"
-        if self._is_averaged:
-            claim = f"{claim} on average"
-        return sentence(self._case(words), self._course(words), phrases.flagged(claim, [effect.change]))
+        old, new = (LevelWords(self.alone).level(effect.means[level]) for level in (effect.start, effect.end))
+        claim = f"with {UKRAINE_ALONE}, {self.noun} {phrases.direction(effect.change)} from {old} to {new}"
+        average = "on average" if self._is_averaged else ""
+        factor = factors[effect.factor]
+        is_evident = len(factor.levels) == 2 and (factor.has_reference or len(factors) == 1)
+        if factor.axis and len(factors) == 1:
+            is_evident = abs(effect.end - effect.start) == len(factor.levels) - 1
+        parts = [claim, average, "" if is_evident else words.course(effect), self._case(words)]
+        return sentence(phrases.flagged(" ".join(filter(None, parts)), [effect.change]))
 
     @property
     def _is_averaged(self) -> bool:
@@ -72,11 +83,6 @@ class MovedBaseline(NamedTuple):
         ]
         is_general = all(other.change.value == effect.change.value for other in same_comparisons)
         return "" if is_general and len(same_comparisons) > 1 else words.case(effect)
-
-    def _course(self, words: EffectWords) -> str:
-        factor = self.alone.layout.factors[self.effect.factor]
-        is_only_change = factor.has_reference and len(factor.levels) == 2
-        return "with this change" if is_only_change else words.course(self.effect)
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the change. The levels are among those of the baselines."""

@@ -12,13 +12,13 @@ from environment.parameters import DATA, schema
 from experiments.designs.study import load_study
 from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
-US_LEADS = "In tier 3, no state responds or fights unless the lead state, the United States, does."
-BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom")
+US_LEADS = "No partner is assumed to join the US-led response unless the United States does."
+BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom").replace("US-led", "third-tier")
 PLAN = {"frameworks": ["plan"]}
 
 
 def lead_rules(study, changes=None):
-    return [note.brief for note in study_notes(study, changes) if "unless the lead state" in note]
+    return [note.brief for note in study_notes(study, changes) if "framework.tier_3.lead" in note]
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_the_lead_state_is_in_the_paragraph_that_users_quote(tmp_path):
     what_if = compare(changes={"response.fights_usa": 0}, runs=8, days=20, workers=1, out=tmp_path)
     assert US_LEADS in what_if.answer().paragraph
     assert US_LEADS in what_if.about("major_attacks").answer().paragraph
-    assert "set framework.tier_3.lead" in " ".join(str(what_if).split())
+    assert "set framework.tier_3.lead" in " ".join(what_if.answer().footnotes(everything=True))
 
 
 @pytest.mark.parametrize(

@@ -60,28 +60,25 @@ def test_the_summary_of_effects_does_not_count_a_tied_case_as_different():
 
 
 @pytest.mark.slow
-def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_short_sentences():
+def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_the_numbers():
     study, change = study_of("plan", "ad-hoc"), {"reliability": 0.9}
     results = results_in_memory(study)
     after = results_in_memory(changed_study(study, change, assumptions=False)[0])
     what_if = ChangeResults(results, after.table, [change])
     *_, moved = (row.estimate for row in what_if.selected("survival"))
     assert "90% instead of 41%" in what_if.answer().sentences[0]
-    assert what_if.answer().sentences[1].startswith("Under ad hoc responses")
+    assert "under ad hoc responses" in what_if.answer().sentences[1]
     assert WIDENED in what_if.answer().notes
     for answer, expected in (
         (results.answer(), results.table.between("holds", 0, 1)),
         (what_if.answer(), moved.corrected(3)),  # one change for each framework, and their difference
     ):
-        [ends] = re.findall(r"Monte Carlo interval (\S+) to (\S+)\)", " ".join(answer.sentences[:2]))
-        digits = len(ends[0].partition(".")[2])
-        assert [*map(float, ends)] == [round(100 * end, digits) for end in (expected.low, expected.high)]
+        ends = [(abs(row.estimate.low), abs(row.estimate.high)) for row in answer.numbers() if row.is_change]
+        assert pytest.approx(sorted([abs(expected.low), abs(expected.high)])) in [*map(sorted, ends)]
         notes_on_coverage = re.findall(
             "only simulation error|leave out most assumptions", " ".join(answer.notes)
         )
-        assert len(answer.sentences) <= 4 and len(notes_on_coverage) == 1
-        for sentence in answer.sentences:
-            assert len(sentence.split()) <= 39 and len(re.findall(r" to [-\d.]+[)\]]", sentence)) <= 1
+        assert not answer.is_long and len(notes_on_coverage) == 1
 
 
 @pytest.mark.slow
@@ -90,5 +87,5 @@ def test_a_withheld_gain_shows_its_monte_carlo_interval_and_the_reason(monkeypat
     results = results_in_memory(study_of())
     gain, answer = results.table.row("holds", 0, UKRAINE_ALONE), results.answer()
     low, high = round(100 * gain.low), round(100 * gain.high)
-    assert f"95% Monte Carlo interval {low} to {high}" in answer.sentences[1]
+    assert "probably lies between" not in answer.paragraph
     assert answer.rows[-1][2].endswith(f"[{low}, {high}]") and WHY_WITHHELD in " ".join(answer.notes)

@@ -4,6 +4,7 @@ import pytest
 
 from analysis.answers.without_effect import study_notes
 from analysis.wording import limits
+from analysis.wording.deciding_rules import KNOWN_RELIABILITY
 from analysis.wording.limits import MONITORING_LIMIT, SURVIVED_ATTACK
 from ceasefire import Study, compare, outlook
 from ceasefire.api.in_memory import results_in_memory
@@ -38,7 +39,7 @@ def test_only_a_question_about_monitoring_gets_its_limit(fields, changes, applie
         ({"doctrine.major": "support", "conduct.major": "decline"}, []),
         ({"conduct.major": "decline", "doctrine.caps_force": 0}, [limits.UNCAPPED_FORCE]),
         ({"response.posterior_to_act": 0.8}, [limits.STANDARD_OF_PROOF]),
-        ({"doctrine.major": "support", "reliability": 0.9}, []),
+        ({"doctrine.major": "support", "reliability": 0.9}, [KNOWN_RELIABILITY]),
     ],
 )
 def test_a_setting_gets_exactly_its_own_limits(changes, expected):

@@ -1,7 +1,5 @@
 """A user's named cases appear under their own labels, and their equal baselines are printed once."""
 
-import re
-
 import pytest
 
 import ceasefire
@@ -91,7 +89,7 @@ def test_two_classes_of_one_name_get_different_labels(key, classes, settings, tm
     answer = ceasefire.sweep({key: classes}, settings=settings, **options).answer()
     name = classes[0].__name__
     assert [row[0] for row in answer.rows[-2:]] == [name, f"{name}, no. 2"]
-    assert f"{name}, no. 2 rather than {name}" in re.sub("[“”]", "", answer.paragraph)
+    assert f"{name}, no. 2" in answer.sentences[0] and answer.sentences[0].count(name) == 2
 
 
 def test_a_baseline_for_a_bare_number_names_its_setting():

@@ -29,13 +29,12 @@ def flat(texts):
 
 
 @pytest.mark.parametrize(("design", "count"), [({"parameters": {"reliability": [0.2, 0.8]}}, 1), (GRID, 2)])
-def test_a_widened_interval_is_named_in_sentences_tables_and_files(design, count):
+def test_a_widened_interval_is_named_in_tables_and_files(design, count):
     about = toy_results(design, additive).about("cost")
     answer = about.answer()
     heads = [head for table in answer.tables for head in table[0]]
-    for text in (answer.sentences[0], flat(heads)):
-        assert (SIMULTANEOUS in text) == (count > 1)
-    assert (WIDENED.brief in flat(answer.footnotes())) == (count > 1)
+    assert (SIMULTANEOUS in flat(heads)) == (count > 1)
+    assert (WIDENED in flat(answer.footnotes(everything=True))) == (count > 1)
     assert set(about.main_effects()["comparisons"]) == {count}
     rows = answer_table(answer)
     is_change = rows["quantity"].str.startswith("change")
@@ -47,7 +46,8 @@ def test_a_widened_interval_is_named_in_sentences_tables_and_files(design, count
 def test_the_lead_among_several_frameworks_has_a_simultaneous_interval(count):
     cases = [(0, 0, 0.004), (200, 0, 0.004), (0, 400, 0.004)]
     answer = invented({"frameworks": FRAMEWORKS[:count]}, *cases[:count]).answer()
-    assert (SIMULTANEOUS in answer.sentences[1]) == (count > 2)
+    leads = answer_table(answer).query("compared_with == 'the plan' and quantity.str.contains('survival')")
+    assert set(leads["comparisons"]) == {count - 1}
 
 
 @pytest.mark.slow
@@ -81,7 +81,8 @@ def test_an_undecided_factor_is_not_said_to_have_no_effect(baseline):
     design = {"parameters": {"framework": FRAMEWORKS[:2]} | ({} if baseline else {"reliability": [0.2, 0.8]})}
     results = toy_results(design, lambda case: 10 + 10 * case.get("reliability", 0), noise=2)
     text = results.about("cost", baseline).answer().paragraph
-    assert "in every case" in text and "cannot tell" in text and "regardless" not in text
+    assert ("in every case" if baseline else "framework makes no detectable difference (at most") in text
+    assert "regardless" not in text
 
 
 @pytest.mark.parametrize(("swapped", "levels_off"), [(0, True), (600, False)])

@@ -5,7 +5,6 @@ import pickle
 import random
 import re
 import textwrap
-from itertools import permutations
 
 import pytest
 from docx import Document
@@ -46,10 +45,10 @@ ROUTES = {
     "gain": lambda results: results.about("survival", "monitoring only"),
     "list": lambda results: results.about(["contribution", "major_attacks"]),
 }
-DIFFERENCE = re.compile(
-    r"(?<![\d.])(?<!to )(?<!to [+-])(?<!and )([+-]?\d+(?:\.\d+)?) (?:percentage )?points?\b"
-)
 LEVEL = re.compile(r"^[<>]?(-?\d+(?:\.\d+)?)")
+STATED_LEVEL = re.compile(
+    r"(?:: |, |against |and |is )[<>]?(\d+(?:\.\d+)?)%(?! reliability)(?= (?:of|at|if|under|with|other|either)|[,;.])"
+)
 
 
 def drawn(seed):
@@ -76,19 +75,13 @@ def survival_levels(answer):
     return [(float(number), 0.5 * 10 ** -len(number.partition(".")[2])) for number in numbers]
 
 
-def check_differences(answer):
-    """Check every difference in survival that the sentences state between two cases, and return their number."""
-    stated = [
-        number
-        for sentence in answer.sentences
-        if not re.search("risk of direct war|average", sentence)
-        for number in DIFFERENCE.findall(sentence)
-    ]
+def check_levels(answer):
+    """Check that the table has every level of survival that the first sentence states, and return their number."""
+    stated = STATED_LEVEL.findall(re.sub(r"\bif (it|[^,:;]*) is [\d.]+%", "if", answer.sentences[0]))
     for number in stated:
         rounding = 0.5 * 10 ** -len(number.partition(".")[2])
         assert any(
-            abs(first - second - float(number)) <= rounding + own + other + 1e-9
-            for (first, own), (second, other) in permutations(survival_levels(answer), 2)
+            abs(level - float(number)) <= max(rounding, own) + 1e-9 for level, own in survival_levels(answer)
         ), f"{number} in\n{answer.text()}"
     return len(stated)
 
@@ -99,8 +92,8 @@ def squeezed(text):
 
 def check_outputs(result, warning):
     answer = result.answer()
-    assert len(answer.sentences) + bool(answer.settings) <= 4
-    assert len(textwrap.wrap(answer.footnotes()[-1], 100)) <= 3 and NO_FORECAST in answer.footnotes()[-1]
+    assert not answer.is_long
+    assert len(textwrap.wrap(answer.footnotes()[-1], 100)) <= 2 and NO_FORECAST in answer.footnotes()[-1]
     assert not re.search(r"\d\d\.\d\d%", answer.text())
     warnings = [note for note in answer.notes if note.rank == Rank.WARNING or note == warning]
     assert not warning or warning in warnings
@@ -118,20 +111,25 @@ def check_outputs(result, warning):
 @pytest.mark.slow
 def test_a_random_answer_states_its_levels_and_warns_in_every_output(seed):
     result, warning = drawn(seed)
-    check_differences(result.answer())
+    check_levels(result.answer())
     check_outputs(result, warning)
 
 
 @pytest.mark.slow
-def test_every_stated_difference_is_that_of_two_printed_levels():
-    assert sum(check_differences(drawn(seed)[0].answer()) for seed in range(25)) > 20
+def test_every_stated_level_is_printed():
+    assert sum(check_levels(drawn(seed)[0].answer()) for seed in range(25)) > 20
 
 
-def test_the_check_of_differences_detects_a_baseline_that_is_not_printed():
+def test_the_check_of_levels_detects_a_baseline_that_is_not_printed():
     rows = [["monitoring only", "49%"], ["the plan", "74%"]]
     with pytest.raises(AssertionError):
-        check_differences(
-            Answer("?", ["The contribution is 14 percentage points."], ["case", "survival"], rows)
+        check_levels(
+            Answer(
+                "?",
+                ["Survival is 74% under the plan, against 60% with Ukraine alone."],
+                ["case", "survival"],
+                rows,
+            )
         )
 
 
@@ -142,7 +140,7 @@ def test_the_check_of_differences_detects_a_baseline_that_is_not_printed():
 def test_a_what_if_follows_the_same_rules(changes, warning, tmp_path, unrendered):
     options = {"runs": 80, "days": 60, "fixed_parameters": True, "workers": 1, "progress": False}
     what_if = ceasefire.compare(changes=changes, out=tmp_path / "runs", **options)
-    check_differences(what_if.answer())
+    check_levels(what_if.answer())
     check_outputs(what_if, warning)
     assert what_if.answer().sentences == what_if.about("survival").answer().sentences
 
@@ -163,8 +161,8 @@ def test_notes_are_ranked_and_only_the_whole_answer_has_the_details():
         "?", ["Yes."], notes=[ADJUSTED, detail, "Plain.", warning.with_rank(Rank.CAVEAT), warning]
     )
     assert answer.notes == [warning, "Plain.", ADJUSTED, detail] and answer.paragraph == "Yes. Beware."
-    assert answer.footnotes() == [warning, "Plain.", ADJUSTED.brief]
-    assert answer.footnotes(everything=True) == answer.notes
+    assert answer.footnotes() == [warning, "Plain."]
+    assert answer.footnotes(everything=True) == [warning, "Plain.", f"{ADJUSTED} {detail}"]
     assert pickle.loads(pickle.dumps(answer)).text() == answer.text()
 
 
@@ -192,10 +190,11 @@ def test_an_answer_says_when_outcomes_disagree(after, to_explain):
     routes = [results, *map(results.about, ("major_attacks", "fighting_intensity", ["cost", "survival"]))]
     for answer in (each.answer() for each in routes):
         assert answer.to_explain == to_explain
-        assert bool(re.search(r", (but|however,) ", answer.paragraph)) == bool(to_explain), answer.paragraph
+        words = " ".join([answer.paragraph, *answer.footnotes()])
+        assert ("violence during" in words) == bool(to_explain), words
     if to_explain:
         size = re.search(
-            r"violence during the cease-fire, .*?, (rises|falls) by (\d+)%", results.answer().paragraph
+            r"violence during the cease-fire, .*?, (rises|falls) by (\d+)%", " ".join(str(results).split())
         )
         assert size[1] == ("rises" if after[2] > 0.05 else "falls") and abs(int(size[2]) - 20) <= 1
         assert answer_table(results.answer())["quantity"].str.contains("intensity of fighting").any()
@@ -234,19 +233,21 @@ def test_changes_are_listed_from_the_plan_as_reported():
     rivals = with_outcomes(
         {"frameworks": ["snapback", "multi-tier"]}, lambda x: (0.7, len(x["framework"]) / 3, 0.05)
     )
-    assert "with snapback in place of the plan" in rivals.about("major_attacks").answer().sentences[0]
+    assert re.search(
+        "is lower under snapback.*, against .* under the plan", rivals.about("major_attacks").sentences()[0]
+    )
 
 
 def test_a_risk_that_peaks_within_a_scale_is_not_called_a_steady_rise():
     design = {"parameters": {"reliability": [0.1, 0.5, 0.9]}}
     answer = invented(design, (0, 0, 0.001), (200, 0, 0.005), (400, 0, 0.003)).answer()
-    assert "from 0.1% to 0.3% a year, but is highest (0.5%) at 50%" in answer.paragraph
+    assert "from 0.1% to 0.3% a year, with a peak of 0.5% in between" in answer.paragraph
 
 
 def test_long_periods_are_named_in_years_but_keep_their_stored_labels():
     design = {"parameters": {"entry.term_days": [7300, 10950]}, "days": 7300}
     answer = with_outcomes(design, lambda _: (0.7, 1, 0.05)).answer()
-    assert "20-year survival" in answer.paragraph and "7,300" not in answer.text()
+    assert "last 20 years" in answer.paragraph and "7,300" not in answer.text()
     assert [row[0] for row in answer.rows][-2:] == ["20 years", "30 years"]
     assert "7,300-day survival" in {*answer_table(answer)["quantity"]}
 

@@ -1,5 +1,7 @@
 """Rankings order their cases, mark noise and name the cheapest worthwhile change."""
 
+import re
+
 import pytest
 from matplotlib.figure import Figure
 
@@ -29,7 +31,7 @@ def test_the_cheapest_change_must_be_clear_and_gain_five_points():
 def test_an_answer_mentions_neither_an_absent_asterisk_nor_the_cheapest_of_one():
     clear = {"dear": (80, 0, 50.0)}
     answer = ranked("gains", clear).answer()
-    assert "The only clear gain" in answer.paragraph and "cheapest" not in answer.paragraph
+    assert "The only clear gain" in answer.text() and "cheapest" not in answer.text()
     assert "asterisk" not in " ".join(answer.notes)
     assert "asterisk" in " ".join(ranked("gains", clear | {"noisy": (150, 126, 2.0)}).answer().notes)
 
@@ -104,43 +106,42 @@ def counted_cases(order, counts=COUNTS, **options):
         (
             "gains",
             "if the commander acts",
-            "best",
+            "lowest",
             ["the commander acts", "drones patrol", "Russia has a veto"],
         ),
         (
             "losses",
             "without Russia has a veto",
-            "worst",
+            "highest",
             ["Russia has a veto", "drones patrol", "the commander acts"],
         ),
     ],
 )
 def test_a_ranking_of_another_quantity_leads_with_its_first_case(order, leader, rank, rows):
     outages = counted_cases(order).about("outages")
-    first, second, *others = outages.answer().sentences
-    assert leader in first and leader in outages.finding()
-    assert second == f"This is the {rank} of the 3 changes."
-    assert rows[-1] in others[-1]
+    first = outages.answer().sentences[0]
+    assert f"is {rank} {leader}" in first and leader in outages.finding()
+    assert sorted(rows, key=first.index) == rows
     assert [row[0] for row in outages.answer().rows[-4:]] == ["as agreed", *rows]
 
 
 def test_the_best_case_has_the_most_of_a_quantity_of_which_more_is_better():
     results = ranked("gains", {"war is likelier": (0, 150, 1.0), "it helps": (40, 0, 1.0)})
-    assert "rises from 50% to 60% if it helps" in results.about("survival").answer().sentences[0]
+    assert (
+        "most cease-fires last a year under the plan if it helps: 60%, against 50%"
+        in results.answer().paragraph
+    )
 
 
 def test_tied_cases_have_no_best_one():
     counts = COUNTS | {"drones patrol": 14.01}
-    assert (
-        "this case and its nearest rival"
-        in counted_cases("gains", counts).about("outages").answer().sentences[1]
-    )
+    assert "no option is clearly best" in counted_cases("gains", counts).about("outages").sentences()[0]
 
 
 def test_the_best_case_is_named_first_even_if_only_a_harm_is_clear():
     counts = {"as agreed": 20, "Russia has a veto": 30, "drones patrol": 20}
-    first, rank, harm = counted_cases("gains", counts).about("outages").answer().sentences
-    assert "drones patrol" in first and "best estimate" in rank and "Russia has a veto" in harm
+    first = counted_cases("gains", counts).about("outages").sentences()[0]
+    assert re.search("no option is clearly best: .*drones patrol.*, against .* if Russia has a veto", first)
 
 
 def test_several_quantities_share_the_order_of_the_first():

@@ -61,7 +61,7 @@ def test_a_change_between_two_rare_cases_names_the_rarer():
 
 def test_an_undecided_change_claims_nothing_and_has_no_flag():
     text = counted({INCURSIONS: having(5)}, {INCURSIONS: having(6)}).about("incursions").answer().paragraph
-    assert "cannot tell" in text and "had any" not in text
+    assert "no detectable difference" in text and "had any" not in text
 
 
 @pytest.mark.parametrize("cases", [1, 2])
@@ -89,8 +89,8 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
     before = having(count, each=8)
     results = counted({INCURSIONS: before}, {INCURSIONS: before + 1})
     about = results.about("incursions")
-    assert ("rises by 100%" in about.sentences()[0]) == is_percentage
-    levels = re.findall(r"from (\S+) to (\S+) a year", about.sentences()[0])
+    assert (about._subject.words.percentage(about.factorial.stated[0][0]) == "100%") == is_percentage
+    levels = re.findall(r": (\S+) a year at 20% reliability and (\S+) at", about.sentences()[0])
     assert np.allclose(np.array(levels, float), [[count / 10, count / 10 + 1]])
     assert LeadingEffect.of(about._experiment, "incursions", "").is_relative == is_percentage
     rise = results.estimate("incursions-change", 1, versus=0)
@@ -101,7 +101,7 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
 def test_a_percentage_of_a_poorly_known_baseline_keeps_its_row_but_is_stated_in_its_own_units():
     about = counted({ATTACKS: around(3)}, alone={ATTACKS: having(2)}).about("major_attacks_change")
     answer = about.answer()
-    assert re.search(r"is 3\.0 a year \(95% Monte Carlo interval .*only 2 of 80", answer.sentences[0])
+    assert re.search(r"is 3\.0 a year.*only 2 of 80", answer.sentences[0])
     assert "11900" not in answer.paragraph and POORLY_KNOWN in answer.notes
     rows = answer_table(answer).query("compared_with == 'monitoring only'").set_index("unit")
     assert rows["estimate"].to_dict() == pytest.approx({"%": 100 * (3 / 0.025 - 1), "per year": 2.975})
@@ -112,7 +112,7 @@ def test_two_percentages_of_a_poorly_known_baseline_are_compared_in_their_own_un
     results = counted({ATTACKS: around(3)}, {ATTACKS: around(2)}, alone={ATTACKS: having(2)})
     about = results.about("major_attacks_change")
     assert math.isnan(about.main_effects()["low"].item())
-    assert "shrinks by 1.0" in about.answer().paragraph
+    assert re.search(r"3\.0 a year higher .* 2\.0 a year higher", about.answer().paragraph)
 
 
 FEWER_ATTACKS = {ATTACKS: around(2), INCURSIONS: around(11), STRIKES: around(15)}
@@ -138,8 +138,8 @@ def test_a_rise_in_incursions_is_stated_against_a_baseline(cases, quantity):
 
 def test_incursions_are_named_if_violence_rises_too():
     results = counted(MORE_ATTACKS | {"violence_before": around(10)}, FEWER_ATTACKS | {"violence_before": 15})
-    _, contrary = results.about("major_attacks").sentences()
-    assert RISE in contrary and "violence during the cease-fire" in contrary
+    answer = results.about("major_attacks").answer()
+    assert RISE in answer.paragraph and "violence during the cease-fire" in answer.footnotes()[0]
 
 
 @pytest.mark.parametrize(

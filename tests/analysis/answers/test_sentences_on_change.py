@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from types import SimpleNamespace
 
 import pytest
@@ -14,10 +15,12 @@ from tests.support.stated_numbers import percentages
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("shown", [[96, 98], [99.6, 99.8], [97.12, 97.08]])
-def test_a_sweep_shows_the_decimals_in_which_survival_differs(shown):
-    results = exact_sweep(*(percent / 100 for percent in shown))
-    assert percentages(results.answer().sentences[0].replace("from 0% to 100%", ""))[:2] == shown
+@pytest.mark.parametrize(
+    ("exact", "shown"), [([96, 98], [96, 98]), ([97.4, 97.6], [97.4, 97.6]), ([97.12, 97.08], [97])]
+)
+def test_a_sweep_shows_survival_with_the_decimals_that_its_verdict_needs(exact, shown):
+    results = exact_sweep(*(percent / 100 for percent in exact))
+    assert percentages(re.sub(r"at \d+%", "", results.answer().sentences[0])) == shown
 
 
 def test_a_shortfall_reads_as_less_than_what_is_required():

@@ -10,23 +10,27 @@ pytestmark = pytest.mark.slow
 SCALE = {"reliability": [0.0, 1.0]}
 
 
+def about_cost(parameters, cost):
+    return toy_results({"parameters": parameters}, cost, runs=200, noise=0.05).about("cost")
+
+
 def paragraph(parameters, cost):
-    results = toy_results({"parameters": parameters}, cost, runs=200, noise=0.05)
-    return results.about("cost").answer().paragraph
+    return about_cost(parameters, cost).answer().paragraph
 
 
 @pytest.mark.parametrize(("fall", "is_slight"), [(4.5, True), (5.5, False)])
 def test_a_change_below_a_twentieth_of_the_level_is_called_small(fall, is_slight):
     text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
-    assert ("changes by less than 5%" in text) == is_slight
+    assert ("a difference of less than 5%" in text) == is_slight
     assert ("falls" in text) != is_slight
 
 
-@pytest.mark.parametrize(("larger", "words"), [(44, "by about 42%"), (48, "by between 40% and 48%")])
-def test_effects_that_are_alike_are_stated_as_one_number(larger, words):
-    falls = {"multi-tier": 40, "snapback": larger}
-    parameters = SCALE | {"framework": [*falls]}
-    assert words in paragraph(parameters, lambda x: 100 - falls[x["framework"]] * x["reliability"])
+def test_a_title_gives_the_range_of_an_effect_over_the_frameworks():
+    falls = {"multi-tier": 40, "snapback": 48}
+    about = about_cost(
+        SCALE | {"framework": [*falls]}, lambda x: 100 - falls[x["framework"]] * x["reliability"]
+    )
+    assert "falls by 40 to 48%" in about.finding()
 
 
 @pytest.mark.parametrize(
@@ -35,16 +39,18 @@ def test_effects_that_are_alike_are_stated_as_one_number(larger, words):
 def test_a_second_factor_is_small_by_the_same_twentieth_of_its_mean_level(leading, other, is_little):
     parameters = SCALE | {"bad_faith": [0, 1]}
     text = paragraph(parameters, lambda x: 100 - leading * x["reliability"] - other * x["bad_faith"])
-    assert ("changes by less than 5%" in text) == is_little
+    assert ("a difference of less than 5%" in text) == is_little
 
 
 @pytest.mark.parametrize(("early", "levels_off"), [(62, True), (66, False)])
 def test_a_curve_levels_off_once_nine_tenths_of_its_change_are_complete(early, levels_off):
     costs = {0.0: 100, 0.25: early, 0.5: 61, 0.75: 60.5, 1.0: 60}
-    text = paragraph({"reliability": [*costs]}, lambda point: costs[point["reliability"]])
+    text = about_cost({"reliability": [*costs]}, lambda point: costs[point["reliability"]]).finding()
     assert ("levels off at about 25%" in text) == levels_off
 
 
 def test_a_curve_that_leaves_its_early_level_again_does_not_level_off_there():
     costs = {0.0: 100, 0.25: 61, 0.5: 85, 0.75: 75, 1.0: 60}
-    assert "levels off" not in paragraph({"reliability": [*costs]}, lambda point: costs[point["reliability"]])
+    assert (
+        "levels off" not in about_cost({"reliability": [*costs]}, lambda x: costs[x["reliability"]]).finding()
+    )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 import re
-from itertools import chain, pairwise
+from itertools import chain
 
 import pandas as pd
 import pytest
@@ -31,13 +31,7 @@ FACTORS = {
 }
 GRID = {"parameters": {"reliability": [0.0, 1.0], "arrival_hours": [18, 72]}}
 NUMBER = r"([-+<>]?\d+(?:\.\d+)?)"
-VERB = r"\b(rises|falls|grows|shrinks)\b"
-INTERVAL = re.compile(rf"Monte Carlo interval\D*?{NUMBER} to {NUMBER}")
-ACCOMPANYING = re.compile(r"major attacks|lesser violations|risk of direct war|violence during", re.I)
-RANGES = re.compile(rf"ranges from {NUMBER}%? to {NUMBER}")
-LEVELS = re.compile(
-    rf"(?:{VERB}|moves)(?: only| by (\d+)%,)? from {NUMBER}%? to {NUMBER}(?:[^(]*\({NUMBER}[a-z ]*;)?"
-)
+PLACED_LEVEL = re.compile(rf"(?::|against|figure is) {NUMBER}")
 
 
 def drawn_answer(seed):
@@ -64,33 +58,20 @@ def drawn_answer(seed):
     "seed",
     [0, *(pytest.param(k, marks=pytest.mark.slow if k < 30 else pytest.mark.long) for k in range(1, 80))],
 )
-def test_every_verb_has_its_interval_and_every_level_is_in_the_table(seed):
+def test_the_claim_has_the_verdict_of_the_exported_effects_and_its_levels_are_in_the_table(seed):
     result = drawn_answer(seed)
-    answer, is_survival = result.answer(), result.factorial.measure.is_survival
-    cells = {cell.split()[0] for cell in chain(*answer.rows) if cell}
-    assert len(answer.sentences) <= 4
+    answer, first_sentence = result.answer(), result.sentences()[0]
+    assert not answer.is_long and "Monte Carlo" not in answer.paragraph
     assert " ".join([*answer.sentences, *answer.notes]).count("only simulation error") == 1
-    for sentence, following in pairwise([*answer.sentences, ""]):
-        assert len(re.findall(r"\S*[A-Za-z]\S*", sentence)) <= 40, sentence
-        assert len(INTERVAL.findall(sentence)) <= 1
-        if is_survival and ACCOMPANYING.search(sentence):
-            continue  # an outcome beside survival has only its levels, which the table of survival lacks
-        if re.search(VERB, sentence):
-            low, high = (INTERVAL.search(sentence) or INTERVAL.search(following)).groups()
-            assert float(low) * float(high) > 0, sentence
-        if sizes := re.search(rf"{VERB} by between {NUMBER} and {NUMBER}[^(]*$", sentence):
-            for _, _, old, new, _ in LEVELS.findall(following):
-                size = round(abs(float(new.strip("<>")) - float(old.strip("<>"))), 6)
-                assert float(sizes[2]) <= size <= float(sizes[3]), following
-        for ends in RANGES.findall(sentence):
-            assert {*ends} <= cells, sentence
-        for verb, percentage, old, new, change in LEVELS.findall(sentence):
-            assert {old, new} <= cells, sentence
-            half_a_unit = 0.501 * 10 ** -len(new.partition(".")[2])  # a change may have one more decimal
-            old, new = float(old.strip("<>")), float(new.strip("<>"))
-            assert verb != ("falls" if new > old else "rises")
-            assert not change or float(change) == pytest.approx(new - old, abs=half_a_unit), sentence
-            assert not percentage or int(percentage) == round(100 * abs(new / old - 1)), sentence
+    verdicts = {effect.verdict for effect in result.factorial.in_own_units.listed}
+    if re.search(r"\b(more|fewer) cease-fires|\b(rises|falls|is (higher|lower)) ", first_sentence):
+        assert Verdict.CHANGE in verdicts or "and then" in first_sentence, first_sentence
+    if "no detectable" in first_sentence:
+        assert Verdict.UNDECIDED in verdicts, first_sentence
+    cells = [float(found[1].strip("<>")) for cell in chain(*answer.rows) if (found := re.match(NUMBER, cell))]
+    for level in PLACED_LEVEL.findall(" ".join(result.sentences()[:2])):
+        half_a_unit = 0.501 * 10 ** -len(level.partition(".")[2])
+        assert min(abs(cell - float(level.strip("<>"))) for cell in cells) <= half_a_unit, answer.text()
 
 
 def interacting(point):
@@ -142,17 +123,17 @@ def test_only_a_rate_between_cases_of_different_survival_has_a_warning(name, end
     assert (SURVIVORS in " ".join(notes)) == warns
 
 
-def test_a_sweep_of_one_factor_gives_the_interval_of_its_change():
+def test_a_sweep_of_one_factor_says_how_large_an_undetected_change_could_be():
     results = toy_results({"parameters": {"reliability": [0.2, 0.8]}}, lambda _: 20, runs=200, survival=0.6)
     [effect] = results.about("survival").main_effects().itertuples()
-    ends = map(float, INTERVAL.search(results.answer().sentences[0]).groups())
-    assert [*ends] == pytest.approx([100 * effect.low, 100 * effect.high], abs=0.5)
+    size = float(re.search(rf"up to {NUMBER} percentage points", results.answer().paragraph)[1])
+    assert size == pytest.approx(100 * max(-effect.low, effect.high), abs=0.5)
 
 
-def test_settings_count_as_a_sentence_and_a_risk_without_room_goes_to_the_table():
+def test_a_risk_that_the_paragraph_omits_is_in_the_table():
     about = toy_results(GRID, interacting, runs=80, survival=0.6).about("survival")
     answer = type(about)(about._experiment._replace(settings="Poland stays out"), "survival").answer()
-    assert len(answer.sentences) <= 3
+    assert not answer.is_long
     assert "direct war" in " ".join(" ".join([*answer.sentences, *chain(*answer.effects)]).split())
 
 
@@ -163,7 +144,8 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     runs["responder_cost"] += (runs["point"] == 2) * (runs["replication"] % 2 * 30 - 14)
     about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
-    assert "rises" in about.finding() and "From 0% to 50%, however" in about.answer().paragraph
+    assert "rises" in about.finding() and "no detectable" not in about.answer().paragraph
+    assert "20.0 deliveries a year at 0% reliability, 21.5 at 50%" in about.answer().paragraph
 
 
 @pytest.mark.parametrize(

@@ -24,7 +24,7 @@ def two_years():
 
 @pytest.mark.slow
 def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
-    cases, (levels, _, risks, *_) = ranking_of(two_years), two_years.answer().sentences
+    cases, (levels, risks) = ranking_of(two_years), two_years.answer().sentences
     assert (cases.best, cases.ranked) == (1, [1, 2, 0])
     survival = [100 * two_years.estimate("lasts", point).value for point in cases.ranked]
     assert percentages(levels)[:3] == pytest.approx(survival, abs=0.5)
@@ -72,8 +72,8 @@ def test_two_factors_give_a_table_and_their_main_effects():
     assert [[cell.split()[0] for cell in row[1:]] for row in answer.rows[2:]] == (100 * shares.T).map(
         "{:.0f}".format
     ).to_numpy().tolist()
-    loss = 100 * (shares.loc[0] - shares.loc[0.8]).mean()
-    assert f"falls by {loss:.0f} percentage points" in answer.sentences[0]
+    assert "fewer cease-fires" in answer.sentences[0] and "bad faith increases" in answer.sentences[0]
+    assert all(f"{100 * share:.0f}%" in answer.sentences[1] for share in shares.to_numpy().flat)
 
 
 @pytest.mark.slow

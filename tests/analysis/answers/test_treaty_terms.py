@@ -182,7 +182,7 @@ def test_a_what_if_states_its_translation_once(change, question, translation, tm
     size = ("--runs", "4", "--days", "40", "--workers", "1", "--out", str(tmp_path / "out"))
     answer = printed("compare", "plan", "--change", change, *size)
     for text in map(one_line, (answer, ceasefire.load(tmp_path / "out"))):
-        assert question in text and text.count(translation) == 1
+        assert question in text and text.count(translation.brief) == 1
 
 
 @pytest.mark.slow

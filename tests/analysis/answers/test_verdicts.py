@@ -12,6 +12,7 @@ import pytest
 import ceasefire
 from analysis.answers.advice import ADVICE, advice_notes
 from analysis.answers.quantity_results import QuantityResults
+from analysis.answers.words.level_words import TOO_FEW
 from analysis.documents.stored_answer.answer_files import answer_files
 from analysis.estimation.reported import Estimate
 from analysis.estimation.runs_needed import chance_of_verdict, deciding_multiple
@@ -24,7 +25,7 @@ from experiments.designs.study import parse_study
 from experiments.designs.study_commands import command_in_folder, command_with_runs
 from tests.support.command_line import printed
 from tests.support.invented_results import exact_sweep, invented
-from tests.support.toy_designs import toy_results, with_outcomes
+from tests.support.toy_designs import with_outcomes
 
 SCALE = {"parameters": {"reliability": [0.2, 0.8]}}
 UNCHANGED = (0, 0, 0.004)
@@ -76,20 +77,23 @@ def test_each_quantity_declares_what_is_small(name, level, size):
 
 def test_a_small_but_certain_change_is_called_small_and_stays_clear_in_tables():
     results = invented(SCALE, UNCHANGED, (20, 0, 0.004))  # 20 of 4,000 runs are half a point
-    assert "changes by less than one percentage point" in results.answer().sentences[0]
+    assert "a difference of less than one percentage point" in results.answer().sentences[0]
     assert results.about("survival").main_effects()["clear"].tolist() == [True]
     assert not advice_of(results)
 
 
 def test_a_fall_in_every_lasting_pair_is_a_fall():
     results = invented(SCALE, (32, 0, 0.004), (0, 40, 0.004), runs=80)
-    assert "falls from 90% to 0%" in results.answer().sentences[0]
+    first_sentence = results.answer().sentences[0]
+    assert "fewer cease-fires" in first_sentence and "90% at 20% reliability and 0% at 80%" in first_sentence
 
 
 def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
     results = invented(SCALE, UNCHANGED, (6, 2, 0.004), runs=40)  # 20 and 24 of 40 runs last
-    first_sentence = results.answer().sentences[0]
-    assert "these runs cannot tell whether" in first_sentence and "(50% and 60%;" in first_sentence
+    levels, doubt = results.answer().sentences
+    assert "no detectable difference" in levels and "50% at 20% reliability and 60% at 80%" in levels
+    [effect] = results.about("survival").main_effects().itertuples()
+    assert f"up to {100 * effect.high:.0f} percentage points cannot be ruled out" in doubt
     [advice] = advice_of(results)
     assert advice.command.startswith("ceasefire sweep --vary reliability=0.2,0.8 --runs ")
     assert f"  {advice.command}" in str(results).splitlines()
@@ -99,7 +103,7 @@ def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
 def test_a_change_without_an_interval_is_undecided_even_if_no_run_differs():
     results = invented(SCALE, UNCHANGED, UNCHANGED, runs=8)
     assert "cannot tell" in results.finding()
-    assert "(50% in both cases; too few runs for an interval)" in results.answer().sentences[0]
+    assert TOO_FEW in results.answer().sentences
 
 
 def test_no_command_is_offered_if_no_practical_size_would_decide():
@@ -182,9 +186,11 @@ def test_the_command_for_a_results_folder_runs_there_as_printed(tmp_path, monkey
     assert extended.named == study.named
 
 
-def test_an_undecided_risk_keeps_both_levels():
+def test_an_undecided_risk_has_both_levels_in_the_table_and_no_sentence():
     results = invented(SCALE, (0, 0, 0.0), (0, 0, 0.007), runs=8)
-    assert "risk of direct war (0.0% and 0.7% a year)" in results.answer().paragraph
+    answer = results.answer()
+    assert [row[-1].split()[0] for row in answer.rows[-2:]] == ["0.0%", "0.7%"]
+    assert "direct war" not in answer.paragraph
 
 
 def test_a_short_sweep_says_that_its_risks_are_scaled_up_even_if_they_are_zero():
@@ -200,7 +206,8 @@ def test_rates_have_two_significant_digits(lasting_longer):
     results = with_columns(lasting_longer, violations_5=(0.124, 0.057))
     cells = [cell.split()[0] for row in results.answer().rows[-2:] for cell in row]
     assert "0.12" in cells and "0.057" in cells
-    assert "from 0.124 to 0.057 a year" in results.answer().paragraph
+    rising = with_columns(lasting_longer, violations_5=(0.057, 0.124))
+    assert "from 0.057 to 0.124 a year" in rising.answer().paragraph
 
 
 @pytest.mark.parametrize(("factor", "is_stated"), [(1.02, False), (1.2, True)])
@@ -210,24 +217,10 @@ def test_a_small_change_takes_no_sentence_and_disagrees_with_nothing_but_keeps_i
     results = with_columns(lasting_longer, violations_5=(1, factor), violence_before=(20, 20 * factor))
     answer = results.answer()
     assert ("major attacks" in answer.paragraph) == is_stated
-    assert ("violence during" in answer.paragraph) == bool(answer.to_explain) == is_stated
+    assert ("violence during" in " ".join(answer.footnotes())) == bool(answer.to_explain) == is_stated
     changes = [row.relative_change for row in answer.numbers() if row.relative_change]
     assert changes[0] == pytest.approx(factor - 1, abs=0.002)
     assert any(row.is_change and "intensity" in row.quantity for row in answer.numbers())
-
-
-def test_the_smallest_of_several_percentages_is_the_smallest_change():
-    costs = {
-        ("multi-tier", 0.2): 1000,
-        ("multi-tier", 0.8): 700,
-        ("snapback", 0.2): 100,
-        ("snapback", 0.8): 50,
-    }
-    design = {"parameters": {"framework": ["multi-tier", "snapback"], "reliability": [0.2, 0.8]}}
-    results = toy_results(design, lambda point: costs[point["framework"], point["reliability"]], noise=0.01)
-    about = results.about("incursions")
-    [effects] = [each for each in about.factorial.stated if each[0].factor == 1]
-    assert "smallest change 30%, or 300" in about._subject.words._in_brackets(effects)
 
 
 def gains_in_talks(*cases):
@@ -246,15 +239,16 @@ def gains_in_talks(*cases):
 
 def test_an_answer_about_gains_first_compares_the_same_talks_and_then_says_that_more_agree():
     gains = np.linspace(0.2, 0.4, 30)
-    shared, selection, gain, counts = gains_in_talks(gains, [*gains, *[0.0] * 30]).sentences
+    answer = gains_in_talks(gains, [*gains, *[0.0] * 30])
+    [shared] = answer.sentences
     assert "Ukraine's gain from an agreement is unchanged in the 30 talks that agree in both cases" in shared
-    assert "he chance of an agreement rises from 30% to 60%" in selection
-    assert "falls from 0.30 to 0.15" in gain
-    assert counts == "The two estimates rest on 30 agreements and 60 agreements."
+    assert "he chance of an agreement rises from 30% to 60%" in " ".join(answer.footnotes())
+    assert [row[1].split()[0] for row in answer.rows[-2:]] == ["0.30", "0.15"]
+    assert [row[1].split(", ")[-1] for row in answer.rows[-2:]] == ["30 agreements", "60 agreements"]
 
 
 def test_a_mean_over_one_agreement_has_its_count_and_no_interval():
     answer = gains_in_talks([0.23], [0.23, 0.41])
     assert [row[1] for row in answer.rows[-2:]] == ["0.23, 1 agreement", "0.32, 2 agreements"]
     assert "in the one negotiation that agrees in both cases" in answer.sentences[0]
-    assert "cannot tell" in answer.sentences[1]
+    assert "rises" not in answer.paragraph

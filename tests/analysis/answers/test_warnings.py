@@ -213,4 +213,4 @@ def test_a_proposal_of_design_warns(monkeypatch):
     for name, expected in (("multi-tier", False), ("forward-tripwire", True)):
         monkeypatch.setattr(type(result.search), "proposed", frameworks.load(name))
         found = replace(result, search=replace(result.search, improvement=None))
-        assert has(FORCE_ON_LINE, found) == has(FORCE_ON_LINE, found.details()) == expected
+        assert has(FORCE_ON_LINE.brief, found) == has(FORCE_ON_LINE, found.details()) == expected

@@ -3,6 +3,8 @@
 As in the model, most pairs of runs are equal, and a few differ by a whole cease-fire.
 """
 
+import re
+
 import numpy as np
 import pandas as pd
 import pytest
@@ -46,7 +48,7 @@ def sloping(low, high):
 
 
 def sentences(varied, at_defaults):
-    return " ".join(AssumptionWords(varied, Estimate.around(at_defaults, 0.005)).sentences())
+    return AssumptionWords(varied, Estimate.around(at_defaults, 0.005)).sentence()
 
 
 @pytest.mark.quick_cases(1)
@@ -78,27 +80,30 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
 @pytest.mark.parametrize(
     ("effect", "at_defaults", "verdict"),
     [
-        (sloping(-0.03, -0.1), -0.06, "This loss holds under most other assumptions"),
-        (sloping(-0.08, 0.12), 0.02, "This gain is reversed under some other assumptions"),
-        (
-            constant(-0.05),
-            0.02,
-            "This gain is reversed under some other assumptions: the change is a gain in almost",
-        ),
-        (constant(0.0), 0.02, "These runs cannot tell whether this gain holds"),
-        (sloping(-0.1, 0.1), 0.0, "no consistent sign"),
-        (constant(0.08), 0.0, "a consistent sign: the change is a gain in nearly all"),
+        (sloping(-0.03, -0.1), -0.06, "this loss holds: the change averages -"),
+        (sloping(-0.08, 0.12), 0.02, "this gain can become a loss"),
+        (constant(-0.05), 0.02, "this gain can become a loss: the change averages -5"),
+        (constant(0.0), 0.02, "this gain is uncertain"),
+        (sloping(-0.1, 0.1), 0.0, "assumptions, the change averages"),
+        (constant(0.08), 0.0, "assumptions, the change averages +8"),
     ],
 )
 def test_the_first_words_say_whether_the_sign_can_be_trusted(effect, at_defaults, verdict):
-    assert verdict in sentences(trial(effect, seed=2), at_defaults)
+    varied = trial(effect, seed=2)
+    sentence = sentences(varied, at_defaults)
+    assert verdict in sentence and "sets" not in sentence
+    mean, *ends = map(float, re.findall(r"[-+]?\d+(?:\.\d)?", sentence))
+    stated = [mean, ends[0], ends[-1]]
+    assert stated == pytest.approx(
+        [100 * x for x in (varied.effect.value, varied.effect.p05, varied.effect.p95)], abs=0.5
+    )
 
 
 def test_a_change_without_any_effect_tries_no_assumption():
     set_effects = np.zeros((40, PAIRS_PER_SET))
     assert by_influence(pd.DataFrame({"any": range(40)}), set_effects) == []
     words = sentences(OverAssumptions(1, set_effects, {}, {}), 0.0)
-    assert "less than one point" in words and "No single assumption stands out" in words
+    assert "below one percentage point" in words
 
 
 def test_a_clear_but_minor_dependence_does_not_stand_out():

@@ -8,6 +8,7 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.answers.several_quantities import answer_about
+from analysis.answers.words.level_words import TOO_FEW
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quantity
 from analysis.talks.agreement import talks_rows
@@ -63,14 +64,34 @@ def test_each_option_is_a_share_of_all_talks_beside_no_deal():
 
 
 def test_the_paragraph_names_agreement_the_options_by_their_labels_and_the_issue_that_is_traded():
-    agreement, options, shared = about_line(
-        [CEDED] * 30 + [ZONE] * 10, [TRADED] * 30 + [ZONE] * 40
-    ).sentences()
+    answer = about_line([CEDED] * 30 + [ZONE] * 10, [TRADED] * 30 + [ZONE] * 40).answer()
+    agreement, options, trade = answer.sentences
     assert "the chance of an agreement rises from 40% to 70%" in agreement
     assert "“Ukraine's cession of the rest of Donetsk oblast” falls from 30% to 0%" in options
-    assert "demilitarised zone” rises from 10% to 70% (+60 points; simultaneous 95%" in options
-    assert "differ in 30 of the 40 talks that agree in both cases" in shared
-    assert "towards “Size of Ukraine's armed forces: 600,000”" in shared
+    assert options.endswith("demilitarised zone” rises from 10% to 70%.")
+    assert "towards “Size of Ukraine's armed forces: 600,000”" in trade
+    assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.footnotes()
+
+
+@pytest.mark.parametrize(("ceding", "deals"), [(50, "every deal"), (46, "nearly every deal"), (44, "")])
+def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
+    case = [CEDED, ZONE] * (ceding // 2) + [ZONE | {"agreed_line": "current"}] * (50 - ceding)
+    paragraph = answer_about(experiment_of(case, case), "agreed", "").answer().paragraph
+    assert ("Donetsk" in paragraph) == bool(deals)
+    assert (f"in {deals} Ukraine leaves the rest of Donetsk oblast" in paragraph) == bool(deals)
+    assert "red lines" in " ".join(answer_about(experiment_of(case, case), "agreed", "").answer().notes)
+
+
+def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
+    deals = [
+        ZONE | {"agreed_deployment": "rear"},
+        ZONE | {"agreed_line": "current", "agreed_deployment": "forward"},
+    ]
+    experiment = experiment_of(deals * 20, deals * 30, **{"talks.red_lines": "cost"})
+    assert (
+        " In every deal Ukraine hosts Western troops. "
+        in answer_about(experiment, "agreed", "").answer().paragraph
+    )
 
 
 def test_the_intervals_of_terms_allow_for_every_pair_of_cases():
@@ -83,7 +104,7 @@ def test_the_intervals_of_terms_allow_for_every_pair_of_cases():
 
 def test_an_issue_does_not_count_as_moved_merely_because_more_talks_agree():
     answer = about_line([CEDED] * 20 + [TRADED] * 20, [CEDED] * 20 + [TRADED] * 60).answer()
-    assert answer.sentences[-1] == "The terms are the same in the 40 talks that agree in both cases."
+    assert "The terms are the same in the 40 talks that agree in both cases." in answer.footnotes()
     assert "armed forces" not in answer.text()
 
 
@@ -95,7 +116,9 @@ def test_an_issue_that_moves_only_in_another_comparison_is_named_in_a_note():
 
 def test_few_talks_decide_nothing_and_have_no_interval_of_zero_width():
     answer = about_line([CEDED] * 2, [CEDED] * 2, size=4).answer()
-    assert all("cannot tell" in text and "too few runs" in text for text in answer.sentences[:2])
+    assert (
+        all("no detectable change" in text for text in answer.sentences[:2]) and TOO_FEW in answer.sentences
+    )
     numbers = answer_table(answer)
     assert not (numbers["monte_carlo_low_95"] == numbers["monte_carlo_high_95"]).any()
 
@@ -167,14 +190,14 @@ def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
 @pytest.mark.parametrize(
     ("settings", "used", "other"),
     [
-        ({}, "only on the final proposal", "start"),
+        ({}, "only on the acceptance of the final proposal", "start"),
         ({"talks.pressure_from": "start"}, "from the first round", "final"),
     ],
 )
 def test_an_answer_about_pressure_names_both_rules_and_the_assumption_once(settings, used, other):
     answer = answer_about(experiment_of([ZONE] * 20, [ZONE] * 50, **settings), "agreed", "").answer()
-    assert f"Here pressure acts {used}" in answer.paragraph
-    assert f"talks.pressure_from={other}" in " ".join(answer.footnotes())
+    assert f"Pressure is assumed to act {used}" in answer.paragraph
+    assert f"talks.pressure_from={other}" in " ".join(answer.footnotes(everything=True))
     assert not re.search(r"[a-z]\.[a-z]", " ".join(in_brief(answer.notes)))  # a chart names no keys
     text = " ".join(answer.text(everything=True).split())
     assert text.count("always believed") == text.count(used) == 1
