@@ -76,7 +76,8 @@ def example_values():
 
 
 def test_every_setting_has_a_short_label_of_its_own():
-    labels = {key: label_of(key) for key in example_values() if key != "truce.unmeant"}  # that is bad_faith
+    with_plain_names = ("truce.unmeant", "beliefs.reliability")  # bad_faith and believed_reliability
+    labels = {key: label_of(key) for key in example_values() if key not in with_plain_names}
     assert [key for key, label in labels.items() if not label.form or len(label.text) > 60] == []
     assert [text for text, uses in Counter(each.text for each in labels.values()).items() if uses > 1] == []
 
