@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from experiments.designs.study import Study
+from experiments.designs.study import Study, asked_question
 
 TABLES = ("settings", "parameters", "named", "together", "sample", "target", "answer", "figure", "files")
 _BARE = re.compile(r"[A-Za-z0-9_-]+")
@@ -15,6 +15,7 @@ _BARE = re.compile(r"[A-Za-z0-9_-]+")
 def study_toml(study: Study) -> str:
     """Serialise a study as TOML with all defaults explicit, so that it reads back as an equal study."""
     plain = study.model_dump(exclude_none=True, mode="json")
+    plain["question"] = asked_question(study)
     for key in ("points", "named", "together", "files"):
         if not plain[key]:
             del plain[key]
