@@ -25,6 +25,7 @@ from analysis.storage.likely import gains_json
 from analysis.storage.results_folder import LESSER_COLUMNS, open_unchecked
 from analysis.storage.stored_tables import refuse_all_failed, store_table
 from analysis.wording.labels import outcome_caption
+from analysis.wording.notes import NO_FORECAST
 from experiments.storage.folder import store_file, store_files
 from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
 
@@ -80,7 +81,7 @@ class Draft:
             f"{replications_text(study, results.primary)} runs per point "
             f"{results.wording.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {study.seed}."
-        ) + "".join(f" {caveat}" for caveat in study_caveats(study))
+        ) + "".join(f" {caveat}" for caveat in (*study_caveats(study), NO_FORECAST))
         basis = f"{outcome_note(results.wording, results.primary)} {basis}".lstrip()
         caption = f"{outcome_caption(study.outcomes[0])} {basis}"
         figures = results.main_figure() if results.table.points else {}

@@ -21,6 +21,7 @@ from analysis.formats.distinct_labels import distinct_labels
 from analysis.survival.curves import ending_curves
 from analysis.talks.experiment import talks_experiment, zone_figure
 from analysis.wording.labels import outcome_name, total_warning
+from analysis.wording.notes import NO_FORECAST
 from analysis.wording.phrases import MONTE_CARLO
 
 
@@ -56,9 +57,14 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
             yield Drawing("ranges", " ".join(ranking.sentences()), ranking.figure_files())
 
 
+def _chart_note(data: ReportContext, opening: str = "") -> str:
+    """Return the text below a chart, which may be passed on without the report."""
+    return f"{data.caption(opening)} {NO_FORECAST}"
+
+
 def _effect(data: ReportContext) -> Drawing:
     note = outcome_note(data.results.wording, data.results.primary)
-    study, files = data.study, draw_study(data.results, data.caption(note), data.theory)
+    study, files = data.study, draw_study(data.results, _chart_note(data, note), data.theory)
     caption = (
         f"Outcome: {outcome_name(study.outcomes[0])}. Effect = 1 - framework / monitoring only, on the same "
         f"random numbers. {note}"
@@ -68,7 +74,7 @@ def _effect(data: ReportContext) -> Drawing:
 
 def _map(data: ReportContext) -> Drawing:
     note = outcome_note(data.results.wording, data.results.primary)
-    files = draw_study_maps(data.results, data.caption(note), data.theory)
+    files = draw_study_maps(data.results, _chart_note(data, note), data.theory)
     return Drawing(
         "map",
         data.caption("A cease-fire lasts as long as it is in force, even if attacks occur and are halted."),
@@ -104,7 +110,7 @@ def _incidence(data: ReportContext, points: Sequence[ComparedArms]) -> Drawing:
     caption = "Cumulative incidence of each ending, with pointwise intervals."
     if others:
         caption += " The design points are those with the largest and the median effect."
-    return Drawing("incidence", data.caption(caption), draw_incidence(curves, data.caption()))
+    return Drawing("incidence", data.caption(caption), draw_incidence(curves, _chart_note(data)))
 
 
 def _spread(data: ReportContext, point: ComparedArms) -> Drawing:
@@ -119,7 +125,7 @@ def _spread(data: ReportContext, point: ComparedArms) -> Drawing:
     return Drawing(
         "spread",
         data.caption(caption),
-        draw_spread(arms, marked, outcome_name(outcome), data.caption(total_warning(outcome))),
+        draw_spread(arms, marked, outcome_name(outcome), _chart_note(data, total_warning(outcome))),
     )
 
 
