@@ -1,4 +1,4 @@
-"""Rewrite the reference's generated lists from the code. Run it as ``python -m docs.lists``."""
+"""Rewrite the reference's generated lists, and the quotes of the code. Run it as ``python -m docs.lists``."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from pathlib import Path
 import click
 
 from docs._site.listings import LISTINGS, SUBPAGES
+from docs._site.quotes import QUOTING_PAGE, with_quotes
 from docs._site.subpages import FOLDER, REFERENCE
 
 END = "<!-- end of generated list -->"
@@ -25,6 +26,8 @@ def outdated_pages(reference: Path = REFERENCE) -> dict[Path, str | None]:
     """Return the new text of each page that differs from the code, or None for a page that should be removed."""
     stored = {path: path.read_text("utf-8") for path in reference.rglob("*.md")}
     current = {path: with_lists(text) for path, text in stored.items() if path.parent != reference / FOLDER}
+    stored[QUOTING_PAGE] = QUOTING_PAGE.read_text("utf-8")
+    current[QUOTING_PAGE] = with_quotes(stored[QUOTING_PAGE])
     for pages in SUBPAGES.values():
         current |= {reference / page.link: f"{page.text()}\n{NOTICE}\n" for page in pages()}
     return {

@@ -12,6 +12,7 @@ from sphinx.util.typing import ExtensionMetadata
 
 from docs._site.api import object_pages
 from docs._site.listings import SUBPAGES
+from docs._site.quotes import with_quotes
 from docs._site.subpages import FOLDER, REFERENCE, SITE_ONLY, Subpage
 
 API = "docs/reference/api"
@@ -73,7 +74,9 @@ def with_navigation(text: str, links: Iterable[tuple[str, str]]) -> str:
 def expand_page(app: Sphinx, name: str, source: list[str]) -> None:
     """Convert a page from Markdown to MyST, in place."""
     pages = subpages().get(name, [])
-    text = source[0].replace("<!-- link to the web app -->", APP_LINK if "app" in app.tags else "")
+    text = with_quotes(source[0]).replace(
+        "<!-- link to the web app -->", APP_LINK if "app" in app.tags else ""
+    )
     if name.endswith("/index") or name == "docs/project":
         # The navigation lists the pages that are linked in the first column of its tables.
         text = with_navigation(text, re.findall(r"^\| \[([^]]+)\]\(([^)]+)\.md\) \|", text, re.MULTILINE))

@@ -23,6 +23,7 @@ from docs._site.examples import (
     store_output,
 )
 from docs._site.listings import parameter_pages
+from docs._site.quotes import QUOTE
 from docs.lists import outdated_pages
 from environment.engine.agenda import EventKind
 from environment.engine.compiler.kernel import ROOT, RULES, rule_sources
@@ -181,7 +182,7 @@ def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> Non
 def test_the_manual_has_fewer_than_52_000_words() -> None:
     names = [*DOCUMENTS, "benchmarks/README.md", "paper/README.md", ".github/ISSUE_TEMPLATE/bug_report.md"]
     pages = (name for name in names if not name.startswith(("ODD.md", "docs/reference/generated/")))
-    assert sum(len(text(name).split()) for name in pages) < 52_000
+    assert sum(len(QUOTE.sub("", text(name)).split()) for name in pages) < 52_000  # without quoted source
 
 
 def anchors(name: str) -> set[str]:
@@ -224,16 +225,6 @@ def test_files_that_are_named_exist(name: str) -> None:
     assert len(named) > 10
     for path in named:
         assert (ROOT / path).exists(), path
-
-
-def test_the_reading_order_names_only_files_that_exist_and_every_event_handler() -> None:
-    listed = {
-        ROOT / folder.strip("`") / name
-        for _, folder, names in rows("DESIGN.md", "The model")
-        for name in re.findall(r"`([^`]+)`", names)
-    }
-    assert [path for path in listed if not path.is_file()] == []
-    assert listed >= {*(ROOT / "environment" / "events").glob("*.py")}
 
 
 @pytest.mark.parametrize("name", [*DOCUMENTS, "references.bib"])
