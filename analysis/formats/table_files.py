@@ -30,8 +30,18 @@ JOIN = ";"
 def csv_text(frame: pd.DataFrame) -> str:
     """Return a data frame as CSV text, with `DIGITS` significant digits, empty cells for NaN and formulas escaped."""
     lines = [",".join(_csv_cell(str(name)) for name in frame.columns)]
-    lines += [",".join(map(_csv_cell, row)) for row in frame.itertuples(index=False)]
+    columns = [_csv_cells(column) for _, column in frame.items()]
+    lines += map(",".join, zip(*columns, strict=True))
     return "\n".join(lines) + "\n"
+
+
+def _csv_cells(column: pd.Series) -> list[str]:
+    """Format a column. Each distinct value is formatted once, unless the column mixes types, as in 1 and True."""
+    if column.dtype == object:
+        return [*map(_csv_cell, column)]
+    codes, values = pd.factorize(column, use_na_sentinel=False)
+    cells = [*map(_csv_cell, values)]
+    return [cells[code] for code in codes.tolist()]
 
 
 def signed_csv(frame: pd.DataFrame) -> bytes:

@@ -14,6 +14,7 @@ from experiments.storage.export_folder import LOOSE_FILES, ExportKind, export_to
 
 if TYPE_CHECKING:
     from analysis.answers.result import Result
+    from analysis.documents.stored_answer.runs_file import WithRuns
 
 
 class Output:
@@ -55,7 +56,7 @@ class Output:
             print(text())
 
 
-def print_place(folder: Path, result: Result, everything: bool) -> None:
+def print_place(folder: Path, result: Result, everything: bool, runs: WithRuns | None = None) -> None:
     """Print the last lines of a sweep, which say where its answer is stored and how to open it."""
     from analysis.documents.stored_answer.answer_files import describe_place, stored_chart
     from experiments.storage.folder import RESULTS
@@ -63,7 +64,7 @@ def print_place(folder: Path, result: Result, everything: bool) -> None:
     if not everything:
         print("Add --all to print every note and table.")
     offer_explanation(folder, result)
-    print(describe_place(folder, stored_chart(folder, result)))
+    print(describe_place(folder, stored_chart(folder, result), runs=runs))
     command = ["ceasefire", "app"]
     parent = Path(os.path.normpath(folder / ".."))  # also of "."
     if parent.resolve() != RESULTS.resolve():

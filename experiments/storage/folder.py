@@ -270,3 +270,16 @@ def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
         target.parent.mkdir(parents=True, exist_ok=True)
         (folder / TEMPORARY).mkdir(exist_ok=True)  # Git drops empty folders
         append_entry(folder, name, 0, write_atomically(folder, name, data))
+
+
+def discard_file(folder: Path, name: str) -> None:
+    """Remove a recorded file and its checksum. If it was edited, it goes to quarantine. Any other file stays."""
+    entries = scan_ledger(folder).entries
+    entry = entries.pop(name, None)
+    if entry is None:
+        return
+    if describe_damage(folder, entry):
+        rescue(folder, folder / name)
+    else:
+        (folder / name).unlink()
+    rewrite_ledger(folder, entries.values())

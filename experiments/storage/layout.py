@@ -21,10 +21,12 @@ LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
 BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
 ANSWER_WORDS, ANSWER_NUMBERS = ANSWER_FILES = ("answer.md", "answer.csv")
 """Files with the printed answer."""
+RUNS_TABLE = "runs.csv"
+"""File with one row for each run. In a folder that does not list it, a file of this name is the user's own."""
 SHARD = r"\d+-[\w.-]+-\d+"
 NAME = re.compile(
-    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE + ANSWER_FILES))}|({'|'.join(TABLES)})\.csv"
-    rf"|(runs|baselines)/{SHARD}\.parquet|failures/{SHARD}\.txt|figures/\w[\w.-]*"
+    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, (*BESIDE, *ANSWER_FILES, RUNS_TABLE)))}"
+    rf"|({'|'.join(TABLES)})\.csv|(runs|baselines)/{SHARD}\.parquet|failures/{SHARD}\.txt|figures/\w[\w.-]*"
     r"|\w[\w-]*-answers\.csv"  # the working paper's estimates from replays
 )
 """Matches the relative paths that a sweep may record. None of them can point outside the folder.

@@ -23,6 +23,7 @@ from experiments.storage.checksums import ledger_text, scan_ledger
 from experiments.storage.layout import ANSWER_FILES
 from tests.support import negotiators
 from tests.support.command_line import printed
+from tests.support.folder_checks import assert_has_runs_and_key
 from tests.support.tiers import long_except
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unrendered")]
@@ -157,7 +158,9 @@ def test_every_route_gives_the_same_answer_and_the_folder_holds_it(kind, tmp_pat
     for folder in (typed, called):
         assert_files_hold(folder, result.answer())
     place, _, chart = output.splitlines()[-2].rpartition(" and ")
-    assert place == "Saved in typed: answer.md, answer.csv" and (typed / chart).is_file()
+    tables = "answer.csv, runs.csv" if hasattr(result, "run_table") else "answer.csv"
+    assert place == f"Saved in typed: answer.md, {tables}" and (typed / chart).is_file()
+    assert_has_runs_and_key(typed, result)
     assert chart in (typed / "answer.md").read_text("utf-8")
     assert not any(called.rglob("*.png")) and ".png" not in (called / "answer.md").read_text("utf-8")
     if "baseline" in options:

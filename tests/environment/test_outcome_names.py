@@ -23,6 +23,7 @@ def counted_from_log(run) -> dict[str, int]:
     return {"major_attacks": attacks, "lesser_violations": len(starts) - attacks}
 
 
+@pytest.mark.slow
 def test_the_names_agree_with_the_event_log():
     runs = [ceasefire.run(replication=number, **VIOLENT) for number in range(4)]
     for run in runs:

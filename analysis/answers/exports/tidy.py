@@ -68,7 +68,7 @@ def factors(study: Study, table: EstimateTable) -> dict[int, dict[str, Any]]:
     for number, columns in columns_by_point.items():
         for key, value in swept_values[number].items():
             if key != "framework":
-                column, entry = _factor_entry(study, key, value)
+                column, entry = factor_entry(study, key, value, COLUMNS)
                 columns[column] = entry
     return columns_by_point
 
@@ -90,13 +90,13 @@ def framework_columns(study: Study, table: EstimateTable) -> dict[int, dict[str,
     return columns
 
 
-def _factor_entry(study: Study, key: str, value: Any) -> tuple[str, Any]:
-    """Return the column name and the entry that the tidy table has for a swept value."""
+def factor_entry(study: Study, key: str, value: Any, taken_names: Collection[str]) -> tuple[str, Any]:
+    """Return the column name and the entry for a swept value, in a table whose own columns are `taken_names`."""
     if key in INCENTIVE_KEYS and key not in study.named:
         return INCENTIVE, PLAIN_LEVELS.get(value, value)
     if study.target and value == DEFAULT:  # keeps the column numeric
         return key, None
-    if key in COLUMNS:  # the name is taken
+    if key in taken_names:
         return f"{key}_value", value
     return key, value
 

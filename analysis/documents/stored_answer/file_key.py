@@ -1,0 +1,70 @@
+"""The key to a results folder's files, with which its answer.md ends."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+from environment.support.formatting import listed
+from experiments.storage.layout import (
+    ANSWER_FILES,
+    ANSWER_NUMBERS,
+    LEDGER,
+    LIKELY,
+    RUNS_TABLE,
+    UKRAINE_ACTS_RUNS,
+    is_derived,
+)
+
+DESCRIPTIONS = {ANSWER_NUMBERS: "the numbers of this answer", RUNS_TABLE: "one row for each run"}
+ABOUT_RUNS = (
+    "Group the runs by `case`: they include any cases that the answer leaves out, such as Russia's other incentives "
+    "to attack. The answer uses the columns that end in `_adjusted`, which subtract noise that averages zero."
+)
+OLDER_FILES = (
+    "effect.csv", "headline.csv", "talks.csv", LIKELY, UKRAINE_ACTS_RUNS, "figures/effect.png", "figures/map.png",
+)  # fmt: skip
+"""Released files that are written whatever the question was."""
+CHART_COPIES = (".svg", ".pdf")
+
+
+def main_files(names: Collection[str]) -> list[str]:
+    """Return a link to the numbers of an answer and, if it is among the `names`, to its table of runs."""
+    present = [name for name in DESCRIPTIONS if name == ANSWER_NUMBERS or name in names]
+    return [f"[{name}]({name}) ({DESCRIPTIONS[name]})" for name in present]
+
+
+def file_key(paths: Collection[str], chart: str) -> str:
+    """Return a list in Markdown of the files to read, to keep and for older scripts. `chart` shows the answer."""
+    names = sorted(name for name in paths if not name.endswith(CHART_COPIES))
+    older = [name for name in OLDER_FILES if name in names]
+    needed = [name for name in names if name not in older and (name == "points.csv" or not is_derived(name))]
+    further = [name for name in names if name not in (*older, *needed, *ANSWER_FILES, RUNS_TABLE, chart)]
+
+    to_read = main_files(names)
+    if chart:
+        to_read.append(f"`{chart}` (its chart)")
+    to_keep = sorted({LEDGER, *map(_top_level, needed)})
+    lines = [f"- **To read:** {listed(to_read)}."]
+    if RUNS_TABLE in names:
+        lines.append(f"  {ABOUT_RUNS}")
+    if further:
+        lines.append(f"  More detail is in {_code_list(further)}.")
+    lines.append(
+        f"- **To keep:** {_code_list(to_keep)}. Ceasefire needs them to reopen, check and extend the runs."
+    )
+    if older:
+        lines.append(
+            f"- **For older scripts:** {_code_list(older)}. Such files keep earlier names, and need not be about "
+            "this question."
+        )
+    return "\n".join(lines)
+
+
+def _top_level(path: str) -> str:
+    """Return a file's name or, if it is in a subfolder, that of the subfolder."""
+    name, slash, _ = path.partition("/")
+    return name + slash
+
+
+def _code_list(names: Iterable[str]) -> str:
+    return listed([f"`{name}`" for name in names])
