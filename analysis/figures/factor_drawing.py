@@ -85,11 +85,11 @@ def plot_with_gain(
     figure, width = host.figure, host.figure.bbox.width / host.figure.dpi
     grid = figure.add_gridspec(1, 2, width_ratios=(5, 4))
     host.set_subplotspec(grid[0])
-    left = _Drawing(replace(levels, labels_marks=True), width)
+    left = _Drawing(replace(levels, labels_marks=True), width, share=0.6)
     left.draw(host)
     left.write_marks(host)
     gain_axes = figure.add_subplot(grid[1])
-    _Drawing(replace(gain, labels_marks=True), width).draw(gain_axes)
+    _Drawing(replace(gain, labels_marks=True), width, share=0.4).draw(gain_axes)
     if (assumed := levels.along.reported) is not None:
         _mark_assumed(host, levels, assumed, remark=levels.case_words(assumed))
         _mark_assumed(gain_axes, gain, assumed, remark=f"over {UKRAINE_ALONE}")
@@ -150,9 +150,9 @@ def _grow(axes: Axes, height: float) -> None:
 
 
 class _Drawing:
-    """A chart at a given width. Lengths are in inches, and font sizes in points."""
+    """A chart that takes a `share` of a given width. Lengths are in inches, and font sizes in points."""
 
-    def __init__(self, chart: FactorChart, width: float, in_grid: bool = False) -> None:
+    def __init__(self, chart: FactorChart, width: float, in_grid: bool = False, share: float = 1) -> None:
         self.chart, self.full_width, self.is_narrow, self.in_grid = chart, width, width < 5, in_grid
         self.is_beside = bool(chart.changes) and width > 6 and len(chart.panels) < 3 and not in_grid
         self.width = width = width - CHANGES_WIDTH * self.is_beside
@@ -170,7 +170,7 @@ class _Drawing:
         self.row_labels = (
             [] if along.axis else [self.wrap(along.labels[k], label_width) for k in chart.levels]
         )
-        self.plot_width = width - 5 * self.line - self.text_width(self.row_labels)
+        self.plot_width = share * width - 5 * self.line - self.text_width(self.row_labels)
         self.titles = [*map(self._title, chart.panels)]
         self.title_height = (_lines(self.titles) + 1) * self.line if count > 1 else 0
         if along.axis:

@@ -1,4 +1,4 @@
-"""Give every answer's chart the same order: a title of at most two lines, the data, and then the notes."""
+"""Give every answer's chart the same order: a title, the data, and then the notes."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ if TYPE_CHECKING:
 WIDTH = 7.4
 """The usual width of a figure in inches."""
 NARROW = 5.0
-"""The width in inches below which two lines cannot hold a finding, so that its title takes more."""
+"""The width in inches below which a chart has no room for labels beside its lines."""
 TEXT_SHARE = 0.96
 """The share of the width that a line of text may fill."""
 TITLE_LINES = 2
 TITLE_SIZES = (11, 10, 9, 8.5)
-"""The font sizes of a title, of which it takes the largest that fits."""
+"""The font sizes of a title, of which it takes the largest that fits. At the smallest, it may take more lines."""
 NOTE_SIZE = 7.5
 LINE_SPACING = 1.25
 AXIS_HEIGHT = 0.7
@@ -47,7 +47,7 @@ class Heading(NamedTuple):
 
     @classmethod
     def of(cls, finding: str, notes: Sequence[str], width: float) -> Heading:
-        """Wrap a finding and brief notes to a width in inches. A finding that is cut short also opens the notes."""
+        """Wrap a finding and brief notes to a width in inches."""
         finding = capital(finding)
         sentences = in_brief(note for note in notes if note != NO_FORECAST)
         for size in TITLE_SIZES:
@@ -56,10 +56,6 @@ class Heading(NamedTuple):
                 break
         if len(title) == TITLE_LINES and 4 * len(title[1]) < len(title[0]):  # no word stands alone
             title = _wrap(finding, 0.85 * width, size, "bold")
-        if len(title) > TITLE_LINES and width >= NARROW:
-            title = title[:TITLE_LINES]
-            title[-1] += "…"
-            sentences.insert(0, f"{finding}.")
         paragraph = " ".join(dict.fromkeys([*sentences, NOT_A_FORECAST]))
         return cls(title, size, _wrap(paragraph, width, NOTE_SIZE, "normal"))
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from matplotlib.figure import Figure
+from matplotlib.transforms import ScaledTranslation
 
 from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
@@ -16,7 +17,6 @@ from analysis.figures.colours import GREEN, GREY, Colour
 from analysis.figures.frame import captioned, house_style
 from analysis.talks.negotiation import POINTS, solutions
 from environment.log import Event, Row, actor_name
-from environment.support.formatting import listed
 from environment.talks.model import AGREED
 from environment.talks.packages import PRINCIPALS
 from experiments.talks.course import Course
@@ -171,27 +171,16 @@ def _shade_zone(axes: Axes) -> None:
     axes.set(xlim=across, ylim=up)
 
 
-def _label_rounds(axes: Axes, seen: TalksSpace, offers: Sequence[Offer]) -> None:
-    """Label some offers with their rounds. Offers at one point share a label, and other labels point apart."""
-    rounds: dict[tuple[float, float], list[str]] = {}
-    for offer in offers:
-        russia, ukraine = seen.gains[offer.place]
-        rounds.setdefault((russia, ukraine), []).append(str(offer.round))
-    for (at, numbers), rise in zip(
-        sorted(rounds.items(), key=lambda each: -each[0][1]), (22, -26), strict=False
-    ):
-        axes.annotate(
-            f"round {numbers[0]}" if len(numbers) == 1 else f"rounds {listed(numbers)}",
-            at,
-            (34, rise),
-            textcoords="offset points",
-            arrowprops={"arrowstyle": "-", "linewidth": 0.7, "shrinkB": 7},
-            bbox={"facecolor": "white", "edgecolor": "none", "alpha": 0.8, "pad": 1},
-        )
+def _label_points(axes: Axes, points: Mapping[str, tuple[float, float]]) -> None:
+    """Stack the names of some points in the upper right corner, beyond the Pareto front, and join each to its point."""
+    leader = {"arrowstyle": "-", "linewidth": 0.6, "shrinkB": 7, "relpos": (0, 0.5)}
+    for row, name in enumerate(sorted(points, key=lambda name: -points[name][1])):
+        place = axes.transAxes + ScaledTranslation(-1.3, -0.2 * (row + 1), axes.figure.dpi_scale_trans)
+        axes.annotate(name, points[name], (1, 1), textcoords=place, size=9, arrowprops=leader)
 
 
 def _talks(axes: Axes, seen: TalksSpace) -> None:
-    """Plot the sequence of offers, the agreement, and the bargaining solutions marked by their initials."""
+    """Plot the sequence of offers, the agreement, and the bargaining solutions."""
     offers = [offer for offer in seen.offers if seen.drawn[offer.place]]
     for pair in sorted({tuple(sorted((one.place, two.place))) for one, two in pairwise(offers)}):
         axes.plot(*seen.gains[list(pair)].T, color=GREY, lw=0.5, alpha=0.35, zorder=1)
@@ -200,18 +189,13 @@ def _talks(axes: Axes, seen: TalksSpace) -> None:
         if places:
             label = f"offered by {by}" if by != "United States" else "proposed by the United States"
             axes.plot(*seen.gains[places].T, marker, color=colour, mec="black", mew=0.7, ms=7, label=label)
-    _label_rounds(axes, seen, [*dict.fromkeys(offers[:1] + offers[-1:])])
     if seen.agreed >= 0:
         axes.plot(*seen.gains[seen.agreed], "*", color="black", mec="white", ms=14, label="agreement")
-    letters: dict[tuple[float, float], str] = {}
+    points = {f"round {offer.round}": tuple(seen.gains[offer.place]) for offer in offers[:1] + offers[-1:]}
     for name, solution in seen.solutions.items():
         if solution:
-            at = solution["gains"]["Russia"], solution["gains"]["Ukraine"]
-            letters[at] = letters.get(at, "") + POINTS[name][0].upper()
-    for at, text in letters.items():
-        axes.plot(*at, "o", color="none", mec="black", ms=14)
-        beside = (-16, -12) if text.startswith("E") else (-4, 10)  # often next to K
-        axes.annotate(text, at, beside, textcoords="offset points", weight="bold")
-    if letters:
-        names = "solutions: Nash, Kalai-Smorodinsky,\negalitarian, greatest welfare"
-        axes.plot([], [], "o", color="none", mec="black", ms=10, label=names)
+            points[POINTS[name]] = point = solution["gains"]["Russia"], solution["gains"]["Ukraine"]
+            axes.plot(*point, "o", color="none", mec="black", ms=14)
+    if any(seen.solutions.values()):
+        axes.plot([], [], "o", color="none", mec="black", ms=10, label="bargaining solutions")
+    _label_points(axes, points)

@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 import shutil
+from dataclasses import replace
 
+import numpy as np
 import pandas as pd
 import pytest
 from docx import Document
 from matplotlib.figure import Figure
 
 from analysis.answers.changes import ChangeResults
+from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results import Results
 from analysis.wording.setting_words import describe_settings
 from ceasefire.api.sweeps import compare
@@ -103,6 +107,22 @@ def test_the_curves_end_at_survival_before_and_after(what_if):
 def test_a_memo_states_only_the_assumptions_that_are_unchanged(what_if):
     unchanged, changed = (what_if.results.reproduction(change=each).assumed for each in ({}, CHANGES))
     assert "41%" in unchanged and "41%" not in changed and "18 hours" in changed
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
+    draw = np.random.default_rng(seed)
+    set_effects = draw.normal(draw.uniform(-0.1, 0.1), 0.05, (200, 1)) + draw.normal(0, 0.01, (200, 4))
+    varied = replace(what_if, over_assumptions=OverAssumptions(9, set_effects, {}, {}))
+    stated = re.search(r"averages (\S+) .* between (\S+) and (\S+)\.(?: |$)", varied.answer().paragraph)
+    mean, low, high = (number.replace("-", "\N{MINUS SIGN}") for number in stated.groups())
+    _, panel = varied.plot(Figure((7.4, 3), layout="constrained").subplots()).figure.axes
+    lines = [segment[:, 0] for each in panel.collections for segment in each.get_segments()]
+    effect = varied.over_assumptions.effect
+    assert any(np.allclose(line, [effect.p05, effect.p95]) for line in lines)
+    for axes in (panel, varied.plot(Figure().subplots())):
+        words = " ".join(word for text in axes.texts for word in text.get_text().split())
+        assert f"other assumptions: {mean} points ({low} to {high})" in words
 
 
 def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):

@@ -40,12 +40,12 @@ def test_the_notes_follow_the_data_and_stay_in_the_figure(columns, layout):
         assert figure.bbox.contains(*box.min) and figure.bbox.contains(*box.max)
 
 
-@pytest.mark.parametrize(("repeats", "is_whole"), [(6, True), (12, True), (30, False)])
-def test_a_title_has_two_lines_and_none_of_its_finding_is_lost(repeats, is_whole):
+@pytest.mark.parametrize(("repeats", "lines"), [(6, 2), (12, 2), (30, 5)])
+def test_a_title_has_two_lines_unless_its_finding_needs_more(repeats, lines):
     finding = " ".join(["Survival rises"] * repeats)
     heading = Heading.of(finding, [], WIDTH)
-    assert len(heading.title) == 2
-    assert finding in " ".join(heading.title if is_whole else heading.notes)
+    assert len(heading.title) == lines
+    assert " ".join(heading.title) == finding
 
 
 @pytest.mark.slow

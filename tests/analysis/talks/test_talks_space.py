@@ -126,9 +126,7 @@ def test_labels_of_rounds_do_not_overlap_and_the_zone_stands_out_among_refused_p
     seen = TalksSpace(gains, np.ones(len(gains), bool), zone(gains), np.arange(3), offers, -1, gains[0], {})
     axes = plot_talks_space(Figure().subplots(), seen)
     axes.figure.draw_without_rendering()
-    if last:
-        first, second = map(Text.get_window_extent, axes.texts)
-        assert not first.overlaps(second)
-    else:
-        assert [text.get_text() for text in axes.texts] == ["rounds 2 and 45"]
+    first, second = map(Text.get_window_extent, axes.texts)
+    assert not first.overlaps(second)
+    assert [text.get_text() for text in axes.texts] == ["round 2", "round 45"]
     assert axes.collections[1].get_sizes()[0] > 10

@@ -1,0 +1,111 @@
+"""No sentence or title has two levels and a difference that contradicts them, whatever the estimates."""
+
+import random
+
+import pytest
+
+from analysis.answers.asking.experiment import Experiment
+from analysis.answers.asking.leading_effect import LeadingEffect
+from analysis.answers.changes import ChangeResults
+from analysis.documents.briefing.briefing_files import with_numbers
+from ceasefire.page.article.texts import moved
+from ceasefire.page.ask.screen import wording
+from tests.analysis.documents.test_briefing import briefing_of
+from tests.page.test_ask import STORED
+from tests.page.test_page_answers import answer
+from tests.support.invented_results import invented, with_target
+from tests.support.stated_numbers import contradictions
+from tests.support.tiers import long_except
+from tests.support.toy_designs import toy_results
+
+HOURS = {"parameters": {"arrival_hours": [12, 72]}}
+
+
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [
+        ("from 74% to 68%, about 5 points", ["5 points"]),
+        ("from 74% to 68% (-6 points; 95% Monte Carlo interval -7 to -4)", []),
+        ("changes by less than one percentage point (74% and 75%)", ["less than one percentage point"]),
+        ("falls by 34%, from 1.4 to 0.9 a year", ["by 34%"]),
+        ("74% and 68%; a loss of 3 to 8 points is possible", []),
+    ],
+)
+def test_the_reader_of_sums_finds_a_contradiction(text, found):
+    assert contradictions(text) == found
+
+
+def random_change(draw):
+    """Return a level, and a change in it with the ends of its interval. Half of the changes are about a point."""
+    change = draw.choice([0.012, 0.2]) * draw.uniform(-1, 1)
+    margin = draw.choice([0.001, 0.02])
+    return draw.uniform(0.3, 0.7), [change, change - margin, change + margin]
+
+
+def in_ask(draw):
+    (level, change), (risk, risk_change) = random_change(draw), random_change(draw)
+    risk, risk_change = risk / 10, [each / 10 for each in risk_change]
+    default = STORED["plan"] | {"plan": [level, 0, 1], "war": [risk, 0, 1]}
+    changed = default | {"plan": [level + change[0], 0, 1], "war": [risk + risk_change[0], 0, 1]}
+    return wording(changed | {"survival_change": change, "war_change": risk_change}, default)["change"].split(
+        "\n"
+    )
+
+
+def in_the_article(draw):
+    level, change = random_change(draw)
+    return [moved("plan", answer(level + change[0], change), answer(level, (0, 0, 0)))]
+
+
+def in_a_briefing(draw):
+    gain = draw.uniform(0.02, 0.15) + 0.006  # Ukraine alone has 80%, which may have been rounded up
+    holds = 0.8 + gain - 0.004
+    briefing = briefing_of(holds=(holds, holds - 0.02, holds + 0.02), added=(gain, gain - 0.02, gain + 0.02))
+    return [" ".join(with_numbers(briefing.lead[:2], briefing.measured.numbers))]
+
+
+def random_cases(draw, count):
+    return [(draw.choice([12, 400]) - draw.randrange(12), draw.randrange(12), 0.004) for _ in range(count)]
+
+
+def in_thresholds(draw):
+    results = with_target(invented(HOURS, *random_cases(draw, 2), runs=1300), survival=draw.uniform(0.5, 0.7))
+    return [*results.answer().sentences, results.finding()]
+
+
+def in_why(draw):
+    level = draw.uniform(1, 40)
+    means = {12: level, 72: level * draw.uniform(0.3, 2)}
+    counts = toy_results(HOURS, lambda case: means[case["arrival_hours"]])
+    survival = invented(HOURS, *random_cases(draw, 2), runs=1300)
+    return [
+        LeadingEffect.of(Experiment.of(results.wording), quantity, "").sentence("in the model")
+        for results, quantity in ((counts, "major_attacks"), (survival, "survival"))
+    ]
+
+
+def in_titles(draw):
+    design = draw.choice(
+        [HOURS, {"frameworks": ["multi-tier", "ad-hoc"]}, HOURS | {"figure": {"ranking": "gains"}}]
+    )
+    before, after = (
+        invented({"frameworks": ["multi-tier"]}, case, runs=1300) for case in random_cases(draw, 2)
+    )
+    return [
+        invented(design, *random_cases(draw, 2), runs=1300).finding(),
+        ChangeResults(before, after.table, [{"arrival_hours": 72}]).finding(),
+    ]
+
+
+@pytest.mark.parametrize("texts_of", [in_ask, in_the_article])
+def test_the_web_apps_numbers_add_up(texts_of):
+    draw = random.Random(1)
+    assert [text for _ in range(200) for text in texts_of(draw) if contradictions(text)] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("cases", long_except([8, 60], 8))
+@pytest.mark.parametrize("texts_of", [in_a_briefing, in_thresholds, in_why, in_titles])
+def test_the_numbers_of_answers_add_up(texts_of, cases):
+    draw = random.Random(cases)
+    assert [text for _ in range(cases) for text in texts_of(draw) if contradictions(text)] == []
