@@ -33,6 +33,8 @@ SPECIAL = {
     "table.line": ["current", "zone"],
 }
 """The values of the settings that take names."""
+NEEDED = {"talks.{side}": {"talks.protocol": "alternating"}, "red_line": {"talks.red_lines": "cost"}}
+"""The settings without which some others are refused or unused."""
 
 
 def settings_by_form():
@@ -70,6 +72,7 @@ def answers_on(key):
     if key in talks_schema():
         with invented_model(), tempfile.TemporaryDirectory() as folder:
             options = {"runs": 20, "workers": 1, "figures": False, "progress": False}
+            options["settings"] = NEEDED.get(label_of(key).form, NEEDED.get(key.partition(".")[0], {}))
             return [ceasefire.sweep({key: values}, out=Path(folder, "runs"), **options).answer()]
     fixed = {}
     if key.startswith("schedule."):
@@ -105,7 +108,9 @@ def test_no_label_or_clause_has_jargon():
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "key",
-    long_except(SETTINGS, "response.war_fear", "framework.tier_2.deadline_hours", "talks.pressure"),
+    long_except(
+        SETTINGS, "response.war_fear", "framework.tier_2.deadline_hours", "us.lean", "talks.pressure"
+    ),
 )
 def test_the_answers_on_a_setting_have_no_jargon(key):
     for answer in answers_on(key):
