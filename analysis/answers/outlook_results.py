@@ -22,6 +22,7 @@ from analysis.estimation.estimators import FEWEST_SETS, conditional_level
 from analysis.estimation.quantities import LASTS
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.residuals import adjusted_survival
+from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.figures.case_rows import Case
 from analysis.formats.tables import json_rows
 from analysis.wording import phrases
@@ -313,7 +314,9 @@ class OutlookResults(Result):
             f"{format_percent(start.survival.value)} of new cease-fires last their first {self._span}"
         )
         if MATCHING in self._odds:
-            qualifier = phrases.qualifier(self._difference(MATCHING, IN_FORCE))
+            difference = self._difference(MATCHING, IN_FORCE)
+            is_small = verdict_of(difference, SMALL_SHARE) is Verdict.SMALL
+            qualifier = ", which is about the same" if is_small else phrases.qualifier(difference)
             that_reach_day = f"that reach day {self.news.day:,}"
             share = format_percent(reached.survival.value)
             other_survival = f"{share} of all cease-fires {that_reach_day} do so{qualifier}; {new_survival}"

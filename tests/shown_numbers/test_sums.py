@@ -84,17 +84,18 @@ def in_why(draw):
     ]
 
 
-def in_titles(draw):
+def in_titles_and_paragraphs(draw):
     design = draw.choice(
         [HOURS, {"frameworks": ["multi-tier", "ad-hoc"]}, HOURS | {"figure": {"ranking": "gains"}}]
     )
     before, after = (
         invented({"frameworks": ["multi-tier"]}, case, runs=1300) for case in random_cases(draw, 2)
     )
-    return [
-        invented(design, *random_cases(draw, 2), runs=1300).finding(),
-        ChangeResults(before, after.table, [{"arrival_hours": 72}]).finding(),
-    ]
+    results = (
+        invented(design, *random_cases(draw, 2), runs=1300),
+        ChangeResults(before, after.table, [{"arrival_hours": 72}]),
+    )
+    return [text for each in results for text in (each.finding(), *each.answer().sentences)]
 
 
 @pytest.mark.parametrize("texts_of", [in_ask, in_the_article])
@@ -105,7 +106,7 @@ def test_the_web_apps_numbers_add_up(texts_of):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cases", long_except([8, 60], 8))
-@pytest.mark.parametrize("texts_of", [in_a_briefing, in_thresholds, in_why, in_titles])
+@pytest.mark.parametrize("texts_of", [in_a_briefing, in_thresholds, in_why, in_titles_and_paragraphs])
 def test_the_numbers_of_answers_add_up(texts_of, cases):
     draw = random.Random(cases)
     assert [text for _ in range(cases) for text in texts_of(draw) if contradictions(text)] == []
