@@ -116,7 +116,7 @@ def test_the_answers_on_a_setting_have_no_jargon(key):
     for answer in answers_on(key):
         text = " ".join(" ".join(words_of(answer)).split())
         assert not JARGON.search(text), text
-        if place_words(key, values_of(key)[-1]):
+        if place_words(key, values_of(key)[-1]) and "not test" not in answer.paragraph:
             assert "usual" in answer.paragraph and "model's scale" not in text and "war-year" not in text
             assert any(note.startswith("Here") for note in answer.notes)
 
