@@ -12,7 +12,7 @@ from analysis.estimation.over_assumptions import OverAssumptions, by_influence, 
 from analysis.estimation.residuals import ENDING, RESIDUAL_COLUMNS, adjusted_survival
 from analysis.storage.stored_tables import first_failure
 from environment.errors import RunFailed, notice
-from experiments.designs.assumption_studies import set_count, tried_ranges
+from experiments.designs.assumption_studies import Stages, set_count, tried_ranges, unmet_need
 from experiments.designs.sampling import Span
 from experiments.designs.study import Study, stored_study
 from experiments.storage.integrity import inspect_folder, is_inner_folder
@@ -56,14 +56,19 @@ def read_assumptions(folder: Path, set_effects: Floats, has_ends: bool) -> OverA
     return OverAssumptions(len(sample.keys), set_effects, end_effects, ranges)
 
 
-def stored_assumptions(folder: Path, runs: int) -> OverAssumptions | None:
-    """Return the effect over the assumptions if the folder of a what-if has it for a comparison of some `runs`."""
+def stored_assumptions(folder: Path, what_if: Stages) -> OverAssumptions | None:
+    """Return the effect over the assumptions if the folder of a what-if has it for its present studies."""
     if not is_inner_folder(folder / SET_FOLDERS[0]):
+        return None
+    if need := unmet_need(what_if):
+        notice(
+            f"the runs with other assumptions in {folder} are left out: they need a comparison with {need}"
+        )
         return None
     if _are_complete(folder, SET_FOLDERS):
         set_effects = paired_effects(folder, SET_FOLDERS)
         has_ends = _are_complete(folder, END_FOLDERS)
-        if len(set_effects) == set_count(runs) and has_ends == varies(set_effects):
+        if len(set_effects) == set_count(what_if.before.runs) and has_ends == varies(set_effects):
             return read_assumptions(folder, set_effects, has_ends)
     notice(
         f"the runs with other assumptions in {folder} are unfinished, damaged or outdated, so they are left out; "

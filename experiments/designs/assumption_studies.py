@@ -57,6 +57,15 @@ class Stages(NamedTuple):
 
 def check_variable(what_if: Stages) -> None:
     """Raise `BadInput` unless the assumptions of a what-if can be varied."""
+    if need := unmet_need(what_if):
+        raise BadInput(OPTION, "given", f"beside --change, a comparison with {need}")
+    before, after = what_if
+    if scenario_at(before, 0).model_version != scenario_at(after, 0).model_version:
+        raise BadInput(OPTION, "given", "beside --change, a comparison within one model version")
+
+
+def unmet_need(what_if: Stages) -> str:
+    """Return what a comparison lacks for runs under other assumptions to answer its question; empty if nothing."""
     before, after = what_if
     needs = {
         "one framework": before.size() == 1,
@@ -65,11 +74,7 @@ def check_variable(what_if: Stages) -> None:
         "a fixed number of runs, without --precision": not before.precision,
         "single values instead of ranges": not (before.ranges() or after.ranges()),
     }
-    for need, is_met in needs.items():
-        if not is_met:
-            raise BadInput(OPTION, "given", f"beside --change, a comparison with {need}")
-    if scenario_at(before, 0).model_version != scenario_at(after, 0).model_version:
-        raise BadInput(OPTION, "given", "beside --change, a comparison within one model version")
+    return next((need for need, is_met in needs.items() if not is_met), "")
 
 
 def set_count(runs: int) -> int:
