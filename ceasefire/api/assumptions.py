@@ -56,13 +56,12 @@ def _run_steps(what_if: Stages, folder: Path, execution: Execution) -> OverAssum
 
 def _jobs(stages: Stages, folder: Path, names: Sequence[str], execution: Execution) -> list[Sweep]:
     return [
-        Sweep(study, replace(execution, out=folder / name, is_default=False))
-        for study, name in zip(stages, names, strict=True)
+        Sweep(study, replace(execution, out=folder / name)) for study, name in zip(stages, names, strict=True)
     ]
 
 
 def _announce(set_jobs: Sequence[Sweep], runs: int, execution: Execution) -> None:
-    """Say how many runs are still to come, and how long they take if the compiled model runs on this machine."""
+    """Say how many runs are to come if none is copied, and how long they take if the compiled model runs here."""
     shards = [
         shard
         for job in set_jobs
@@ -73,10 +72,10 @@ def _announce(set_jobs: Sequence[Sweep], runs: int, execution: Execution) -> Non
         return
     runs_of_a_stage = 2 * MOST_TRIED * end_runs(runs)
     size = sum(shard.count for shard in shards) + len(END_FOLDERS) * runs_of_a_stage
-    note = f"varying the assumptions takes {size:,} more runs"
+    note = f"varying the assumptions takes up to {size:,} more runs"
     if execution.cluster or any(job.engine == "mesa" for job in set_jobs):
         say(note)  # the runs cannot be timed here; their progress bar forecasts the time
         return
     workers = checked_workers(execution.workers, cluster=None)
     seconds = expected_seconds(shards, size + STORAGE_RUNS * len(shards), seed=0) / workers
-    say(f"{note}: about {format_duration(seconds)} on {counted(workers, 'core')}")
+    say(f"{note}, or about {format_duration(seconds)} on {counted(workers, 'core')}")

@@ -3,6 +3,9 @@
 import io
 import json
 import shutil
+from collections import Counter
+from dataclasses import replace
+from pathlib import Path
 
 import pandas as pd
 import pytest
@@ -14,8 +17,11 @@ from analysis.wording.setting_words import setting_name
 from ceasefire.commands.sweep_results import changes_json
 from environment.errors import BadInput
 from experiments.designs.study import stored_study
-from experiments.storage.integrity import inspect_with_changes
-from experiments.storage.layout import CHANGED, END_FOLDERS, SET_FOLDERS
+from experiments.running.plan import REUSE_KEY
+from experiments.running.shards import missing_runs
+from experiments.storage.folder import read_provenance
+from experiments.storage.integrity import inspect_with_changes, shards_digest
+from experiments.storage.layout import CHANGED, END_FOLDERS, SET_FOLDERS, VARIED_FOLDERS
 from tests.shown_numbers import invented_runs, reading
 from tests.shown_numbers.invented_runs import LINES, invented_model
 from tests.support.command_line import ceasefire as command
@@ -122,6 +128,50 @@ def test_more_runs_draw_new_sets_and_keep_the_old_ones_in_quarantine(copied):
     larger = ceasefire.compare(out=copied, resume=True, **CAP | {"runs": 220}, **OPTIONS)
     assert larger.over_assumptions.sets == ceasefire.load(copied).over_assumptions.sets == 44
     assert stored_study(copied / CHANGED / "quarantine" / SET_FOLDERS[0]).sample.size == 40
+
+
+@pytest.mark.parametrize("repeats_change", [True, False])
+@pytest.mark.parametrize(
+    ("frameworks", "options"),
+    [
+        pytest.param(["plan", "snapback"], {}, id="framework"),
+        pytest.param(["plan"], {"quantity": "major_attacks"}, id="quantity"),
+        pytest.param(["plan"], {"runs": 204}, id="runs", marks=pytest.mark.long),
+    ],
+)
+def test_a_folder_that_was_resumed_with_another_question_opens_with_that_question(
+    copied, frameworks, options, repeats_change
+):
+    options = CAP | {"assumptions": False} | options
+    if not repeats_change:
+        del options["changes"]
+    asked = ceasefire.compare(*frameworks, out=copied, resume=True, **options, **OPTIONS)
+    opened = ceasefire.load(copied)
+    assert opened.answer().question == asked.answer().question
+
+
+def test_a_what_if_answers_before_it_varies_the_assumptions_and_the_next_copies_its_unchanged_sets(
+    capped, tmp_path, monkeypatch, capsys
+):
+    monkeypatch.chdir(tmp_path)
+    first = ceasefire.compare(**CAP | {"changes": {"army": "700k"}}, **OPTIONS | {"progress": True})
+    early_answer, _, _ = capsys.readouterr().err.partition("varying the assumptions")
+    assert replace(first, over_assumptions=None).displayed().paragraph in " ".join(early_answer.split())
+
+    simulated, run_shard = Counter(), invented_runs.run_shard
+
+    def counted(task):
+        simulated[Path(task.folder).name] += len(missing_runs(task))
+        return run_shard(task)
+
+    monkeypatch.setattr(invented_runs, "run_shard", counted)
+    second = ceasefire.compare(**CAP, **OPTIONS)
+    assert [simulated[name] for name in SET_FOLDERS] == [0, 40 * 20]
+    shutil.rmtree(first.folder)
+    for name in VARIED_FOLDERS:  # a named folder has copied nothing
+        assert shards_digest(second.folder / CHANGED / name) == shards_digest(capped.folder / CHANGED / name)
+        assert REUSE_KEY not in read_provenance(capped.folder / CHANGED / name)
+    assert ceasefire.load(second.folder).answer().paragraph == capped.answer().paragraph
 
 
 def test_one_step_alone_is_neither_opened_nor_run(copied):
