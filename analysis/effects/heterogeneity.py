@@ -18,7 +18,7 @@ import pandas as pd
 from scipy import special
 
 from analysis.effects.contrasts import SEED, p_values
-from analysis.effects.panel import Panel, paired_estimates
+from analysis.effects.panel import Panel, numeric_values, paired_estimates
 from analysis.estimation.estimates import (
     FEW,
     Floats,
@@ -146,7 +146,7 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
     effect = paired_estimates(table, outcome)
     rows = []
     for name in table.values.columns:
-        column = pd.to_numeric(table.values[name], errors="coerce").to_numpy(float)
+        column = numeric_values(table.values[name]).to_numpy(float)
         if np.isnan(column).any() or len(np.unique(column)) < 2:
             continue
         groups = _setting_codes(table.values.drop(columns=name))

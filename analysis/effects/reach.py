@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 
+from analysis.effects.panel import numeric_values
 from analysis.effects.study_tables import typed_arms
 from analysis.estimation.arms import Arm, blocks_of, common_replications
 from analysis.estimation.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
@@ -343,7 +344,7 @@ def response_curves(
     }
     design = runs[runs["arm"] == FULL].drop_duplicates("point").sort_values("point")
     for name in parameters:
-        numbers = pd.to_numeric(design[name].astype(object), errors="coerce")
+        numbers = numeric_values(design[name])
         if name == LOSS or numbers.isna().any() or numbers.nunique() < 2:
             continue
         other_parameters = [key for key in parameters if key != name]

@@ -33,7 +33,7 @@ from analysis.estimation.quantity_text import UNMEANT, describe_ceasefires
 from analysis.formats.point_columns import place_cells
 from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
 from analysis.formats.released_keys import LIKELY_ROWS as LIKELY_ROWS
-from analysis.formats.table_files import cell
+from analysis.formats.table_files import NAME_COLUMNS, cell, read_table
 from analysis.wording.labels import improvement_sign
 from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
@@ -131,14 +131,7 @@ def ceasefires_of(study: Study, first: Mapping[str, Any]) -> str:
 
 def read_headline(file: Path) -> pd.DataFrame:
     """Read headline.csv, keeping names such as ``none`` as text and empty numbers as NaN."""
-    texts = ("violator", "arm", "framework", "parameter", "value")
-    numbers = [name for name in pd.read_csv(file, nrows=0).columns if name not in texts]
-    return pd.read_csv(
-        file,
-        dtype=dict.fromkeys(texts, str),
-        keep_default_na=False,
-        na_values={name: [""] for name in numbers},
-    )
+    return read_table(file, (*NAME_COLUMNS, "parameter", "value"))
 
 
 def own_violator(loss: float | None) -> str:

@@ -103,7 +103,9 @@ class Map:
     threshold: Floats
 
 
-def maps(table: pd.DataFrame, thresholds: Mapping[int, float | None] | None = None) -> list[Map]:
+def maps(
+    table: pd.DataFrame, thresholds: Mapping[int, float | None] | None = None, study: Study | None = None
+) -> list[Map]:
     """Arrange effects as heat maps over two numeric parameters, one for each setting of the other parameters.
 
     Parameters
@@ -113,6 +115,8 @@ def maps(table: pd.DataFrame, thresholds: Mapping[int, float | None] | None = No
         two parameters that are numbers.
     thresholds
         By design point the closed-form reliability r* of its setting.
+    study
+        The study, which says whose values are names.
 
     Returns
     -------
@@ -121,7 +125,7 @@ def maps(table: pd.DataFrame, thresholds: Mapping[int, float | None] | None = No
     """
     rows = table[table["outcome"] == table["outcome"].iloc[0]].reset_index(drop=True)
     values = varied(rows)
-    numeric = numeric_names(values)
+    numeric = numeric_names(values, study)
     if len(numeric) < 2:
         return []
     rows["threshold"] = rows["point"].map(pd.Series(thresholds or {}, dtype=float))
@@ -275,7 +279,7 @@ def draw_maps(
         ``map.svg``, ``map.png`` and ``map.pdf`` as bytes; empty where the design has no map or too large a one.
     """
     table = with_titles(table if held is None else held, study)
-    charts = maps(table, thresholds)
+    charts = maps(table, thresholds, study)
     side = max((max(each.effect.shape) for each in charts), default=0)
     known = [each.effect[~np.isnan(each.effect)] for each in charts]
     if not charts or side > MOST_SIDE or len(charts) > MOST_PANELS or not sum(map(len, known)):

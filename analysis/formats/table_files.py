@@ -5,8 +5,9 @@ from __future__ import annotations
 import io
 import math
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
+from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -23,6 +24,8 @@ NEEDS_QUOTES = re.compile(r'["\n]|,(?![ \d])')
 DIGITS = 10
 """Number of significant digits in CSV files: more than any estimate needs, and few enough to be reproducible."""
 TABLE_SUFFIXES = (".csv", ".xlsx", ".dta")
+NAME_COLUMNS = ("name", "digest", "framework", "arm", "violator")
+"""The columns of our tables that hold names."""
 JOIN = ";"
 """Separator between several parameters, or their values, in the columns ``parameter`` and ``value``."""
 
@@ -84,6 +87,22 @@ def spreadsheet_text(value: Any) -> Any:
     return value
 
 
+def read_table(source: Path | bytes, text_columns: Collection[str | int] = NAME_COLUMNS) -> pd.DataFrame:
+    """Read one of our own CSV files. The `text_columns`, given by name or position, have the text that was written.
+
+    A name such as ``1.10``, ``NA`` or ``-5%`` thus comes back as it was. Elsewhere, only an empty cell is missing.
+    """
+    content = source if isinstance(source, bytes) else source.read_bytes()
+    converters = dict.fromkeys(text_columns, _written_text)
+    return pd.read_csv(io.BytesIO(content), converters=converters, keep_default_na=False, na_values=[""])
+
+
+def _written_text(text: str) -> str:
+    """Undo `spreadsheet_text`."""
+    original = text.removeprefix("'")
+    return original if spreadsheet_text(original) == text else text
+
+
 def exported(frame: pd.DataFrame) -> dict[str, bytes]:
     """Return the contents of a table's CSV, Excel and Stata files, by file extension."""
     return {suffix: table_file(frame, suffix) for suffix in TABLE_SUFFIXES}
@@ -101,8 +120,7 @@ def with_copies(files: Mapping[str, str | bytes]) -> dict[str, str | bytes]:
     copies: dict[str, str | bytes] = {}
     for name, content in files.items():
         if name.endswith(".csv"):
-            source = io.BytesIO(content.encode() if isinstance(content, str) else content)
-            forms = exported(pd.read_csv(source, keep_default_na=False, na_values=[""]))
+            forms = exported(read_table(content.encode() if isinstance(content, str) else content))
             copies |= {name.removesuffix(".csv") + ending: forms[ending] for ending in (".xlsx", ".dta")}
     return {**files, **copies}
 

@@ -21,6 +21,8 @@ from environment.support.formatting import estimated
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
+    from experiments.designs.study import Study
+
 
 MOST_ROWS = 40
 
@@ -31,6 +33,7 @@ def draw_over_sample(
     caption: str,
     x_label: str = "",
     marks: Sequence[Line] = (),
+    study: Study | None = None,
 ) -> dict[str, bytes]:
     """Plot the pooled effect and its spread over parameter draws, and return the figure's files by name.
 
@@ -40,9 +43,11 @@ def draw_over_sample(
         The output of `analysis.sensitivity.over_draws.band_rows`.
     outputs
         The runs, in the same order.
+    study
+        The study, which says whose values are names.
     """
     values = varied(table)
-    curve = values.shape[1] == 1 and bool(numeric_names(values))
+    curve = values.shape[1] == 1 and bool(numeric_names(values, study))
     if len(table) > MOST_ROWS:
         return {}
     with house_style():

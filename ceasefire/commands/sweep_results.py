@@ -21,6 +21,7 @@ from analysis.effects.robustness import describe_findings
 from analysis.effects.study_tables import read_headline
 from analysis.formats.named_numbers import finite
 from analysis.formats.point_columns import joined
+from analysis.formats.table_files import read_table
 from analysis.formats.tables import json_rows, narrow_head, text_table
 from analysis.results import Results
 from analysis.storage.results_folder import open_unchecked
@@ -137,9 +138,7 @@ def changes_json(changes: ChangeResults | None) -> dict[str, Any]:
 
 def alternatives_text(folder: Path, outcome: str) -> str:
     """Format alternatives.csv as a table of effects by assumption and case, with a sentence per finding."""
-    numbers = ("effect", "change", "change_low", "change_high")
-    missing = {name: [""] for name in numbers}  # only here, because a case may be named "None"
-    compared = pd.read_csv(folder / ALTERNATIVES, keep_default_na=False, na_values=missing)
+    compared = read_table(folder / ALTERNATIVES, text_columns=(0, 1))  # the assumption and the case
     first, second = (str(name) for name in compared.columns[:2])
     wide = compared.pivot(index=first, columns=second, values="effect")
     wide = wide.loc[list(dict.fromkeys(compared[first])), list(dict.fromkeys(compared[second]))]

@@ -1,0 +1,61 @@
+"""A case's name stays text on every route, even if it reads as a number, a missing value or a formula."""
+
+import io
+import random
+
+import pandas as pd
+import pytest
+
+import ceasefire
+from analysis.effects.panel import numeric_values
+from analysis.figures.sweep import numeric_names
+from analysis.formats.table_files import cell, csv_text, read_table, with_copies
+from experiments.designs.study import parse_study
+from tests.shown_numbers.invented_runs import invented_model
+from tests.support.command_line import printed
+
+NUMBERS = ("1.1", "1.10", "007", "1e3", "-5")
+OTHERS = ("NA", "None", "nan", "true", "-5%", "=a", "'quoted'", "a, b")
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_names_come_back_from_a_table_and_its_copies_as_they_were_written(seed):
+    rng = random.Random(seed)
+    names = rng.sample(rng.choice([NUMBERS, OTHERS, NUMBERS + OTHERS]), 3)
+    text = csv_text(pd.DataFrame({"name": names, "effect": [0.5, None, 2.0]}))
+    copies = with_copies({"table.csv": text})
+    stata = pd.read_stata(io.BytesIO(copies["table.dta"]))
+    for table in (read_table(text.encode()), stata):
+        assert table["name"].tolist() == names
+        assert table["effect"].sum() == 2.5
+
+
+def drafts(names, **fields):
+    cases = {name: {"arrival_hours": 12 + 24 * place} for place, name in enumerate(names)}
+    return {"name": "drafts", "question": "Do the drafts differ?", "named": {"draft": cases}, **fields}
+
+
+@pytest.mark.parametrize("names", [("1.1", "1.10"), ("007", "1e3"), ("1", "2")])
+def test_named_cases_get_no_numeric_axis_and_no_slope(names):
+    study = parse_study(drafts(names, parameters={"reliability": [0.2, 0.8]}), "test")
+    values = pd.DataFrame(study.rows())
+    assert numeric_names(values.map(cell), study) == ["reliability"]
+    assert values.apply(numeric_values).notna().all().to_dict() == {"draft": False, "reliability": True}
+
+
+@pytest.mark.long
+def test_a_sweep_treats_names_that_read_as_numbers_like_any_others(tmp_path):
+    outputs, fields = [], {"parameters": {"reliability": [0.2, 0.8]}}
+    for number, own_names in enumerate([("1.1", "1.10"), ("first", "second")]):
+        runs, export = tmp_path / f"runs-{number}", tmp_path / f"export-{number}"
+        with invented_model():
+            results = ceasefire.sweep(
+                drafts(own_names, **fields), runs=40, out=runs, workers=1, progress=False
+            )
+        printed("effects", str(runs), "--all", "--out", str(export))
+        assert set(results.tidy("survival")["draft"].dropna()) == set(own_names)
+        for chart in (runs / "figures").glob("*.svg"):
+            assert all(name in chart.read_text("utf-8") for name in own_names), chart.name
+        row_counts = {file.name: len(pd.read_csv(file)) for file in export.glob("*.csv")}
+        outputs.append((row_counts, sorted(file.name for file in (runs / "figures").iterdir())))
+    assert outputs[0] == outputs[1]
