@@ -177,7 +177,7 @@ class OutlookResults(Result):
         ['at the start', 'in force', 'matching']
         """
         rows = [
-            (survival.value, survival.p05, survival.p95, war_risk.value, survival.runs)
+            (survival.value, *survival.exported.bounds(over_sets=True), war_risk.value, survival.runs)
             for survival, war_risk in self._odds.values()
         ]
         index = pd.Index(list(self._odds), name="case")

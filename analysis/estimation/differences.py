@@ -26,13 +26,18 @@ from analysis.estimation.estimates import FEW, Paired, block_sums, t_quantile
 from analysis.estimation.even_spread import error_factor
 from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.rare_events import few_runs
-from analysis.estimation.reported import CONFIDENCE, FEWEST_CHANGED_RUNS, NOTHING, Estimate
+from analysis.estimation.reported import (
+    CONFIDENCE,
+    FEWEST_CHANGED_RUNS,
+    NOTHING,
+    ROUNDING_ERROR,
+    Estimate,
+    is_same,
+)
 from experiments.versioning.identity import SHORT
 
 NOISY_DIVISOR = 0.1
 """The relative error of a divisor above which the delta method is not trusted alone."""
-ROUNDING_ERROR = 1e-12
-"""The share of a number below which a deviation from it is taken for a rounding error."""
 
 
 def absolute_difference(
@@ -174,7 +179,7 @@ def with_width(
     scale: float = 1.0,
 ) -> Estimate:
     """Return an estimate as it is or, if its interval has no width because all the runs agree, `with_interval`."""
-    if not math.isclose(estimate.low, estimate.high, rel_tol=ROUNDING_ERROR):
+    if not is_same(estimate.low, estimate.high):
         return estimate
     return with_interval(paired, quantity, added, subtracted, scale=scale)
 

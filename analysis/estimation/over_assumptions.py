@@ -7,9 +7,10 @@ deciding only if other runs, at both ends of its range, confirm it.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -20,6 +21,7 @@ from analysis.estimation.estimates import Estimate, Floats, mean_estimate
 from analysis.estimation.estimators import PERCENTILES
 from analysis.estimation.reported import NORMAL_95, ONE_POINT
 from analysis.estimation.verdicts import is_change
+from experiments.uncertainty.parameter_sets import BLOCK
 
 MOST_NAMED = 2
 DECIDING_FRACTION = 0.25
@@ -96,7 +98,7 @@ class OverAssumptions:
     def effect(self) -> Estimate:
         """The mean effect over the sets, with its 90% range in ``p05`` and ``p95``."""
         p05, p95 = np.quantile(self._draws, PERCENTILES)
-        mean = mean_estimate(self.set_effects.mean(axis=1))
+        mean = _mean_effect(self.set_effects.mean(axis=1), runs=self.set_effects.size)
         return replace(mean, p05=float(p05), p95=float(p95), runs=self.set_effects.size)
 
     def share(self, sign: int) -> Estimate:
@@ -126,8 +128,9 @@ class OverAssumptions:
         """The assumptions that were run at their ends, the largest difference first. Its interval is simultaneous."""
         tried = []
         for key, (low, high) in self.end_effects.items():
-            difference = mean_estimate(high - low).corrected(len(self.end_effects))
-            tried.append(AtEnds(key, mean_estimate(low), mean_estimate(high), difference))
+            mean = partial(_mean_effect, runs=BLOCK * len(low))
+            difference = mean(high - low).corrected(len(self.end_effects))
+            tried.append(AtEnds(key, mean(low), mean(high), difference))
         return sorted(tried, key=lambda ends: -abs(ends.difference.value))
 
     @property
@@ -153,16 +156,22 @@ class OverAssumptions:
             }
             for ends in self.tried
         ]
+        has_range = not math.isnan(self.effect.exported.p05)
         return {
             "assumptions": self.assumptions,
             "sets": self.sets,
             **self.effect.columns("change"),
-            "p05": self.effect.p05,
-            "p95": self.effect.p95,
+            "p05": self.effect.p05 if has_range else None,
+            "p95": self.effect.p95 if has_range else None,
             **self.share(1).columns("share_of_gains"),
             **self.share(-1).columns("share_of_losses"),
             "tried": tried,
         }
+
+
+def _mean_effect(means: Floats, runs: int) -> Estimate:
+    """Estimate an effect on survival from its means in independent groups, which have some `runs` in all."""
+    return mean_estimate(means).from_sample(event=1 / runs)
 
 
 def _true_effects(set_effects: Floats, least: int = DRAWS) -> Floats:

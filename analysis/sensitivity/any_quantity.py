@@ -57,7 +57,7 @@ class ParameterRanking:
         """Return one index of a parameter with its interval."""
         if self.table.empty:
             return Estimate()
-        return Estimate(*(float(self.table[index + end][key]) for end in ENDS))
+        return Estimate(*(float(self.table[index + end][key]) for end in ENDS)).from_sample()
 
 
 def stored_rankings(

@@ -100,7 +100,7 @@ class SensitivityResults(Result):
                     yield EstimateRow(factors, self._measure.name, ranking.estimate(key, index))
             for first, second, *share in ranking.pairs.itertuples(index=False):
                 factors = {**case, "parameter": f"{first} with {second}", "index": "second"}
-                yield EstimateRow(factors, self._measure.name, Estimate(*share))
+                yield EstimateRow(factors, self._measure.name, Estimate(*share).from_sample())
 
     def summary(self) -> pd.DataFrame:
         """Return each parameter's total Sobol' index, or the strength of its elementary effects.
@@ -273,7 +273,8 @@ class SensitivityResults(Result):
     def _size(self, index: Estimate) -> str:
         found = self._shown(index)
         value, interval = fixed(found.value, self._digits), between(found.low, found.high, self._digits, BARE)
-        return f" ({self._indices[self._main]} {value}{self._unit}; 95% interval {interval})"
+        size = f"{self._indices[self._main]} {value}{self._unit}"
+        return f" ({size}; 95% interval {interval})" if interval else f" ({size})"
 
     def _entry(self, ranking: ParameterRanking, key: str, index: str, stacked: bool) -> str:
         found = self._shown(ranking.estimate(key, index))

@@ -153,7 +153,7 @@ class Uncertainty(Result):
             median = np.nanmedian(draws) if draws.size else math.nan
             if not row.is_withheld:
                 median = np.clip(median, row.p05, row.p95)
-            rows.append((name, row.value, row.low, row.high, median, row.p05, row.p95))
+            rows.append((name, row.value, row.low, row.high, median, *row.exported.bounds(over_sets=True)))
         for name, beyond in (("harm", self._draws < -MARGIN), ("help", self._draws > MARGIN)):
             chances = beyond.mean().to_numpy(float)
             share = rate(chances, np.ones(len(chances))).within(0.0, 1.0)

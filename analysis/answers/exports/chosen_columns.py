@@ -18,5 +18,5 @@ def with_estimates(summary: pd.DataFrame, estimates: Mapping[str, Sequence[Estim
         if name not in summary:
             columns[name] = [row.value for row in rows]
             for end in INTERVAL_ENDS:
-                columns[f"{name}_{end}"] = [getattr(row, end) for row in rows]
+                columns[f"{name}_{end}"] = [getattr(row.exported, end) for row in rows]
     return summary.assign(**columns)
