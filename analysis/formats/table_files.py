@@ -93,8 +93,14 @@ def read_table(source: Path | bytes, text_columns: Collection[str | int] = NAME_
     A name such as ``1.10``, ``NA`` or ``-5%`` thus comes back as it was. Elsewhere, only an empty cell is missing.
     """
     content = source if isinstance(source, bytes) else source.read_bytes()
-    converters = dict.fromkeys(text_columns, _written_text)
-    return pd.read_csv(io.BytesIO(content), converters=converters, keep_default_na=False, na_values=[""])
+    columns = pd.read_csv(io.BytesIO(content), nrows=0).columns
+    texts = [name for place, name in enumerate(columns) if name in text_columns or place in text_columns]
+    return pd.read_csv(
+        io.BytesIO(content),
+        converters=dict.fromkeys(texts, _written_text),
+        keep_default_na=False,
+        na_values={name: [""] for name in columns if name not in texts},
+    )
 
 
 def _written_text(text: str) -> str:

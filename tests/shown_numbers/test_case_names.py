@@ -15,7 +15,7 @@ from tests.shown_numbers.invented_runs import invented_model
 from tests.support.command_line import printed
 
 NUMBERS = ("1.1", "1.10", "007", "1e3", "-5")
-OTHERS = ("NA", "None", "nan", "true", "-5%", "=a", "'quoted'", "a, b")
+OTHERS = ("NA", "None", "nan", "true", "", "-5%", "=a", "'quoted'", "a, b")
 
 
 @pytest.mark.parametrize("seed", range(10))
