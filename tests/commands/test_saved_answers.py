@@ -41,7 +41,10 @@ def test_a_study_and_a_folder_both_say_the_condition_of_several_quantities_once(
     printed("sweep", "--vary", "reliability=0.2,0.8", *BOTH, *SMALL, "--out", str(tmp_path / "runs"))
     results = library.load(tmp_path / "runs")
     for answer in (results.answer(), results.about(["cost", "war_risk"]).answer()):
-        assert answer.paragraph.count("from 20% to 80%") == 1 and "over the same range" in answer.paragraph
+        assert (
+            answer.paragraph.count("20%") == 1
+            and "risk of direct war" in answer.sentences[1] + answer.sentences[-1]
+        )
 
 
 def test_a_folder_answers_about_every_quantity_that_is_given(folder, tmp_path):

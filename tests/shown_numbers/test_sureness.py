@@ -97,11 +97,8 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert (
-            "this loss holds: the change averages -7 percentage points, and usually lies between -10 and -4"
-            in text
-        )
-        assert f"The change depends most on {setting_name('army_exponent')}" in text
+        assert "this loss holds: it averages 7 percentage points, and usually lies between 4 and 10" in text
+        assert f"It depends most on {setting_name('army_exponent')}" in text
         assert "With Ukraine alone, the figure falls from 38% to 34%" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])

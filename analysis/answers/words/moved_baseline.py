@@ -60,10 +60,15 @@ class MovedBaseline(NamedTuple):
         claim = f"with {UKRAINE_ALONE}, {self.noun} {phrases.direction(effect.change)} from {old} to {new}"
         average = "on average" if self._is_averaged else ""
         factor = factors[effect.factor]
-        is_evident = len(factor.levels) == 2 and (factor.has_reference or len(factors) == 1)
-        if factor.axis and len(factors) == 1:
-            is_evident = abs(effect.end - effect.start) == len(factor.levels) - 1
-        parts = [claim, average, "" if is_evident else words.course(effect), self._case(words)]
+        course = words.course(effect)
+        if len(factor.levels) == 2 and (factor.has_reference or len(factors) == 1):
+            course = ""
+        elif factor.axis and len(factors) == 1 and effect.end - effect.start == len(factor.levels) - 1:
+            course = "over that range"
+        elif len(factors) == 1 and not factor.axis:
+            span = LevelWords(self.alone).span([*self.alone.known.values()])
+            return sentence(f"with {UKRAINE_ALONE}", f"{self.noun} also varies, from {span}")
+        parts = [claim, average, course, self._case(words)]
         return sentence(phrases.flagged(" ".join(filter(None, parts)), [effect.change]))
 
     @property

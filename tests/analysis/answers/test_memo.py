@@ -26,7 +26,7 @@ def test_a_memo_has_the_printed_answer_and_the_citation(stored_sweep, tmp_path):
     results = Results(stored_sweep)
     answer, memo = results.answer(), Document(str(results.memo(tmp_path / "memo.docx")))
     texts = [each.text.replace("\N{MINUS SIGN}", "-") for each in memo.paragraphs]
-    assert texts[:3] == [answer.question, answer.paragraph, " ".join(answer.notes)]
+    assert texts[:3] == [answer.question, answer.paragraph, " ".join(answer.footnotes(everything=True))]
     texts = texts[: texts.index(ANNEX)]
     assert [text.partition(":")[0] for text in texts[-3:]] == ["Limits", "Cite as", "To reproduce"]
     cells = [

@@ -61,7 +61,7 @@ def test_a_change_between_two_rare_cases_names_the_rarer():
 
 def test_an_undecided_change_claims_nothing_and_has_no_flag():
     text = counted({INCURSIONS: having(5)}, {INCURSIONS: having(6)}).about("incursions").answer().paragraph
-    assert "no detectable difference" in text and "had any" not in text
+    assert "no detectable change" in text and "had any" not in text
 
 
 @pytest.mark.parametrize("cases", [1, 2])

@@ -91,7 +91,7 @@ def test_a_fall_in_every_lasting_pair_is_a_fall():
 def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
     results = invented(SCALE, UNCHANGED, (6, 2, 0.004), runs=40)  # 20 and 24 of 40 runs last
     levels, doubt = results.answer().sentences
-    assert "no detectable difference" in levels and "50% at 20% reliability and 60% at 80%" in levels
+    assert "no detectable change" in levels and "50 to 60%" in levels
     [effect] = results.about("survival").main_effects().itertuples()
     assert f"up to {100 * effect.high:.0f} percentage points cannot be ruled out" in doubt
     [advice] = advice_of(results)

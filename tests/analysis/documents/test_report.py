@@ -274,7 +274,7 @@ def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder,
         expected = guesses.loc[key, ["best", "likely_low", "likely_high"]].to_list()
         assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
     answer, (table,) = Results(folder).answer(), main_tables(data)
-    assert content(data, [], []).lead == " ".join(answer.sentences) and table.body == answer.rows
+    assert content(data, [], []).lead == answer.paragraph and table.body == answer.rows
     assert [note for note in answer.notes if note not in table.note] == []
     figure = "figures/estimates.svg"
     assert (folder / "report" / figure).read_bytes() == (folder / figure).read_bytes()

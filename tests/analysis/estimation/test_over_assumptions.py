@@ -80,22 +80,22 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
 @pytest.mark.parametrize(
     ("effect", "at_defaults", "verdict"),
     [
-        (sloping(-0.03, -0.1), -0.06, "this loss holds: the change averages -"),
-        (sloping(-0.08, 0.12), 0.02, "this gain can become a loss"),
-        (constant(-0.05), 0.02, "this gain can become a loss: the change averages -5"),
-        (constant(0.0), 0.02, "this gain is uncertain"),
+        (sloping(-0.03, -0.1), -0.06, "this loss holds"),
+        (sloping(-0.08, 0.12), 0.02, "this gain can reverse"),
+        (constant(-0.05), 0.02, "this result reverses: the loss averages 5"),
+        (constant(0.0), 0.02, "between a loss of"),
         (sloping(-0.1, 0.1), 0.0, "assumptions, the change averages"),
-        (constant(0.08), 0.0, "assumptions, the change averages +8"),
+        (constant(0.08), 0.0, "assumptions, the change averages a gain of 8"),
     ],
 )
 def test_the_first_words_say_whether_the_sign_can_be_trusted(effect, at_defaults, verdict):
     varied = trial(effect, seed=2)
     sentence = sentences(varied, at_defaults)
     assert verdict in sentence and "sets" not in sentence
-    mean, *ends = map(float, re.findall(r"[-+]?\d+(?:\.\d)?", sentence))
-    stated = [mean, ends[0], ends[-1]]
-    assert stated == pytest.approx(
-        [100 * x for x in (varied.effect.value, varied.effect.p05, varied.effect.p95)], abs=0.5
+    mean, *ends = map(float, re.findall(r"\d+(?:\.\d)?", sentence))
+    exact_ends = sorted(abs(100 * end) for end in (varied.effect.p05, varied.effect.p95))
+    assert [mean, min(ends), max(ends)] == pytest.approx(
+        [abs(100 * varied.effect.value), *exact_ends], abs=0.5
     )
 
 
