@@ -36,7 +36,7 @@ def strength_notes(scenarios: Iterable[Scenario]) -> list[Note]:
         return []
 
     span = " to ".join(dict.fromkeys(map(format_percent, (min(shares), max(shares)))))
-    strength = f"The chosen members have {span} of the whole coalition's strength."
+    strength = f"These members have {span} of the whole coalition's strength."
     if not passive_names:
         return [Note(strength, Rank.WARNING)]
     names = listed([who(name) for name in sorted(passive_names)])

@@ -195,18 +195,13 @@ DEFINITIONS = {
     "two-sided": "The two-sided plan also has consequences for breaches by Ukraine.",
 }
 """What an answer says about the short names that a reader may not know."""
-GLOSSES = {
-    "collective-defence": "like NATO's Article 5",
-    "delegated-command": "a commander may act at once",
-    "forward-tripwire": "a force on the front line",
-    "snapback": "only sanctions and arms",
+PLAIN_PHRASES = {
+    "collective-defence": "under NATO-style collective defence",
+    "delegated-command": "with a commander who may act at once",
+    "forward-tripwire": "with a force on the front line",
+    "snapback": "under sanctions snapback",
 }
-"""The same in a few words, for a paragraph."""
-
-
-def with_gloss(phrase: str, framework: str) -> str:
-    """Return a phrase that ends with the short name of a framework, followed by any few words that explain it."""
-    return f"{phrase} ({GLOSSES[framework]})" if framework in GLOSSES else phrase
+"""How a paragraph, which is quoted without those definitions, places a result under these frameworks."""
 
 
 def define_framework(framework: str, study: Study) -> str:

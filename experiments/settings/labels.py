@@ -40,6 +40,8 @@ class Label:
     """Templates of clauses that compare a value with the default."""
     display: Mapping[str, Any] = field(default_factory=dict)
     """How its kind of value is shown."""
+    trend: str = ""
+    """A clause that says that the setting increases: "the partners take longer to arrive". Most have none."""
 
     @property
     def text(self) -> str:
@@ -92,6 +94,7 @@ def label_of(key: str, as_released: bool = False) -> Label:
                 values=wording["values"].get(form, {}),
                 clauses=_clauses("clauses", form),
                 comparisons=_clauses("comparisons", form),
+                trend=wording["trends"].get(form, "").format(**parts),
                 parts=parts,
                 form=form,
                 display=wording["units"].get(kind, {}),

@@ -10,11 +10,14 @@ from typing import Any
 from analysis.answers.exports.tidy import factors as tidy_columns
 from analysis.answers.study_facts import StudyFacts, TableLine
 from analysis.answers.without_effect import unused_change, unused_factors
+from analysis.answers.words.statements import is_short
 from analysis.effects.factorial import DesignCell, Factor, Layout
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.wording.assumptions import long_list
 from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_words
 
+REPLACED_WORDS = 9
+"""The length up to which a paragraph describes the unchanged case of a what-if."""
 RANKING_REFERENCE = 0
 """The design point with which a ranking compares the others."""
 
@@ -97,16 +100,20 @@ def what_if_layout(
     after: EstimateTable,
     changes: Mapping[str, Mapping[str, Any]],
     reworded: Mapping[str, str] | None = None,
+    replaced: str = "",
 ) -> Layout:
     """Lay out a comparison with one more factor, whose levels are the unchanged case and each of the `changes`.
 
     The keys of `changes` are their names in exported data. `reworded` is passed to `describe_settings`.
+    `replaced` is a clause on the values that a single change replaces.
     """
     before = study_layout(facts)
     factors = before.factors
     if facts.study.answer:  # the unchanged case replaces the study's own reference
         factors = [replace(factor, has_reference=False, keeps_order=False) for factor in factors]
     change = _change_factor(facts, changes, reworded)
+    if replaced and is_short(replaced, REPLACED_WORDS):
+        change = replace(change, unchanged=f"if {facts.with_actors(replaced)}")
     cells = {}
     for place, cell in before.cells.items():
         # For each unchanged design point, `after` has consecutive points: one per change.

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from analysis.answers.exports.number_rows import NumberRow, effect_rows
 from analysis.answers.words.effect_words import EffectWords
-from analysis.answers.words.level_words import LevelWords, ascending
+from analysis.answers.words.level_words import LevelWords, ascending, increase
 from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
@@ -44,11 +44,9 @@ class MovedBaseline(NamedTuple):
             if effect.is_change and factors[effect.factor].key in setting_keys
         ]
         noun = replace(alone.measure, selection=Selection(alone.measure.selection.key)).noun
-        return (
-            cls(alone, max(changes, key=Effect.strength), noun if selection.baseline else "the figure")
-            if changes
-            else None
-        )
+        if not selection.baseline:
+            noun = "the share" if alone.measure.is_survival else "it"
+        return cls(alone, max(changes, key=Effect.strength), noun) if changes else None
 
     @property
     def sentence(self) -> str:
@@ -63,11 +61,8 @@ class MovedBaseline(NamedTuple):
         course = words.course(effect)
         if len(factor.levels) == 2 and (factor.has_reference or len(factors) == 1):
             course = ""
-        elif factor.axis and len(factors) == 1 and effect.end - effect.start == len(factor.levels) - 1:
-            course = "over that range"
-        elif len(factors) == 1 and not factor.axis:
-            span = LevelWords(self.alone).span([*self.alone.known.values()])
-            return sentence(f"with {UKRAINE_ALONE}", f"{self.noun} also varies, from {span}")
+        elif factor.axis and effect.end - effect.start == len(factor.levels) - 1:
+            course = "over that range" if len(factors) == 1 else increase(factor)
         parts = [claim, average, course, self._case(words)]
         return sentence(phrases.flagged(" ".join(filter(None, parts)), [effect.change]))
 
