@@ -11,7 +11,7 @@ from analysis.answers.changes import ChangeResults
 from analysis.answers.without_effect import study_notes
 from analysis.wording.deciding_rules import HIDDEN_CHANGE, IN_STEP, KNOWN_RELIABILITY
 from analysis.wording.limits import SIGNATURE_TRANSLATION, US_SIGNATURE_TRANSLATION
-from analysis.wording.notes import GOOD_FAITH, Rank
+from analysis.wording.notes import RESTS_ON_GOOD_FAITH, Rank
 from ceasefire import Study
 from tests.support.invented_results import invented
 from tests.support.toy_designs import with_outcomes
@@ -94,19 +94,23 @@ def test_a_paragraph_has_no_method_and_the_notes_do_not_repeat_it():
 
 
 def test_good_faith_is_the_basis_only_if_nothing_is_more_specific():
-    for key, basis in (("arrival_hours", GOOD_FAITH), ("reliability", KNOWN_RELIABILITY)):
+    for key, basis in (("arrival_hours", RESTS_ON_GOOD_FAITH), ("reliability", KNOWN_RELIABILITY.brief)):
         answer = with_outcomes({"parameters": {key: SETTINGS[key][:2]}}, lambda _: (0.7, 1, 0.05)).answer()
-        assert answer.paragraph.endswith(basis.brief) and answer.text().count("good faith") == 1
+        assert answer.paragraph.endswith(basis) and answer.text().count("good faith") == 1
 
 
-def test_a_trade_off_for_which_the_paragraph_has_no_room_is_the_first_note():
+def test_what_a_long_paragraph_gives_up_is_still_printed():
     design = {"parameters": {"reliability": [0.2, 0.8]}}
     cases = (0, 0, 0.001), (400, 0, 0.009)
     short = invented(design, *cases).answer()
     settings = {"verification.delay_hours": 48, "bad_faith": 0.2, "arrival_hours": 72, "troops": 60_000}
     long = invented(design | {"settings": settings}, *cases).answer()
-    assert "direct war" in short.sentences[-1] and "direct war" not in long.paragraph
-    assert short.sentences[-1] in long.footnotes() and not long.is_long
+    assert "direct war" in short.sentences[-1] and KNOWN_RELIABILITY.brief in short.paragraph
+    assert short.sentences[-1] in " ".join([long.paragraph, *long.footnotes()]) and not long.is_long
+    assert len(long.paragraph.removesuffix(long.settings + ".")) < len(short.paragraph) + len(
+        " These results assume that "
+    )
+    assert KNOWN_RELIABILITY.brief in " ".join([long.paragraph, *long.footnotes()])
 
 
 def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
@@ -116,7 +120,7 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
     results = with_outcomes(
         design, lambda x: (0.5 + slopes[x["russia"]] * x["reliability"], 1, 0.05), runs=1000
     )
-    rows = results.answer().sentences[1].partition(": ")[2].split("; ")
+    rows = results.answer().sentences[1].split("; ")
     survival = results.tidy("survival").sort_values("reliability")
     for name, row in zip(russias, rows, strict=True):
         levels = re.findall(r"(?<!at )\b(\d+)%", row)

@@ -21,7 +21,7 @@ def paragraph(parameters, cost):
 @pytest.mark.parametrize(("fall", "is_slight"), [(4.5, True), (5.5, False)])
 def test_a_change_below_a_twentieth_of_the_level_is_called_small(fall, is_slight):
     text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
-    assert ("a difference of less than 5%" in text) == is_slight
+    assert ("barely changes" in text) == is_slight
     assert ("falls" in text) != is_slight
 
 
@@ -39,7 +39,7 @@ def test_a_title_gives_the_range_of_an_effect_over_the_frameworks():
 def test_a_second_factor_is_small_by_the_same_twentieth_of_its_mean_level(leading, other, is_little):
     parameters = SCALE | {"bad_faith": [0, 1]}
     text = paragraph(parameters, lambda x: 100 - leading * x["reliability"] - other * x["bad_faith"])
-    assert ("a difference of less than 5%" in text) == is_little
+    assert ("almost no difference" in text) == is_little
 
 
 @pytest.mark.parametrize(("early", "levels_off"), [(62, True), (66, False)])

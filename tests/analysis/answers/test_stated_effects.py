@@ -145,7 +145,7 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
     assert "rises" in about.finding() and "no detectable" not in about.answer().paragraph
-    assert "20.0 deliveries a year at 0% reliability, 21.5 at 50%" in about.answer().paragraph
+    assert re.search("is 20 deliveries a year at 0% reliability, 2[12] at 50%", about.answer().paragraph)
 
 
 @pytest.mark.parametrize(

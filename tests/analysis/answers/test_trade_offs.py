@@ -72,8 +72,11 @@ def test_two_factors_give_a_table_and_their_main_effects():
     assert [[cell.split()[0] for cell in row[1:]] for row in answer.rows[2:]] == (100 * shares.T).map(
         "{:.0f}".format
     ).to_numpy().tolist()
-    assert "fewer cease-fires" in answer.sentences[0] and "bad faith increases" in answer.sentences[0]
-    assert all(f"{100 * share:.0f}%" in answer.sentences[1] for share in shares.to_numpy().flat)
+    assert (
+        "fewer cease-fires" in answer.sentences[0]
+        and "bad faith by Russia becomes likelier" in answer.sentences[0]
+    )
+    assert all(f"{100 * share:.0f}" in answer.sentences[0] for share in shares.to_numpy().flat)
 
 
 @pytest.mark.slow

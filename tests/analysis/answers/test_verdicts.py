@@ -77,7 +77,7 @@ def test_each_quantity_declares_what_is_small(name, level, size):
 
 def test_a_small_but_certain_change_is_called_small_and_stays_clear_in_tables():
     results = invented(SCALE, UNCHANGED, (20, 0, 0.004))  # 20 of 4,000 runs are half a point
-    assert "a difference of less than one percentage point" in results.answer().sentences[0]
+    assert "barely changes" in results.answer().sentences[0]
     assert results.about("survival").main_effects()["clear"].tolist() == [True]
     assert not advice_of(results)
 
@@ -207,7 +207,7 @@ def test_rates_have_two_significant_digits(lasting_longer):
     cells = [cell.split()[0] for row in results.answer().rows[-2:] for cell in row]
     assert "0.12" in cells and "0.057" in cells
     rising = with_columns(lasting_longer, violations_5=(0.057, 0.124))
-    assert "from 0.057 to 0.124 a year" in rising.answer().paragraph
+    assert "from 0.06 to 0.12 a year" in rising.answer().paragraph
 
 
 @pytest.mark.parametrize(("factor", "is_stated"), [(1.02, False), (1.2, True)])

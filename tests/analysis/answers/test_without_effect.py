@@ -98,7 +98,7 @@ def test_a_setting_that_matters_to_one_of_the_compared_frameworks_gets_a_note_on
 def test_a_change_to_the_present_value_is_named():
     study = compare_study(["multi-tier"], {"reliability": 0.6})
     changes = {"reliability": "0.6", "state.DEU.takes_part": 1, "verification.delay_hours": 6}
-    *_, note, limit = study_notes(study, changes)
+    note, limit = study_notes(study, changes)
     assert limit == MONITORING_LIMIT
     assert percentages(note) == [60] and "Germany" in note
     assert (

@@ -80,7 +80,7 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
 @pytest.mark.parametrize(
     ("effect", "at_defaults", "verdict"),
     [
-        (sloping(-0.03, -0.1), -0.06, "this loss holds"),
+        (sloping(-0.03, -0.1), -0.06, "this loss persists"),
         (sloping(-0.08, 0.12), 0.02, "this gain can reverse"),
         (constant(-0.05), 0.02, "this result reverses: the loss averages 5"),
         (constant(0.0), 0.02, "between a loss of"),

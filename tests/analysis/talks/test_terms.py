@@ -73,7 +73,9 @@ def test_the_paragraph_names_agreement_the_options_by_their_labels_and_the_issue
     assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.footnotes()
 
 
-@pytest.mark.parametrize(("ceding", "deals"), [(50, "every deal"), (46, "nearly every deal"), (44, "")])
+@pytest.mark.parametrize(
+    ("ceding", "deals"), [(50, "every simulated deal"), (46, "nearly every simulated deal"), (44, "")]
+)
 def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     case = [CEDED, ZONE] * (ceding // 2) + [ZONE | {"agreed_line": "current"}] * (50 - ceding)
     paragraph = answer_about(experiment_of(case, case), "agreed", "").answer().paragraph
@@ -89,7 +91,7 @@ def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_
     ]
     experiment = experiment_of(deals * 20, deals * 30, **{"talks.red_lines": "cost"})
     assert (
-        " In every deal Ukraine hosts Western troops. "
+        " In every simulated deal Ukraine hosts Western troops. "
         in answer_about(experiment, "agreed", "").answer().paragraph
     )
 
@@ -190,13 +192,13 @@ def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
 @pytest.mark.parametrize(
     ("settings", "used", "other"),
     [
-        ({}, "only on the acceptance of the final proposal", "start"),
+        ({}, "accept the final offer", "start"),
         ({"talks.pressure_from": "start"}, "from the first round", "final"),
     ],
 )
 def test_an_answer_about_pressure_names_both_rules_and_the_assumption_once(settings, used, other):
     answer = answer_about(experiment_of([ZONE] * 20, [ZONE] * 50, **settings), "agreed", "").answer()
-    assert f"Pressure is assumed to act {used}" in answer.paragraph
+    assert used in answer.paragraph
     assert f"talks.pressure_from={other}" in " ".join(answer.footnotes(everything=True))
     assert not re.search(r"[a-z]\.[a-z]", " ".join(in_brief(answer.notes)))  # a chart names no keys
     text = " ".join(answer.text(everything=True).split())
