@@ -11,8 +11,9 @@ import numpy as np
 
 from benchmarks.common import Figures, finish, say_machine
 from ceasefire.game.exercise import precomputed
-from ceasefire.game.exercise.facts import Facts, draft_digits
-from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, GUARANTEES, Draft
+from ceasefire.game.exercise.facts import Facts
+from ceasefire.game.exercise.seeds import MIDDLE, hinted_drafts
+from ceasefire.game.guarantees import DRAFTS, GUARANTEES, Draft
 from ceasefire.game.talks_game import ROUNDS, TalksGame
 from ceasefire.game.treaties import RUNS
 from environment.talks.packages import RUSSIA, UKRAINE
@@ -21,20 +22,13 @@ type Strategy = Callable[[TalksGame, random.Random], Draft]
 
 FIRST_SEED = 10_001
 """The seeds from here on played no part in choosing the precomputed ones."""
-POSITIONS = np.array([[*map(int, draft_digits(draft))] for draft in DRAFTS])
 
 
 def follow_objections(talks: TalksGame, chance: random.Random) -> Draft:
     """Open with the middle options, then concede one step on each objection, or try the nearest untried draft."""
-    wanted = np.ones(len(DRAFT_ISSUES), int)
-    if talks.replies:
-        wanted = POSITIONS[DRAFTS.index(talks.replies[-1].draft)].copy()
-        for step, verdict in zip((1, -1, 1), talks.replies[-1].all_verdicts, strict=True):
-            if verdict.objection:
-                wanted[[*DRAFT_ISSUES].index(verdict.objection)] += step
-    untried = [k for k, draft in enumerate(DRAFTS) if draft not in {each.draft for each in talks.replies}]
-    chance.shuffle(untried)
-    return DRAFTS[min(untried, key=lambda k: np.abs(POSITIONS[k] - wanted).sum())]
+    if not talks.replies:
+        return MIDDLE
+    return chance.choice(hinted_drafts(talks.replies[-1], {each.draft for each in talks.replies}))
 
 
 def at_random(talks: TalksGame, chance: random.Random) -> Draft:

@@ -8,6 +8,7 @@ import random
 import pytest
 
 from analysis.wording.limits import BROKEN_PROMISE
+from benchmarks.exercise import follow_objections
 from ceasefire import BadInput, TalksGame
 from ceasefire.game import crises
 from ceasefire.game.exercise import lessons, precomputed, seeds
@@ -20,7 +21,7 @@ from ceasefire.game.treaties import RESPONSES, TREATIES, measures
 from experiments.versioning.identity import SEMANTICS
 
 STALE = "stale: run `python -m ceasefire.game.exercise.precomputed`"
-RELEASED_SEEDS = [8, 21, 7, 78, 27, 161, 64]
+RELEASED_SEEDS = [8, 21, 7, 78, 27, 161, 64, 139]
 MIDDLE = ("zone", "rear", "800", "phased", "support")
 
 
@@ -45,10 +46,10 @@ def signed(facts, draft, play):
 
 def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
     zones = [Facts({}).signable(seed, False) for seed in precomputed.stakes()]
-    sizes = [len(zone) for zone in zones]
+    default, *others = map(len, zones)
     assert zones == [stored.facts.signable(seed, False) for seed in precomputed.stakes()]
-    assert seeds.suits_new_player(zones[0])
-    assert (sizes[0], min(sizes), max(sizes)) == (4, 2, 18)
+    assert seeds.suits_new_player(stored.facts, precomputed.stakes()[0])
+    assert 3 <= default <= 9 and (min(others), max(others)) == (2, 18)
     assert sum(all(draft.guarantee != "force" for draft in zone) for zone in zones) == 2
     assert not any(seeds.MIDDLE in zone for zone in zones)
 
@@ -56,6 +57,27 @@ def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
 def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
     talks = TalksGame(precomputed.stakes()[0])
     assert not any(talks.propose(*MIDDLE).agreed for _ in range(talks.rounds_left))
+
+
+def test_following_the_hints_usually_signs_the_default_seed_and_seldom_seed_139(stored):
+    default = precomputed.stakes()[0]
+    assert seeds.deal_chance(stored.facts, default) >= 0.6
+    assert seeds.deal_chance(stored.facts, default, [seeds.MIDDLE]) >= 0.6
+    assert seeds.has_good_drafts(stored.facts.signable(139, False))
+    assert not seeds.suits_new_player(stored.facts, 139)
+
+
+@pytest.mark.slow
+def test_the_chance_of_a_deal_is_that_of_played_games(stored):
+    """A game from each opening detects an error of 0.1, which is over three standard errors."""
+    seed, chance, deals = precomputed.stakes()[0], random.Random(1), 0
+    for opening in DRAFTS:
+        talks = TalksGame(seed)
+        reply = talks.propose(**opening.terms)
+        while talks.rounds_left and not reply.agreed:
+            reply = talks.propose(**follow_objections(talks, chance).terms)
+        deals += reply.agreed
+    assert deals / len(DRAFTS) == pytest.approx(seeds.deal_chance(stored.facts, seed), abs=0.1)
 
 
 def test_released_seeds_stay_precomputed():
@@ -73,7 +95,7 @@ def test_seed_8_has_the_same_game_in_versions_11_and_12(released):
 
 def test_a_first_seed_needs_force_troops_and_a_refusal_of_the_middle_draft():
     def suits(*drafts):
-        return seeds.suits_new_player({each: [1, 2, 3, 4] for each in DRAFTS if draft_digits(each) in drafts})
+        return seeds.has_good_drafts({each: [1, 2, 3, 4] for each in DRAFTS if draft_digits(each) in drafts})
 
     with_force, with_troops, others = "12010", "11011", ("02202", "02212", "02221")
     assert suits(with_force, with_troops, *others)
@@ -345,7 +367,10 @@ def test_the_treaty_lesson_names_the_safest_treaty_that_lasts_about_as_often():
                 x for x in signable if x != own and level(x, "survival") >= level(own, "survival") - 0.03
             ]
             named = [x for x in signable if f": {x.words}." in text]
-            assert set(named) <= set(similar) and bool(named) == bool(similar)
+            assert set(named) <= set(similar)
+            if "the safest was" in text:
+                safest = next(x for x in named if f"the safest was: {x.words}." in text)
+                assert level(safest, "war_risk") < level(own, "war_risk")
             least_risk = min((level(x, "war_risk") for x in similar), default=1.0)
             if level(own, "war_risk") - least_risk >= 0.01:
                 assert min(level(x, "war_risk") for x in named) <= least_risk + 0.001

@@ -167,7 +167,7 @@ def _is_safer(facts: Facts, other: Draft, draft: Draft) -> bool:
 
 
 def treaty_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Lesson:
-    """Compare the player's treaty with any clearly more durable one, and with the `safest_alternative`."""
+    """Compare the player's treaty with any clearly more durable one, and with any clearly safer one."""
     if len(signable) == 1:
         return Lesson(
             "You found the only treaty that could be signed", "Someone objected to every other draft."
@@ -198,4 +198,9 @@ def treaty_lesson(facts: Facts, draft: Draft, signable: Collection[Draft]) -> Le
         return Lesson("A more durable treaty was within reach", text)
     if is_safer:
         return Lesson("A safer treaty would have lasted about as often", safest_text)
-    return Lesson(unsurpassed, safest_text)
+    own_risk = level_words(facts, draft.regime, "war_risk")
+    text = (
+        f"Your treaty's risk of direct war is {own_risk}. No other signable draft that lasts at least about as often "
+        "has a clearly lower risk."
+    )
+    return Lesson(unsurpassed, text)

@@ -36,6 +36,8 @@ from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from experiments.versioning.outdated import Key, current_key, describe
 
 FILE = Path(__file__).with_name("precomputed.json")
+FORMER_DEFAULTS = {13: [139]}
+"""By model version, the released default seeds that no `released_file` has. Saved games and links name them."""
 
 
 def released_file(model_version: int) -> Path:
@@ -71,9 +73,13 @@ def released_stakes() -> dict[int, list[int]]:
     return {version: found for version in SELECTABLE if (found := stakes(released_file(version)))}
 
 
+def _released_seeds(model_version: int) -> list[int]:
+    return [*FORMER_DEFAULTS.get(model_version, ()), *stakes(_released()[-1])]
+
+
 def chosen_stakes(model_version: int = SEMANTICS) -> list[int]:
     """Return the seeds that `renew` stores, by `game.exercise.seeds.flexible_seeds`."""
-    return seeds.flexible_seeds(Facts({}, model_version=model_version), stakes(_released()[-1]))
+    return seeds.flexible_seeds(Facts({}, model_version=model_version), _released_seeds(model_version))
 
 
 def _earliest_decisive(seed: int, drafts: Collection[Draft], facts: Facts) -> int:
@@ -121,8 +127,8 @@ def why_outdated(path: Path = FILE) -> str:
 
 
 def _key(runs: int, count: int | None) -> Key:
-    latest = _released()[-1]
-    choice = [count, stakes(latest), firm_seed(latest), seeds.FEWEST_SIGNABLE, seeds.MOST_SIGNABLE]
+    conditions = [seeds.FEWEST_SIGNABLE, seeds.MOST_SIGNABLE, seeds.LOWEST_DEAL_CHANCE]
+    choice = [count, _released_seeds(SEMANTICS), firm_seed(_released()[-1]), *conditions]
     picking = [CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, ORDERS_PROMISE_FROM]
     rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, *picking]
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]

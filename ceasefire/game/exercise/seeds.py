@@ -2,19 +2,59 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from functools import cache
 from itertools import chain, count
+from statistics import fmean
 
-from ceasefire.game.exercise.facts import Facts
-from ceasefire.game.guarantees import DRAFTS, Draft
+import numpy as np
+
+from ceasefire.game.exercise.facts import Facts, draft_digits
+from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft
+from ceasefire.game.replies import Reply, reply_with_guarantee
 from ceasefire.game.talks_game import ROUNDS
 
 FEWEST_SIGNABLE, MOST_SIGNABLE = 3, 9
+LOWEST_DEAL_CHANCE = 0.6
 MIDDLE = DRAFTS[len(DRAFTS) // 2]
 """The draft with the middle option on every issue, which is the likeliest first draft."""
+POSITIONS = np.array([[*map(int, draft_digits(draft))] for draft in DRAFTS])
+CONCESSIONS = (1, -1, 1)
+"""The direction along an issue's options that meets an objection by Russia, by Ukraine and by Europe."""
 
 
-def suits_new_player(signable: dict[Draft, list[int]]) -> bool:
+def hinted_drafts(reply: Reply, tried: Collection[object]) -> list[Draft]:
+    """Return the untried drafts that come closest to conceding one step on each objection of a reply."""
+    wanted = POSITIONS[DRAFTS.index(reply.draft)].copy()
+    for step, verdict in zip(CONCESSIONS, reply.all_verdicts, strict=True):
+        if verdict.objection:
+            wanted[[*DRAFT_ISSUES].index(verdict.objection)] += step
+    distances = np.abs(POSITIONS - wanted).sum(axis=1)
+    distances[[draft in tried for draft in DRAFTS]] = POSITIONS.size
+    return [DRAFTS[place] for place in np.flatnonzero(distances == distances.min())]
+
+
+def deal_chance(facts: Facts, seed: int, openings: Sequence[Draft] = DRAFTS) -> float:
+    """Return the probability of a deal with the flexible Russia for a player who follows the hints.
+
+    The player picks at random among the `openings`, and then among the `hinted_drafts`.
+    """
+    gains = [table for _, table in facts.rounds(seed, False)]
+
+    @cache
+    def reply_in(number: int, draft: Draft) -> Reply:
+        return reply_with_guarantee(draft, gains[number])
+
+    def chance_after(drafts: tuple[Draft, ...]) -> float:
+        reply = reply_in(len(drafts) - 1, drafts[-1])
+        if reply.agreed or len(drafts) == ROUNDS:
+            return float(reply.agreed)
+        return fmean(chance_after((*drafts, draft)) for draft in hinted_drafts(reply, drafts))
+
+    return fmean(chance_after((opening,)) for opening in openings)
+
+
+def has_good_drafts(signable: dict[Draft, list[int]]) -> bool:
     """Return whether a seed's signable drafts, given with their rounds, make a good first game.
 
     They must be few, and leave a choice of guarantees in every round. Some must have force, some must have Western
@@ -28,6 +68,11 @@ def suits_new_player(signable: dict[Draft, list[int]]) -> bool:
     return is_narrow and has_choice and has_force and has_troops and MIDDLE not in signable
 
 
+def suits_new_player(facts: Facts, seed: int) -> bool:
+    """Return whether a seed `has_good_drafts`, and following its hints usually leads to a deal."""
+    return has_good_drafts(facts.signable(seed, False)) and deal_chance(facts, seed) >= LOWEST_DEAL_CHANCE
+
+
 def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
     """Return the seed of a new player, and then the `released` seeds, which teachers' links and cards name.
 
@@ -35,6 +80,6 @@ def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
     the `MIDDLE` draft can be signed come last, because a player is offered the seeds in this order.
     """
     candidates = chain(released, count(1))
-    first = next(seed for seed in candidates if suits_new_player(facts.signable(seed, False)))
+    first = next(seed for seed in candidates if suits_new_player(facts, seed))
     others = [seed for seed in released if seed != first]
     return [first, *sorted(others, key=lambda seed: MIDDLE in facts.signable(seed, False))]
