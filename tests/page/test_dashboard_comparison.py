@@ -18,6 +18,7 @@ from ceasefire.page.mesa import CONTROLS, OPENING, _opening
 from environment.log import Event, record
 from environment.model import CeasefireModel
 from environment.narration.choice_words import reason_phrases
+from environment.rules.draws import HOUR
 
 
 def text_of(html):
@@ -25,11 +26,11 @@ def text_of(html):
 
 
 def first_call_in_an_attack():
-    """Return the opening model just after the partners are first asked during a major attack, and their choices."""
+    """Return the opening model just after the partners are first asked in its first major breach, and their choices."""
     whole, model = CeasefireModel(**OPENING), CeasefireModel(**OPENING)
     attack = run_to_timeline(whole).major_attacks[0]
     choices = [record(row) for row in whole.log if row.event == Event.OPTION_CHOSEN]
-    hour = next(each["t"] for each in choices if each["t"] >= 24 * attack.day)
+    hour = next(each["t"] for each in choices if each["t"] >= attack.start / HOUR)
     model.run_until(hour + 0.01)
     return model, {each["actor"]: each for each in choices if each["t"] == hour}
 
@@ -56,16 +57,18 @@ def test_no_state_is_said_to_use_force():
     assert "sends combat forces" in screen and not re.search("us(e|es|ed|ing) force", screen)
 
 
-def test_a_firmer_response_averts_the_attack_that_ends_the_opening():
+def test_a_second_timeline_appears_with_other_settings_and_marks_an_averted_attack():
     model, _ = _opening()
+    assert timelines(model).count('class="timeline"') == 1 and "twice" not in example_heading(model)
     model.choose(RELIABILITY, 0.6)
-    opening, own = model.opening_timeline(), model.own_timeline()
-    assert opening.is_war and not own.is_war and model.time == 0
-    assert timelines(model).count("attack averted") == bool(own.avoided(opening))
+    assert timelines(model).count('class="timeline"') == 2 and "twice" in example_heading(model)
+    assert model.own_timeline().avoided(model.opening_timeline()) and model.time == 0
+    assert timelines(model).count("attack averted") == 1
 
 
 def test_both_timelines_mark_the_day_that_is_played():
     model, _ = _opening()
+    model.choose(RELIABILITY, 0.6)
     assert "today" not in timelines(model)
     model.run_until(73 * 24)
     assert timelines(model).count('class="today" style="left:20.00%"') == 2

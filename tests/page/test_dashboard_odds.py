@@ -7,18 +7,21 @@ import html
 import json
 import re
 from itertools import pairwise
+from urllib.parse import parse_qs
 
 import numpy as np
 import pytest
 
 from agents.russia import Russia
+from ceasefire.page import document
 from ceasefire.page.dashboard import curves, precomputed
 from ceasefire.page.dashboard.comparison import example_heading
 from ceasefire.page.dashboard.odds import odds, sweep_command
-from ceasefire.page.dashboard.timeline import run_to_timeline
 from ceasefire.page.dashboard.visitor import RELIABILITY, STANCE, visitor_model
 from ceasefire.page.estimates import arms_of, compared
-from ceasefire.page.mesa import OPENING
+from ceasefire.page.mesa import CONTROLS, OPENING
+from ceasefire.page.replay.opening import opening_replication
+from ceasefire.page.request import CeasefireRequest
 from environment.log import STANCES
 from environment.model import CeasefireModel
 from environment.support.platforms import shell_split
@@ -105,8 +108,8 @@ def test_the_curves_stay_when_the_united_states_changes_its_stance_by_itself():
 
 
 OTHER_SETTINGS = [
-    ({"framework": "snapback"}, "--framework snapback"),
-    ({"violator": "high"}, "--set violator=high"),
+    ({"framework": "snapback", "days": 100}, "--framework snapback"),
+    ({"violator": "high", "days": 100}, "--set violator=high"),
     ({"fixed_parameters": True}, "--fixed-parameters"),
     ({"days": 100}, "--days 100"),
     ({"scenario": "minsk"}, "--scenario minsk"),
@@ -126,6 +129,19 @@ def test_other_settings_get_a_command_and_none_of_the_plans_numbers(settings, op
         text = text_of(odds(model) + example_heading(model))
         assert option in text and "ceasefire sweep --vary reliability=" in text
         assert not re.search(r"of 100|\d%|Ukraine alone", text)
+
+
+@pytest.mark.parametrize("framework", CONTROLS["framework"]["values"])
+def test_the_side_menus_frameworks_and_incentives_link_to_the_same_case_in_ask(framework):
+    model = visitor_model(OPENING | {"framework": framework, "violator": "strongly"}, {})
+    model.choose(RELIABILITY, 0.6)
+    model.choose(STANCE, "committed")
+    shown = odds(model)
+    assert not re.search(r"of 100|\d%|ceasefire sweep", text_of(shown))
+    link = parse_qs(html.unescape(re.search('href="page/#(.*?)"', shown)[1]))
+    asked = CeasefireRequest.parse(json.loads(link["own"][0]))
+    settings = {"violator": "strongly", "reliability": 0.6, **curves.stance_settings("committed")}
+    assert (asked.undrawn.framework.name, asked.settings) == (model.world.framework.name, settings)
 
 
 def test_a_control_at_its_default_keeps_the_curves_unless_it_fixes_a_calibrated_parameter():
@@ -159,10 +175,11 @@ def test_the_example_says_how_often_the_endings_differ_only_for_settings_from_da
     assert "differ" not in example_heading(model)
 
 
-def test_the_opening_run_follows_the_rule():
-    assumed, firmer = (run_to_timeline(CeasefireModel(**OPENING | {RELIABILITY: x})) for x in (0.41, 0.6))
-    assert OPENING["replication"] < precomputed.CANDIDATES
-    assert assumed.ending.startswith("collapses") and assumed.last_day > 182 and firmer.ending == "lasts"
+@pytest.mark.slow
+def test_the_dashboard_and_the_web_app_open_with_the_run_that_the_rule_picks():
+    picked = opening_replication(precomputed.CANDIDATES)
+    assert OPENING["replication"] == picked > 0
+    assert document.stored(pattern="runs")["runs"][0]["run"] == f"{OPENING['seed']}-{picked}"
 
 
 def test_the_curves_are_current(tmp_path, monkeypatch):

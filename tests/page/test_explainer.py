@@ -1,9 +1,9 @@
-"""The explainer's charts: their data come from the model, and their titles follow the data."""
+"""The explainer's charts: their data come from the model, and support their headings."""
 
 from __future__ import annotations
 
-from copy import deepcopy
-from itertools import combinations, product
+import re
+from itertools import combinations, pairwise, product
 
 import numpy as np
 import pandas as pd
@@ -76,12 +76,14 @@ def test_the_committed_estimates_support_the_titles_of_the_sweeps():
     for falls in deterrence_curves(ESTIMATES)["falls"].values():
         fastest, *_, slowest = falls.values()
         assert 0 < slowest.value < slowest.high < fastest.low / 2
+        assert all(sooner.value > later.high for sooner, later in pairwise(falls.values()))
 
 
 def test_the_committed_estimates_support_the_articles_words(answers):
     found = findings(ESTIMATES)
     attacks, lesser, incursions, *_ = found["violations"].values()
     assert attacks["added"].high < 0 < incursions["added"].low
+    assert attacks["plan"].value / attacks["alone"].value == pytest.approx(2 / 3, abs=0.03)
     assert lesser["plan"].value == pytest.approx(lesser["alone"].value, rel=0.02)
     whole, *parts = found["parts"].values()
     assert whole.value == pytest.approx(answers["questions"]["plan"]["best"]["added"][0], abs=1e-6)
@@ -96,29 +98,20 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     assert arming["below"] < arming["above"] and arming["alone"].high < arming["plan"].low
 
 
-@pytest.mark.parametrize(
-    ("lead", "words"),
-    [(0.2, "The plan keeps its lead over Ukraine alone"), (0.001, "cannot tell"), (-0.2, "falls behind")],
-)
-def test_the_title_of_the_curves_follows_the_lead(answers, lead, words):
-    position = deepcopy(answers["grid"]["positions"][USUAL])
-    position["shares"]["plan"][-1] = position["shares"]["acts"][-1] + lead
-    assert words in explainer.survival_chart(position)["title"]
+def test_the_precomputed_answers_support_the_headings_of_the_curves_and_the_scatter_plot(answers):
+    position = answers["grid"]["positions"][USUAL]
+    plan, alone = (position["shares"][arm][-1] for arm in ("plan", "acts"))
+    assert plan - alone > 0.01 + position["chance_added"][-1] / 100 and 0.42 < 1 - plan < 0.5
+    chart = explainer.frameworks_chart(answers["frameworks"])
+    assert all(dot["more"][-1] < 0.02 for dot in chart["dots"])
+    assert chart["riskiest"]["war"][-2] > 5 * chart["plan"]["war"][-1]
 
 
-def test_the_title_of_the_scatter_plot_follows_survival_and_risk():
-    plan = {"holds": [0.8] * 5, "war": [0.01] * 5, "more": [0] * 5}
-
-    def title(**other):
-        return explainer.frameworks_chart({"multi-tier": plan, "ad-hoc": plan | other})["title"]
-
-    assert (
-        title(more=[0.1, 0, 0.2, -0.01, 0.2])
-        == "These runs cannot tell whether any alternative outlasts the plan"
-    )
-    assert title(more=[0.1] * 5) == "One alternative saves 10 more of 100 cease-fires than the plan"
-    assert title(more=[0.005] * 5) == "No alternative raises survival by as much as one percentage point"
-    assert "4 times the plan’s risk" in title(war=[0.04] * 5)
+@pytest.mark.slow
+def test_no_heading_of_a_finding_is_assembled_from_numbers():
+    article = served_page().partition('id="reliability-title"')[2].partition('id="stage"')[0]
+    headings = [re.sub("<.*?>", "", each) for each in re.findall("<h2.*?</h2>", article)]
+    assert len(headings) > 5 and not [each for each in headings if re.search(r"\d", each)]
 
 
 @pytest.mark.slow

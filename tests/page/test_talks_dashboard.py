@@ -51,7 +51,7 @@ def test_skipping_gives_the_agreement_in_the_web_apps_words():
 
 @pytest.mark.parametrize(
     ("address", "button", "link"),
-    [("/", "Another cease-fire", "?view=talks"), ("/?view=talks", "Skip to the end", "./")],
+    [("/", "Another cease-fire", "?view=talks"), ("/?view=talks", "Start from round 1", "./")],
 )
 def test_the_address_selects_the_page_and_no_link_replaces_it(address, button, link):
     @solara.component
@@ -68,7 +68,7 @@ def test_the_address_selects_the_page_and_no_link_replaces_it(address, button, l
 
 
 def open_talks(context, address):
-    """Open the dashboard, set its reliability and press Play, and return it with the tab that its link opens."""
+    """Open the dashboard, set its reliability and press Play, and return it with the talks' tab at round 1."""
     page = context.new_page()
     context.set_default_timeout(PATIENCE)
     page.goto(address)
@@ -77,6 +77,8 @@ def open_talks(context, address):
     page.get_by_role("button", name="▶").click()
     with context.expect_page() as opened:
         page.get_by_role("link", name="Watch the talks").click()
+    opened.value.get_by_text("Russia and Ukraine agree after").wait_for()
+    opened.value.get_by_role("button", name="Start from round 1").click()
     opened.value.get_by_text("In round 1, the United States proposes: ").wait_for()
     return page, opened.value
 

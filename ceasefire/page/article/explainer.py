@@ -1,6 +1,6 @@
-"""Turn precomputed results into the titles, sentences, geometry and data tables of the explainer's charts.
+"""Turn precomputed results into the numbers, geometry and data tables of the explainer's charts.
 
-``charts.html.j2`` draws what these functions return. Every claim in a title depends on the numbers.
+``charts.html.j2`` draws what these functions return. A test checks what their headings claim.
 """
 
 from __future__ import annotations
@@ -9,14 +9,12 @@ import math
 from collections.abc import Sequence
 from typing import Any
 
-from analysis.estimation.reported import Estimate
-from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE, Verdict, verdict_of
 from ceasefire.page.article import labels
 from ceasefire.page.article.first_section import ARM_LABELS, DAYS, YEAR, Stored
-from ceasefire.page.article.texts import in_hundred, more, risk
+from ceasefire.page.article.texts import in_hundred, risk
 from environment.frameworks import framework as frameworks
 from environment.frameworks.names import PLAN
-from environment.support.formatting import PARENTHESES, between, fixed, format_points, told_apart
+from environment.support.formatting import PARENTHESES, between, fixed, format_points
 
 COLOURS = {"monitors": "mo", "acts": "ua", "plan": "pa"}
 """CSS class of each arm."""
@@ -42,7 +40,6 @@ def survival_chart(position: Stored) -> dict[str, Any]:
     last = {arm: shares[arm][-1] for arm in ARM_LABELS}
     heights = {arm: [round(BOTTOM - (BOTTOM - TOP) * each, 1) for each in (1, *shares[arm])] for arm in last}
     return {
-        "title": _survival_title(position),
         "x": [round(100 * day / DAYS[-1], 2) for day in (0, *DAYS)],
         "y": heights,
         "marks": [
@@ -66,38 +63,13 @@ def survival_chart(position: Stored) -> dict[str, Any]:
     }
 
 
-def _survival_title(position: Stored) -> str:
-    """Compare the plan with Ukraine alone after five years. Only this difference is stored with a paired margin."""
-    plan, alone = (position["shares"][arm][-1] for arm in ("plan", "acts"))
-    lead = Estimate.around(plan - alone, position["chance_added"][-1] / 100, position["runs"])
-    ended = f"{100 - round(100 * plan)} of 100 cease-fires end within five years"
-    verdict = verdict_of(lead, SMALL_SHARE)
-    if verdict is Verdict.UNDECIDED:
-        return f"These runs cannot tell whether the plan keeps its lead over Ukraine alone: {ended}"
-    if verdict is Verdict.SMALL:
-        return f"In the long run, the partners change survival by less than {SMALL_SHARE.words}: {ended}"
-    if lead.value > 0:
-        return f"The plan keeps its lead over Ukraine alone, but {ended}"
-    return f"The plan falls behind Ukraine alone, and {ended}"
-
-
 def frameworks_chart(estimates: Stored) -> dict[str, Any]:
     """Describe the scatter plot of survival and risk, given the result of `page.estimates.framework_estimates`."""
     dots = [_dot(name, each) for name, each in estimates.items()]
     plan = dots[[*estimates].index(PLAN)]
     riskiest = max(dots, key=lambda dot: dot["war"][0])
-    alternatives = len(dots) - 1
-    title = _gains_title(
-        [_monte_carlo(dot["more"]).corrected(alternatives) for dot in dots if dot is not plan]
-    )
-    added_risk = _monte_carlo(riskiest["war"]).minus(_monte_carlo(plan["war"])).corrected(alternatives)
-    if plan["war"][0] and verdict_of(added_risk, SMALL_RISK) is Verdict.CHANGE:
-        ratio = riskiest["war"][0] / plan["war"][0]
-        times, _ = told_apart(ratio, 1, int(ratio < 3), fixed)
-        title += f", and the riskiest has {times} times the plan’s risk of direct war"
     ends = ("", "_p05", "_p95", "_monte_carlo_low", "_monte_carlo_high")
     return {
-        "title": title,
         "plan": plan,
         "riskiest": riskiest,
         "dots": sorted(dots, key=lambda dot: -dot["holds"][0]),
@@ -108,25 +80,6 @@ def frameworks_chart(estimates: Stored) -> dict[str, Any]:
             *([dot["name"], dot["label"], *dot["holds"], *dot["war"]] for dot in dots),
         ],
     }
-
-
-def _monte_carlo(stored: Sequence[float | None]) -> Estimate:
-    """Read an estimate and its Monte Carlo interval from the result of `page.estimates.row_as_json`."""
-    value, _, _, low, high = stored
-    return Estimate.from_row({"estimate": value, "low": low, "high": high})
-
-
-def _gains_title(gains: Sequence[Estimate]) -> str:
-    """Describe the alternatives' gains over the plan. They are not paired with each other, so none is best."""
-    rises = [
-        gain.value for gain in gains if gain.value > 0 and verdict_of(gain, SMALL_SHARE) is Verdict.CHANGE
-    ]
-    if not rises:
-        if any(verdict_of(gain, SMALL_SHARE) is Verdict.UNDECIDED for gain in gains):
-            return "These runs cannot tell whether any alternative outlasts the plan"
-        return f"No alternative raises survival by as much as {SMALL_SHARE.words}"
-    subject = "One alternative saves" if len(rises) == 1 else "Some alternatives save up to"
-    return f"{subject} {more([max(rises), None, None], ' of 100 cease-fires')} than the plan"
 
 
 def _dot(name: str, estimates: Stored) -> dict[str, Any]:

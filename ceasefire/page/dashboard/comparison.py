@@ -23,8 +23,9 @@ LUCK = "Any one is mostly luck"
 def example_heading(model: VisitorModel) -> str:
     """Return HTML that says how the example was chosen and, if that is precomputed, how often two endings differ."""
     is_picked = {"seed": model.live.seed, "replication": model.live.replication} == picked_run()
-    luck = f"{LUCK}, and this one was picked." if is_picked else f"{LUCK}."
-    return f"<h2>One cease-fire, twice</h2><p>{luck} {_differing_endings(model)}</p>"
+    luck = f"{LUCK}; this one was picked to show all three tiers." if is_picked else f"{LUCK}."
+    title = "One cease-fire, twice" if len(_labels(model)) > 1 else "One cease-fire"
+    return f"<h2>{title}</h2><p>{luck} {_differing_endings(model)}</p>"
 
 
 def _differing_endings(model: VisitorModel) -> str:
@@ -43,17 +44,26 @@ def _differing_endings(model: VisitorModel) -> str:
 
 
 def timelines(model: VisitorModel) -> str:
-    """Return HTML with the timelines of the opening settings and of the visitor's, and the day that is being played."""
+    """Return HTML with the timeline of the opening settings, that of any others, and the day that is being played."""
     opening, own = model.opening_timeline(), model.own_timeline()
     days, today = max(opening.horizon, own.horizon), current_hour(model) / 24
-    opening_settings = _settings(model.opening, opening)
-    further_changes = _further_changes(model)
+    rows = "".join(
+        draw_timeline(timeline, label, days, timeline.avoided(opening), today)
+        for timeline, label in zip((opening, own), _labels(model), strict=False)
+    )
+    return f'<div class="timelines">{rows}{draw_axis(days, today)}</div>'
+
+
+def _labels(model: VisitorModel) -> list[str]:
+    """Return the label of the opening timeline, followed by that of the visitor's unless the two are the same."""
+    opening, own = model.opening_timeline(), model.own_timeline()
+    opening_settings, further_changes = _settings(model.opening, opening), _further_changes(model)
+    own_settings = [*_settings(model.opening | model.given, own), *further_changes]
     if further_changes:
         opening_settings.append("opening settings")
-    own_settings = [*_settings(model.opening | model.given, own), *further_changes]
-    upper = draw_timeline(opening, ", ".join(opening_settings), days, (), today)
-    lower = draw_timeline(own, ", ".join(own_settings), days, own.avoided(opening), today)
-    return f'<div class="timelines">{upper}{lower}{draw_axis(days, today)}</div>'
+    if own_settings == opening_settings:
+        return [", ".join(opening_settings)]
+    return [", ".join(opening_settings), ", ".join(own_settings)]
 
 
 def _settings(arguments: Mapping[str, Any], timeline: Timeline) -> list[str]:
@@ -66,7 +76,7 @@ def _settings(arguments: Mapping[str, Any], timeline: Timeline) -> list[str]:
     for row in timeline.changes:
         since = f" from day {row.time // DAY}" if row.time >= DAY else ""
         if row.event == Event.STANCE_FIXED:
-            phrases[STANCE] = f"US {STANCES[int(row.x)]}{since}"
+            phrases[STANCE] = f"US stays {STANCES[int(row.x)]}{since}"
         else:
             phrases[RELIABILITY] = f"At {row.x:.0%}{since}"
     return list(phrases.values())

@@ -33,8 +33,7 @@ OPTION_NAMES = {
     Event.REVIEW: ("Stop", "Continue", "Escalate"),
 }
 BAR_NOTES = (
-    "The bars are points of expected utility, and their scales differ. Better options are more likely to be taken (✓). "
-    "A recent truce can hold back minor fire.",
+    "The bars are points of expected utility, and their scales differ. Better options are more likely to be taken (✓).",
     "Peace and war are valued for the day of Russia’s next review, with the forces and the experience that it has "
     "today. Its gain from war is assumed, and grows as its forces recover. The response that it expects depends on "
     "the partners’ promises, and on what it has seen them do.",
@@ -43,6 +42,8 @@ BAR_KEY = "Bars show what Russia expects each option to be worth, in points. ✓
 NO_OPPORTUNITY = (
     '<div class="empty"><h4>Opportunities for a violation</h4><p>Russia has had none yet.</p></div>'
 )
+NOT_BEST = '<p class="why">Not its best option: it is assumed to err at times.</p>'
+HELD_BACK = '<p class="why">It chose to fire, but the recent truce held it back.</p>'
 ONLY_BUILT_IN = "<p>The values of this decision are shown only for runs of the built-in agents.</p>"
 
 
@@ -55,6 +56,7 @@ class _Recorder:
         self.state = self.replay.state
         self.state["own"][RUSSIA] = questions.IN_PYTHON
         self.values: dict[tuple[int, int, int], list[float]] = {}  # by time, event and sector
+        self.orders: dict[tuple[int, int], int] = {}  # levels chosen at opportunities, by time and sector
         self.weighing: Weighing | None = None  # at the latest strategic review
         self.agrees = True  # whether the replay has reproduced the run so far
 
@@ -78,7 +80,8 @@ class _Recorder:
             case questions.AT_OPPORTUNITY:
                 russia.weighs_levels.compiled(leader, seen)
                 self.values[now, Event.OPPORTUNITY, int(seen["sector"])] = leader["options"].tolist()
-                return float(russia.at_opportunity.compiled(leader, seen))
+                self.orders[now, int(seen["sector"])] = level = russia.at_opportunity.compiled(leader, seen)
+                return float(level)
             case questions.AT_REVIEW:
                 russia.weighs_review.compiled(leader, seen)
                 self.values[now, Event.REVIEW, int(seen["sector"])] = leader["options"][:3].tolist()
@@ -162,7 +165,7 @@ def russias_options(model: CeasefireModel) -> str:
     """Return HTML bar charts of Russia's values of peace and war, and of its options at its recent decisions."""
     charts = _peace_or_war(model)
     if not _russia_renounced(model):
-        decisions = "".join(_decision(row, option_values(model, row)) for row in shown_decisions(model))
+        decisions = "".join(_decision(model, row) for row in shown_decisions(model))
         charts += decisions or NO_OPPORTUNITY
     return f'<div class="options russia"><h3>How Russia decides</h3>{charts}<small>{BAR_KEY}</small></div>'
 
@@ -173,7 +176,8 @@ def _peace_or_war(model: CeasefireModel) -> str:
         heading = f"<h4>Peace or war<span>{when(model.now / HOUR)}</span></h4>"
         if weighing is None:
             return f"{heading}<p>Russia chose war.</p>{ONLY_BUILT_IN}"
-        return f"""{heading}{_bars(names, (weighing.peace, weighing.war), taken=1)}
+        reason = NOT_BEST if round(weighing.war, 1) < round(weighing.peace, 1) else ""
+        return f"""{heading}{_bars(names, (weighing.peace, weighing.war), taken=1)}{reason}
             <p>Its chance of renouncing was {format_percent(weighing.probability)}.</p>"""
     if model.over or not reviews_by_built_in_rule(model, RUSSIA):
         return ""
@@ -183,14 +187,27 @@ def _peace_or_war(model: CeasefireModel) -> str:
     return heading + _bars(names, (weighing.peace, weighing.war))
 
 
-def _decision(decision: Row, values: list[float] | None) -> str:
-    event = Event(decision.event)
+def _was_held_back(model: CeasefireModel, decision: Row) -> bool:
+    """Return whether Russia chose to fire at an opportunity, but the restraint of a truce prevented it."""
+    recorder = _recorded(model)
+    if recorder is None or decision.event != Event.OPPORTUNITY:
+        return False
+    return recorder.orders[decision.time, decision.sector] != decision.level
+
+
+def _decision(model: CeasefireModel, decision: Row) -> str:
+    event, values = Event(decision.event), option_values(model, decision)
     place = at(tables.sectors()[decision.sector].name)
     heading = f"<h4>{event.name.capitalize()} {place}<span>{when(decision.time / HOUR)}</span></h4>"
     if values is None:
         return heading + ONLY_BUILT_IN
     taken = decision.level if event == Event.OPPORTUNITY else int(decision.x)
-    return heading + _bars(OPTION_NAMES[event], values, taken)
+    chart = heading + _bars(OPTION_NAMES[event], values, taken)
+    if _was_held_back(model, decision):
+        return chart + HELD_BACK
+    if round(values[taken], 1) < round(max(values), 1):
+        return chart + NOT_BEST
+    return chart
 
 
 def _bars(names: Sequence[str], values: Sequence[float], taken: int | None = None) -> str:

@@ -5,13 +5,14 @@ from __future__ import annotations
 import copy
 import threading
 from bisect import bisect_left
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from contextlib import suppress
 from itertools import islice
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 
-from environment.engine.compiled_scenario import SIDES
+from environment.engine.compiled_scenario import RUSSIA, SIDES
 from environment.engine.compiler import plain
 from environment.events.endings import COLLAPSE, DIRECT_WAR, SURVIVED
 from environment.log import Event, Row
@@ -19,14 +20,14 @@ from environment.model import CeasefireModel
 from environment.rules.draws import DAY, HOUR
 from environment.state import ATTACK
 
+RISES = Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES
+ENDS = Event.VIOLATION_ENDS, Event.HALTED
+CALLS = Event.TIER_OPENED, Event.TIER_CALLED_AGAIN
 NOTABLE = {
-    Event.VIOLATION_BEGINS,
-    Event.VIOLATION_ESCALATES,
-    Event.VIOLATION_ENDS,
-    Event.HALTED,
+    *RISES,
+    *ENDS,
+    *CALLS,
     Event.VERIFIED,
-    Event.TIER_OPENED,
-    Event.TIER_CALLED_AGAIN,
     Event.TIER_DELIVERED,
     Event.DEADLINE_MISSED,
     Event.EXCHANGE,
@@ -39,8 +40,49 @@ MODEL_LOCK = threading.RLock()
 """Held while a model is changed or drawn: Mesa plays in one thread, and buttons are handled in another."""
 
 
+class AttackCall(NamedTuple):
+    """The last call of a tier during a Russian major attack, or its beginning if no tier is called. Times are in ms."""
+
+    time: int
+    end: int  # of the attack
+
+
+def attack_calls(log: Sequence[Row]) -> list[AttackCall]:
+    """Return an `AttackCall` for each Russian major attack in the log of a finished run, in order of time."""
+    calls, under_way = [], dict[int, int]()  # by sector: the time of the call
+    for row in log:
+        is_attack = row.actor == RUSSIA and row.event in RISES and row.level == ATTACK
+        if is_attack or (row.event in CALLS and row.sector in under_way):
+            under_way[row.sector] = row.time
+        elif row.actor == RUSSIA and row.event in ENDS and row.sector in under_way:
+            calls.append(AttackCall(under_way.pop(row.sector), row.time))
+    return sorted(calls + [AttackCall(time, log[-1].time) for time in under_way.values()])
+
+
 class DashboardModel(CeasefireModel):
-    """A `CeasefireModel` that can run to its next notable event or its ending, even while it is playing."""
+    """A `CeasefireModel` that can run to its next major attack, notable event or ending, even while it is playing."""
+
+    _slow_until = 0.0  # the hour at which the watched attack ends
+
+    @property
+    def is_slowed(self) -> bool:
+        """Whether a step takes at most an hour, because the attack of `run_to_next_attack` is still under way."""
+        return bool(self.time < self._slow_until)
+
+    def _next_step(self) -> None:
+        self.run_for(min(1, self.hours_per_step) if self.is_slowed else self.hours_per_step)
+
+    def run_to_next_attack(self) -> bool:
+        """Advance to the next `AttackCall`, and return whether there is one. If not, the model stays where it is."""
+        with MODEL_LOCK:
+            ahead = copy.deepcopy(self)
+            with suppress(Exception):  # a user's agent may fail later, which the timeline reports
+                ahead.run()
+            call = next((each for each in attack_calls(ahead.live.log) if each.time > self.now), None)
+            if call:
+                self.run_until(call.time / HOUR)
+                self._slow_until = call.end / HOUR
+            return call is not None
 
     def run_to_next_event(self) -> None:
         """Advance to the next notable event, which is found by running a copy ahead."""

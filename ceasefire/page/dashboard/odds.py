@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import inspect
+import json
 import math
 from collections.abc import Callable, Mapping
 from html import escape
 from typing import Any, NamedTuple
+from urllib.parse import urlencode
 
 from ceasefire.page.dashboard.curves import (
     ASSUMED_RELIABILITY,
@@ -18,12 +20,14 @@ from ceasefire.page.dashboard.curves import (
     ukraine_alone,
 )
 from ceasefire.page.dashboard.visitor import RELIABILITY, STANCE, VisitorModel
-from environment.frameworks.framework import Framework
+from environment.frameworks.framework import Framework, shipped
+from environment.frameworks.names import PLAN
 from environment.log import STANCES
 from environment.support.formatting import fixed, format_percent, format_points
 from environment.support.platforms import shell_join
 from experiments.designs.study_commands import as_options
 from experiments.settings.keywords import RULES
+from experiments.settings.plain_names import stored_framework
 
 SWEPT = f"reliability=0,0.2,{ASSUMED_RELIABILITY},0.6,0.8,1"
 NOTE = "The curves are precomputed model results, not a forecast."
@@ -58,7 +62,10 @@ CHARTS = (
 
 
 def odds(model: VisitorModel) -> str:
-    """Return HTML with the curves and the risk of direct war at the visitor's settings, or else with a command."""
+    """Return HTML with the curves and the risk of direct war at the visitor's settings, or say where to get them."""
+    if address := ask_address(model):
+        return f"""<p class="odds-elsewhere"><b>The curves are precomputed for the plan only.</b>
+            <a href="{escape(address)}" target="_blank">Get the odds for your settings in Ask</a>.</p>"""
     if model.departures():
         return f"""<div class="odds-command"><p><b>The odds for your settings are not precomputed.</b> This command
             computes survival; add <code>--quantity major_attacks</code> or <code>--quantity war_risk</code> for the
@@ -134,6 +141,22 @@ def _description(chart: Chart, stance: str, alone: float, assumed: float) -> str
         f"A curve from {first} at no reliability to {last} at full reliability. "
         f"Ukraine alone: {chart.words(alone)}. The assumed case: {chart.words(assumed)}."
     )
+
+
+def ask_address(model: VisitorModel) -> str:
+    """Return the web app's address for the odds of another framework or incentive; empty for any other departure."""
+    departures, shown = model.departures(), model.shown_settings()
+    is_named = all(isinstance(value, str) for value in departures.values())
+    if not departures or not is_named or departures.keys() - {"framework", "violator"}:
+        return ""
+    framework = stored_framework(departures.pop("framework", PLAN))
+    if framework not in shipped():
+        return ""
+    settings = departures | stance_settings(shown[STANCE], model.initial_stance)
+    if shown[RELIABILITY] != ASSUMED_RELIABILITY:
+        settings[RELIABILITY] = shown[RELIABILITY]
+    question = json.dumps({"framework": framework, "settings": settings}, separators=(",", ":"))
+    return f"page/#{urlencode({'q': 'own', 'own': question})}"
 
 
 def sweep_command(model: VisitorModel) -> str:

@@ -13,28 +13,24 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-import numpy as np
-
-from analysis.estimation.arms import YEAR, Arm
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE, EstimateTable
 from analysis.estimation.estimates import share_estimate
 from analysis.estimation.quantities import ATTACKS, HOLDS, WAR
-from analysis.one_run.history import EXPANDED_ATTACK, simulate_history
 from ceasefire.page.dashboard.curves import ASSUMED_RELIABILITY, ASSUMED_STANCE, FILE, stance_settings
 from ceasefire.page.estimates import RUNS, arms_of, as_json, compared
+from ceasefire.page.replay.opening import opening_replication
 from ceasefire.page.request import CeasefireRequest
 from environment.log import STANCES
-from experiments.designs.study import DEFAULT_SEED
 from experiments.running.in_memory import RecentShards
 from experiments.storage.journal import journal, write_whole
-from experiments.uncertainty.parameter_sets import replication_scenario
 from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 RELIABILITIES = (0.0, 0.1, 0.2, 0.3, ASSUMED_RELIABILITY, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1.0)
 """The simulated points. They are closer near 100%, where the curve for a disengaged United States is steep."""
 QUANTITIES = {"survival": HOLDS, "attacks": ATTACKS, "war_risk": WAR}
 CANDIDATES, FIRMER_RELIABILITY = 1000, 0.6
-"""The number of replications, and the higher reliability, in the rule of `opening_replication`."""
+"""The replications from which the opening run is picked, and a reliability that only the curves' key records."""
 
 
 def request_of(stance: str, reliability: float) -> CeasefireRequest:
@@ -54,26 +50,6 @@ def point_of(table: EstimateTable, assumed: Arm) -> dict[str, list[float | None]
 def _levels(table: EstimateTable, arm: str) -> dict[str, list[float | None]]:
     rows = {name: table.row(key, 0, arm=arm) for name, key in QUANTITIES.items()}
     return {name: as_json(row.value, row.p05, row.p95) for name, row in rows.items()}
-
-
-def opening_replication(assumed: Arm, firmer: Arm) -> int:
-    """Return the replication with which the dashboard opens, given the runs at 41% and at 60% reliability.
-
-    Of the first thousand that collapse in the second half of the year at 41% but last at 60%, it is the one with the
-    earliest major attack by Russia. If there is none, it is the first replication.
-    """
-    collapses_late = (assumed.ended("collapse") > 0) & (assumed.column("days_survived") > YEAR / 2)
-    is_saved = collapses_late & (firmer.held > 0)
-    candidates = np.flatnonzero(is_saved[:CANDIDATES]).tolist()
-    return int(min(candidates, key=_first_attack_hour, default=0))
-
-
-def _first_attack_hour(replication: int) -> float:
-    plan = request_of(ASSUMED_STANCE, ASSUMED_RELIABILITY).undrawn
-    scenario = replication_scenario(plan, DEFAULT_SEED, replication)
-    violations = simulate_history(scenario, DEFAULT_SEED, replication).violations
-    attacks = [each for each in violations if each.side == "Russia" and each.level == EXPANDED_ATTACK]
-    return min((attack.steps[-1][0] for attack in attacks), default=np.inf)
 
 
 def _key(runs: int, points: Mapping[str, Iterable[Any]] | None = None) -> Key:
@@ -113,10 +89,9 @@ def renew(path: Path = FILE, runs: int = RUNS) -> None:
     known = RecentShards()
     tables = {stance: compared(request_of(stance, ASSUMED_RELIABILITY), runs, known) for stance in STANCES}
     assumed = arms_of(tables[ASSUMED_STANCE])["plan"]
-    firmer = arms_of(compared(request_of(ASSUMED_STANCE, FIRMER_RELIABILITY), runs, known))["plan"]
     content: dict[str, Any] = {
         "key": _key(runs)._asdict(),
-        "replication": opening_replication(assumed, firmer),
+        "replication": opening_replication(min(runs, CANDIDATES)),
         "ukraine_alone": {stance: _levels(table, UKRAINE_ALONE) for stance, table in tables.items()},
         "curves": {stance: {} for stance in STANCES},
     }

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from functools import cached_property
+from functools import cached_property, partial
 from html import escape
 from typing import Any
 
 import mesa
+import reacton
 import solara
 from mesa.visualization import Slider, SolaraViz
 from mesa.visualization.utils import force_update, update_counter
@@ -18,6 +19,7 @@ from analysis.talks.demands import Demands
 from analysis.talks.demands_chart import demands_figure
 from ceasefire.page.dashboard.model import MODEL_LOCK
 from ceasefire.page.dashboard.pace import pace
+from ceasefire.page.dashboard.side_menu import reset
 from environment.support.plain_values import whole_number
 from environment.talks.parameters import schema
 from experiments.talks.course import first_talks
@@ -113,7 +115,7 @@ def _table_row(tag: str, cells: tuple[str, ...]) -> str:
 def negotiation(model: WatchedTalks) -> None:
     """Show the present proposal or the agreement in words, and each side's demand with all proposals so far."""
     update_counter.get()
-    talks = model.talks.model
+    talks, page = model.talks.model, reacton.core.get_render_context()
     with MODEL_LOCK, house_style():
         demands = Demands(talks.space, model.talks.meeting(), talks.values)
         finding = demands.finding()
@@ -128,7 +130,10 @@ def negotiation(model: WatchedTalks) -> None:
     with solara.Div(classes=["ceasefire", "negotiation"]):
         with solara.Div(classes=["toolbar"]):
             solara.HTML("h1", "A simulated negotiation")
-            solara.Button("Skip to the end", on_click=skip, disabled=not model.running, small=True)
+            if model.running:
+                solara.Button("Skip to the end", on_click=skip, small=True)
+            else:
+                solara.Button("Start from round 1", on_click=partial(reset, page), small=True)
         solara.HTML(unsafe_innerHTML=status, classes=["status"], attributes={"role": "status"})
         source = f"data:image/svg+xml;base64,{b64encode(chart).decode()}"
         solara.HTML("img", style={"width": "100%"}, attributes={"src": source, "alt": finding})
@@ -137,12 +142,18 @@ def negotiation(model: WatchedTalks) -> None:
 
 def _proposal_words(demands: Demands) -> str:
     if demands.meeting.outcome >= 0:
-        return "The talks end without an agreement. Reset, in the side menu, starts again with the parameters there."
+        return "The talks end without an agreement."
     return f"In round {demands.meeting.rounds}, the United States proposes: {demands.latest_proposal()}."
+
+
+def _finished_talks() -> WatchedTalks:
+    model = WatchedTalks()
+    model.run_to_ending()
+    return model
 
 
 @solara.component
 def talks_page() -> None:
-    """Show a negotiation with Mesa's controls, with a separate model for each visitor."""
-    model = solara.use_memo(WatchedTalks, [])
+    """Show a finished negotiation with Mesa's controls, with a separate model for each visitor."""
+    model = solara.use_memo(_finished_talks, [])
     SolaraViz(model, components=[negotiation], model_params=CONTROLS, name="Talks")

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from html import escape
 
 from agents.doing import BLOCKED, DELIVERED, Activity, Snapshot
-from ceasefire.page.dashboard.model import final_rows, recent_rows, renunciation
+from ceasefire.page.dashboard.breach import BreachSnapshot
+from ceasefire.page.dashboard.model import recent_rows
 from ceasefire.page.replay.map import at
 from environment.data import tables
 from environment.log import Event, record
@@ -24,11 +25,9 @@ STATUSES = {
 }
 """The words for each status on a tile, and in the legend."""
 TILE_KEY = (
-    "Each state’s choice at its highest tier. ✓ Has arrived. * Rules out troops. Bars show strength. "
-    "Reliability is a partner’s chance of responding to a typical breach."
+    "✓ Has arrived. * Rules out troops. Bars show strength. Select a tile for its reasons at each tier."
 )
 VERBS = {"decline": "declines", "support": "only supports", "force": "sends combat forces"}
-TILE_NOTE = "Select a state’s tile for its reasons and its probability of responding."
 
 
 def with_tip(html: str, name: str, tip: str) -> str:
@@ -40,20 +39,46 @@ def with_tip(html: str, name: str, tip: str) -> str:
         <p class="tip" id="{tip_id}" role="tooltip">{tip}</p>"""
 
 
+def _status(activity: Activity) -> str:
+    return "blocked" if activity.what == BLOCKED else activity.option or "idle"
+
+
+def _is_about_war(activity: Activity) -> bool:
+    return activity.tier is not None and activity.sector is None
+
+
+def strongest(activities: Sequence[Activity]) -> Activity:
+    """Return a state's strongest choice about the war, if it was asked about one, or else about the breach.
+
+    Of equal choices, one that has arrived comes first, and then the one at the highest tier.
+    """
+    candidates = [*filter(_is_about_war, activities)] or activities
+    return max(
+        candidates,
+        key=lambda each: (-[*STATUSES].index(_status(each)), each.what == DELIVERED, each.tier or 0),
+    )
+
+
+def _subject(snapshot: BreachSnapshot, shown: Sequence[Activity]) -> str:
+    """Return the heading of the tiles, which names what the states were asked about."""
+    if any(map(_is_about_war, shown)):
+        return "Each partner’s strongest response to the war"
+    if snapshot.breach:
+        return f"Each partner’s strongest response {at(snapshot.breach['sector'])}, in any tier"
+    return "How the partners decide"
+
+
 def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
-    """Return the HTML of the partners' tiles and their legend."""
-    weights = model.world.weight
+    """Return the HTML of the partners' tiles and their legend, for the breach that the tier cards describe."""
+    in_breach, weights = BreachSnapshot(model), model.world.weight
     partners = [k for k in range(len(tables.states())) if k != model.world.ukraine_state and weights[k] > 0]
     partners.sort(key=lambda k: -weights[k])
-    tiles, statuses, choices = "", [], []
+    tiles, responses = "", []
     for k in partners:
         state, activities = tables.states()[k], snapshot.responder(k)
-        shown = max(
-            activities, key=lambda each: (each.option is not None, each.sector is None, each.tier or 0)
-        )
-        statuses.append(status := "blocked" if shown.what == BLOCKED else shown.option or "idle")
-        if shown.option and shown.what != BLOCKED:
-            choices.append(shown)
+        shown = strongest(in_breach.responder(k))
+        responses.append(shown)
+        status = _status(shown)
         label = f"{state.name}*" if state.rules_out_troops else state.name
         choice, _ = STATUSES[status]
         arrival = " ✓" if shown.what == DELIVERED else ""
@@ -61,16 +86,16 @@ def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
         tip += "".join(response_text(each, now) for each in activities)
         tile = with_tip(f"<span>{label}</span> <b>{choice}{arrival}</b>", state.name, tip)
         tiles += f'<li class="party {status}" style="--strength:{weights[k] / weights[partners[0]]:.1%}">{tile}</li>'
+    statuses = [*map(_status, responses)]
+    choices = [each for each in responses if _status(each) in VERBS]
     legend = "".join(
         f'<li class="{status}"><i>&nbsp;</i>{words}: {statuses.count(status)}</li>'
         for status, (_, words) in STATUSES.items()
         if status != "blocked" or status in statuses
     )
-    is_about_war = renunciation(model) and final_rows(model, Event.WAR_ANSWERED)
-    title = "How the partners respond to the war" if is_about_war else "How the partners decide"
     is_empty = not model.totals.commitments_called and set(statuses) <= {"idle"}
     css_class = "partners empty" if is_empty else "partners"
-    return f"""<div class="{css_class}"><div class="title-row"><h3>{title}</h3>
+    return f"""<div class="{css_class}"><div class="title-row"><h3>{_subject(in_breach, responses)}</h3>
         <ul class="key">{legend}</ul></div><p class="reasons">{main_reasons(model, choices)}</p>
         <ul class="states">{tiles}</ul><small>{TILE_KEY}</small></div>"""
 

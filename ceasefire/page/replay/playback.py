@@ -270,6 +270,7 @@ def breaches_of(history: Playback, tiers: Sequence[Tier], since: float = 0.0) ->
         if id(violation) in cases or (violation.side == "Russia" and violation.level > 1)
     ]
     breaches += [(None, case) for case in history.cases if case.cause is None]
+    numbers = {case: number for number, case in history.numbered_cases.items()}
     for violation, case in breaches:
         subject = violation or case
         assert subject is not None
@@ -279,6 +280,8 @@ def breaches_of(history: Playback, tiers: Sequence[Tier], since: float = 0.0) ->
             continue
         yield {
             "sector": subject.sector,
+            "level": violation.level if violation else None,
+            "case": numbers[case] if case else None,
             "from": round(start, 2),
             "to": _hour(max(ends)),
             "ceased": _hour(ends[0] or start),
@@ -294,7 +297,7 @@ def breaches_of(history: Playback, tiers: Sequence[Tier], since: float = 0.0) ->
 def _turnout(case: CaseHistory | None, number: int) -> dict[str, Any]:
     """Return when a tier was called, how many states it asked, which responded, and the hours of their arrivals.
 
-    The result is empty unless several states were asked. The web app does not read these keys of its public API.
+    The result is empty unless several states were asked.
     """
     tier = case.tiers.get(number) if case else None
     if tier is None or len(tier.answers) < 2:

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
+from ceasefire.page.replay.opening import opening_replication
 from ceasefire.page.request import CeasefireRequest, explanation, playback
 from experiments.compiled import simulate_many
 from experiments.uncertainty.parameter_sets import over_sets
-
-CANDIDATES = 10
-"""Number of short cease-fires from which the opening replay is chosen."""
 
 
 def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[str, Any]]:
@@ -20,7 +18,7 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
     Parameters
     ----------
     count : int
-        Number of cease-fires. The first is short and eventful; about half of the others last a year.
+        Number of cease-fires. The first is the `opening_replication`; about half of the others last a year.
     with_reruns : bool
         Whether to include the counterfactual reruns of the first cease-fire.
     runs : int
@@ -31,14 +29,8 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
     endings = outcomes["ending"]
     lost = [k for k, ending in enumerate(endings) if ending != "survived"]
     held = [k for k, ending in enumerate(endings) if ending == "survived"]
-    # The shortest cease-fires are renounced before the plan's response can be seen.
-    collapsed = [k for k in lost if endings[k] == "collapse"]
-    shortest = sorted(collapsed or lost or held, key=lambda k: float(outcomes["days_survived"][k]))[
-        :CANDIDATES
-    ]
-    opening = min(shortest, key=lambda k: _dullness(playback(replace(usual, replication=k))))
-    others = (k for k in lost if k != opening)
-    chosen = [opening, *held[: count // 2], *others][:count]
+    opening = opening_replication(runs)
+    chosen = [*dict.fromkeys([opening, *held[: count // 2], *lost])][:count]
     listed: list[dict[str, Any]] = []
     for request in (replace(usual, replication=k) for k in chosen):
         story = {**playback(request), "why": explanation(request)}
@@ -51,15 +43,3 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
         changes = {rerun["key"]: rerun["settings"] for rerun in reruns}
         listed.append({"run": name, "ending": story["ending"], "reruns": changes})
     yield "runs", listed
-
-
-def _dullness(story: Mapping[str, Any]) -> float:
-    """Score a replay for the opening; lower is better: short, with one major attack, and with every party acting."""
-    attacks = sum(any(level == 5 for _, level in spell["steps"]) for spell in story["spells"])
-    complete = any(all(row["notes"] for row in breach["rows"]) for breach in story["breaches"])
-    score = float(story["days"])
-    if not attacks:
-        score += 100
-    if not complete:
-        score += 40
-    return score + 5 * attacks

@@ -222,7 +222,7 @@ export function stage({ ended, moved }) {
   });
   new ResizeObserver(() => { if (run) { grow = chart(run, go); grow(t); } }).observe($("#time"));
   return {
-    /** Open a cease-fire at an hour; without one, late in its most severe breach, and "Play" then starts at day 0. */
+    /** Open a cease-fire at an hour; without one, late in its most severe breach with the most responding tiers. "Play" then starts at day 0. */
     open(found, hour) {
       run = found;
       pause();
@@ -231,7 +231,8 @@ export function stage({ ended, moved }) {
       $("#hour").max = Math.ceil(run.end);
       grow = chart(run, go);
       poster = hour == null;
-      const [worst] = [...run.breaches].sort((a, b) => b.weight - a.weight || b.from - a.from);
+      const responding = ({ tiers }) => tiers.filter((tier) => tier.came?.length).length;
+      const [worst] = [...run.breaches].sort((a, b) => b.weight - a.weight || responding(b) - responding(a) || a.from - b.from);
       const late = worst && run.moments.findLast((m) => m.weight >= 7 && m.t >= worst.from && m.t <= (worst.ceased ?? run.end) && m.t < run.end);
       t = Math.min(hour ?? late?.t ?? worst?.from ?? 0, run.end);
       show();
