@@ -13,6 +13,7 @@ from ceasefire.page.dashboard.breach import open_breaches
 from ceasefire.page.dashboard.decisions import HELD_BACK, NOT_BEST, russias_options
 from ceasefire.page.dashboard.model import DashboardModel
 from ceasefire.page.mesa import OPENING
+from ceasefire.page.replay.map import at
 from environment.log import Event, record
 from environment.model import CeasefireModel
 from environment.rules.draws import HOUR
@@ -90,7 +91,7 @@ def test_a_tile_shows_a_states_strongest_choice_in_the_breach_of_the_cards(setti
     for time in sorted(calls):
         model.run_until(time / HOUR + 0.01)
         breach = open_breaches(model)[0]
-        assert breach["sector"] in pictures.tiers(model)
+        assert at(breach["sector"]) in pictures.tiers(model)
         assert choices_on_tiles(model) == strongest_logged_choices(model, breach["case"])
 
 

@@ -141,7 +141,9 @@ def test_an_agent_that_raises_ends_its_timeline_and_not_the_dashboard():
                 raise ValueError("<too late>")
             return 0
 
-    text = timelines(visitor_model(OPENING, {"russia": Faulty}))
+    model = visitor_model(OPENING, {"russia": Faulty})
+    model.choose(RELIABILITY, 0.6)
+    text = timelines(model)
     assert text.count("the run fails") == 2 and "&lt;too late&gt;" in text
 
 

@@ -188,7 +188,9 @@ def test_the_age_of_an_escalated_violation_belongs_to_the_level_at_which_it_bega
     assert "A local incursion at Pokrovsk; began 20 hours ago." in text_of(pictures.everybody(model))
     model.run_until(76)
     screen = text_of(pictures.everybody(model))
-    assert "A major attack at Pokrovsk; began as a local incursion 72 hours ago." in screen
+    escalation = next(row for row in model.log if row.event == Event.VIOLATION_ESCALATES and row.level == 5)
+    hours = round(76 - record(escalation)["t"])
+    assert f"A major attack at Pokrovsk for {hours} hours; began as a local incursion 72 hours ago." in screen
 
 
 def test_the_first_level_of_every_violation_is_the_one_in_the_log():

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import sys
 import tempfile
 from pathlib import Path
@@ -11,13 +10,11 @@ from playwright.sync_api import Browser
 
 from ceasefire.api.sweeps import sweep
 from ceasefire.page.document import exercise_page, single_file, stored
-from environment.model import CeasefireModel
 from tests.support.browsers import PATIENCE, hosted, launched, open_page, visit
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
-SEED, DRAFT = 139, "10101"  # a first draft in the exercise to which all three parties object
-PERCENT = 60  # the reliability in the picture of the dashboard
+SEED, DRAFT = 235, "10101"  # a first draft in the exercise to which all three parties object
 COLOURS = 256
 
 
@@ -32,43 +29,19 @@ def smaller(path: Path) -> None:
         reduced.save(path, optimize=True)
 
 
-def attack_day() -> int:
-    """Return the day of a major attack in the dashboard's run on which the most partners are responding."""
-    from ceasefire.page.dashboard.pictures import everybody
-    from ceasefire.page.mesa import OPENING
-
-    model = CeasefireModel(**OPENING | {"reliability": PERCENT / 100, "hours_per_step": 24})
-    responding = {}
-    while model.running:
-        model.step()
-        picture = everybody(model)
-        is_attack = "<p>A major attack" in picture
-        responding[round(model.time / 24)] = (
-            is_attack,
-            len(re.findall('class="party (force|support)"', picture)),
-        )
-    return max(responding, key=responding.get)
-
-
 def dashboard(browser: Browser, path: Path) -> None:
-    """Save a screenshot of the Mesa dashboard down to the partners' tiles, when they are asked to halt an attack."""
+    """Save a screenshot of the Mesa dashboard after one press, from the tiers down to the partners' tiles."""
     with tempfile.TemporaryDirectory() as own, running(Path(own), "--dashboard") as server:
-        page = browser.new_page(viewport={"width": 1280, "height": 1400})
+        page = browser.new_page(viewport={"width": 1440, "height": 900}, color_scheme="light")
         page.set_default_timeout(PATIENCE)
         page.goto(server.address)
-        page.add_style_tag(content=".first-screen { min-height: 0 !important; }")
-        page.get_by_role("slider", name="Hours per step").press("End")
-        for percent in range(42, PERCENT + 1):
-            page.get_by_role("slider", name="Partners’ reliability").press("ArrowRight")
-            page.get_by_text(f"At {percent}%").wait_for()
-        page.get_by_role("button", name="Reset").click()
-        for day in range(1, attack_day() + 1):
-            page.get_by_role("button", name="Step", exact=True).click()
-            page.get_by_role("heading", name=f"Day {day}, 00:00").wait_for()
+        page.locator(".map").wait_for()
+        page.get_by_role("button", name="Watch a major attack").click()
+        page.get_by_text("A major attack at").wait_for()
         page.mouse.move(0, 0)
         page.wait_for_timeout(2000)  # the other panels follow
         tiles = page.locator(".everybody").bounding_box()
-        clip = {"x": 0, "y": 0, "width": 1280, "height": tiles["y"] + tiles["height"] + 6}
+        clip = {"x": 0, "y": 0, "width": 1440, "height": tiles["y"] + tiles["height"] + 6}
         page.screenshot(path=path, clip=clip, animations="disabled")
     smaller(path)
 

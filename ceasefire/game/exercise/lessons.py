@@ -62,7 +62,7 @@ def habit_lesson(facts: Facts, habit: Habit) -> Lesson:
     promise = f"to {DOES[habit.conduct]} in such attacks"
     if announced.doctrine not in GUARANTEES.values():
         promise = f"{promise} but to {DOES[kept.doctrine.lesser]} in lesser violations"
-    other = f"an honest promise {promise} ({level_words(facts, announced)})"
+    other = f"an honest promise {promise}"
     if is_change(lead):
         text += f" Survival is then {points_words(lead)} {'higher' if lead.value > 0 else 'lower'} than with {other}."
     else:

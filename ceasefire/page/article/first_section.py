@@ -85,6 +85,7 @@ def headline(position: Stored, day: int = YEAR) -> dict[str, Any]:
     return count | {
         "time": TIMES[day],
         "added": gain("acts", likely["added"]),
+        "added_interval": likely["added"],
         "gained": gain("monitors", likely["gained"]),
         "war": position["war"],
         "kept": fixed(SQUARES * position["kept"], 0),

@@ -23,7 +23,7 @@ LUCK = "Any one is mostly luck"
 def example_heading(model: VisitorModel) -> str:
     """Return HTML that says how the example was chosen and, if that is precomputed, how often two endings differ."""
     is_picked = {"seed": model.live.seed, "replication": model.live.replication} == picked_run()
-    luck = f"{LUCK}; this one was picked to show all three tiers." if is_picked else f"{LUCK}."
+    luck = f"{LUCK}; this one was picked to show the plan’s three tiers." if is_picked else f"{LUCK}."
     title = "One cease-fire, twice" if len(_labels(model)) > 1 else "One cease-fire"
     return f"<h2>{title}</h2><p>{luck} {_differing_endings(model)}</p>"
 

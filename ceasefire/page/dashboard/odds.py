@@ -64,8 +64,8 @@ CHARTS = (
 def odds(model: VisitorModel) -> str:
     """Return HTML with the curves and the risk of direct war at the visitor's settings, or say where to get them."""
     if address := ask_address(model):
-        return f"""<p class="odds-elsewhere"><b>The curves are precomputed for the plan only.</b>
-            <a href="{escape(address)}" target="_blank">Get the odds for your settings in Ask</a>.</p>"""
+        return f"""<p class="odds-elsewhere"><b>The odds for your settings are not precomputed.</b>
+            <a href="{escape(address)}" target="_blank">Get them in Ask</a>.</p>"""
     if model.departures():
         return f"""<div class="odds-command"><p><b>The odds for your settings are not precomputed.</b> This command
             computes survival; add <code>--quantity major_attacks</code> or <code>--quantity war_risk</code> for the

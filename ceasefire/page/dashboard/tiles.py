@@ -19,7 +19,7 @@ from environment.support.formatting import counted, listed
 STATUSES = {
     "force": ("sends forces", "sends combat forces"),
     "support": ("supports", "supports without combat"),
-    "decline": ("declines", "declines"),
+    "decline": ("declines", "declines throughout"),
     "blocked": ("is blocked", "is blocked by the lead or a quorum"),
     "idle": ("not asked", "not asked"),
 }

@@ -85,7 +85,7 @@ export function replay(view, { remember, follow }) {
     const custom = isVisitorsCase ? "Simulated under your assumptions" : `${view.text ? `Your own framework, “${run.title}”` : run.title}${run.assumed ? `, assuming that ${run.assumed}` : ""}`;
     const rerun = isUsual({ ...view, settings: {}, fixed_parameters: false }) ? `The same cease-fire if ${run.changed}` : `The same cease-fire if ${run.changed}. ${custom}`;
     const words = run.changed ? rerun : usual() ? "With the plan" : custom;
-    const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked to show all three tiers, and is not typical." : "";
+    const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked to show the plan’s three tiers, and is not typical." : "";
     const fate = run.ending === "survived" ? `lasts all ${run.horizon} days` : `${ENDS[run.ending][0]} on day ${Math.floor(run.end / 24)}`;
     $("#stage-title").textContent = `Hour by hour: a simulated cease-fire that ${fate}`;
     $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, isVisitorsCase && !usual() ? chosen : "", picked, ...(run.caveats ?? [])].join(" ");
