@@ -45,7 +45,8 @@ def test_the_headline_equals_compare(opened: Page, default_comparison: Results) 
     assert [f"{count}%" for count in numbers(opened)] == [row[1].split()[0] for row in rows]
     assert f"With the plan, {numbers(opened)[2]} of 100" in opened.inner_text("#answer-title")
     gain, interval = rows[2][2].removeprefix("+").split(" (")
-    [shown] = re.findall(rf"(\S+) more \(90% interval {re.escape(interval)}", opened.inner_text("#answer"))
+    assert f"With its partners, {interval.removesuffix(')')} more" in opened.inner_text("#answer")
+    [shown] = re.findall(rf"(\S+) more \(90% interval {re.escape(interval)}", opened.text_content("#know"))
     assert round(float(shown)) == int(gain)
     assert rows[2][-1] in opened.inner_text("#frameworks")
     alone, plan = (

@@ -37,15 +37,16 @@ def test_each_rerun_is_described_in_sentences_that_its_replay_bears_out(
     page = open_page(context.new_page(), getattr(address, "address", address))
     visit(page, "stage").get_by_role("button", name="Why does it").click()
     page.wait_for_selector("#why:has-text('The cease-fire collapsed on day')")
-    rows = page.locator("#saves li").all_inner_texts()
+    pair, *rows = page.locator("#saves li").all_inner_texts()
+    assert re.fullmatch(r"If .+ and .+, this cease-fire would have lasted\. .+\. Watch this rerun", pair)
     form = (
         r"If .+, this cease-fire would (have lasted|.+ (on day \d+))\. (.+\. )?Watch this rerun\n"
         r"Of all \d+ simulated cease-fires that ended early, the same change would have saved (\d+|none)\."
     )
     found = [re.fullmatch(form, row) for row in rows]
     assert rows and all(found), rows
-    lasted = sum("would have lasted" in row for row in rows)
-    assert f"It lasted with {lasted} of the {len(rows)} changes." in page.inner_text("#saves")
+    assert not any("would have lasted" in row for row in rows)
+    assert "None of these changes was enough alone, but two together were." in page.inner_text("#saves")
     page.locator("#saves li button").last.click()
     page.wait_for_selector("#which:has-text('The same cease-fire if')")
     assert found[-1] and page.inner_text("#stage-title").endswith(found[-1][2])
@@ -105,7 +106,7 @@ def test_the_keyboard_plays_and_steps_through_events(opened: Page) -> None:
         assert any(event.endswith(seen[-1]) for event in events) and len(seen) < len(events)
     assert "collapses" in seen[-1]
     opened.fill("#day", "3")
-    assert opened.inner_text("#when").startswith("Day 3")
+    assert opened.get_attribute("#hour", "aria-valuetext") == "Day 3, 00:00"
 
 
 def test_a_caption_keeps_the_time_of_its_event(context: BrowserContext, served: Served) -> None:

@@ -35,7 +35,8 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
     for request in (replace(usual, replication=k) for k in chosen):
         story = {**playback(request), "why": explanation(request)}
         name = f"{request.seed}-{request.replication}"
-        reruns = story["why"].get("reruns", ()) if with_reruns and not listed else ()
+        tried = [*story["why"].get("reruns", ()), story["why"].get("pair")]
+        reruns = [each for each in tried if each] if with_reruns and not listed else []
         for rerun in reruns:
             other = replace(request, settings=rerun["settings"])
             yield f"run-{name}-{rerun['key']}", {**playback(other), "why": explanation(other)}
