@@ -257,7 +257,7 @@ def _draws(runs: pd.DataFrame, stored: ResultsFolder) -> pd.DataFrame:
 def _outcomes(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the outcomes under their printed names. They are NaN for a failed run, or if they were not stored."""
     is_done = runs["status"] == "done"
-    derived = pd.DataFrame(derived_columns(runs), dtype=float)
+    derived = pd.DataFrame(derived_columns({name: runs[name] for name in SOURCE_COLUMNS}), dtype=float)
     amounts = {name: runs[column].astype(float).round(digits) for name, (column, digits) in AMOUNTS.items()}
     table = derived.assign(**amounts, **_adjusted(runs)).where(is_done, axis="index")
     table = table.astype({name: int for name in DERIVED_NAMES if table[name].notna().all()})

@@ -41,7 +41,8 @@ def has_too_many_runs(results: WithRuns | None) -> bool:
         return False
     stages = results.stages if isinstance(results, ChangeResults) else (results,)
     entries = (entry for stage in stages for entry in stage.source.entries.values())
-    return sum(entry["rows"] for entry in entries if is_shard(entry["name"])) > MOST_RUNS
+    run_count: int = sum(entry["rows"] for entry in entries if is_shard(entry["name"]))
+    return run_count > MOST_RUNS
 
 
 def runs_file(results: WithRuns | None) -> dict[str, bytes]:
