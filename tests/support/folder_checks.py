@@ -10,7 +10,8 @@ import pandas as pd
 def assert_has_runs_and_key(folder: Path, result) -> None:
     """Check runs.csv against the result, and that the key in answer.md names every file."""
     if hasattr(result, "run_table"):
-        pd.testing.assert_frame_equal(pd.read_csv(folder / "runs.csv"), result.run_table(), check_dtype=False)
+        expected = result.run_table().replace(r"^=", "'=", regex=True)  # a label must not become a formula
+        pd.testing.assert_frame_equal(pd.read_csv(folder / "runs.csv"), expected, check_dtype=False)
     else:
         assert not (folder / "runs.csv").exists()
     key = (folder / "answer.md").read_text("utf-8").partition("\n## Files\n")[2]
