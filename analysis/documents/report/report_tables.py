@@ -55,15 +55,15 @@ from environment.support.formatting import BRACKETS, PARENTHESES, between, fixed
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.settings.scenario import UKRAINE_ACTS
-from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS, is_shard
+from experiments.storage.layout import LIKELY, RUNS_TABLE, UKRAINE_ACTS_RUNS, is_shard
 
 ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "survived"}
 NOTE = (
     "Major attacks, violence and the risk of direct war are counted until the cease-fire ends. With monitoring only "
     "nobody responds, so the risk of direct war is 0. Violence of 100% is open war along the whole line."
 )
-OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv", "answer.csv")
-"""CSV files that `csv_tables` skips, because they have a dedicated table or list only settings."""
+OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv", "answer.csv", RUNS_TABLE)
+"""CSV files that `csv_tables` skips, because they have a dedicated table, or list only settings or single runs."""
 LABELS = ("parameter", "value")
 """Columns that are always treated as row labels, even if their values are numeric."""
 DIGITS = 3
