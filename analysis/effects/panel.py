@@ -142,7 +142,8 @@ def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
 def numeric_values(values: pd.Series) -> pd.Series:
     """Return a parameter's values as numbers, with NaN for text. A case's name is text, even if it has only digits."""
     objects = values.astype(object)
-    return pd.to_numeric(objects.mask([isinstance(value, str) for value in objects]), errors="coerce")
+    is_text = np.array([isinstance(value, str) for value in objects], bool)
+    return pd.to_numeric(objects.mask(is_text), errors="coerce")
 
 
 def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paired:

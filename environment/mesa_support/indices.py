@@ -46,7 +46,7 @@ def check_index(name: str, value: object, valid: range) -> None:
 
 def check_observation(observation: Any, sectors: int) -> None:
     """Raise `BadInput` if a field of an observation, such as a `Situation`, would select an entry outside a table."""
-    for name in _index_fields(type(observation)):
+    for name in _index_fields(getattr(observation, "_fields", ())):
         value = getattr(observation, name)
         if name == SECTOR:
             check_index(name, value, range(sectors))
@@ -55,5 +55,5 @@ def check_observation(observation: Any, sectors: int) -> None:
 
 
 @cache
-def _index_fields(kind: type) -> list[str]:
-    return [name for name in getattr(kind, "_fields", ()) if name in (*RANGES, SECTOR, RAMP)]
+def _index_fields(fields: tuple[str, ...]) -> list[str]:
+    return [name for name in fields if name in (*RANGES, SECTOR, RAMP)]
