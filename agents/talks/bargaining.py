@@ -9,6 +9,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable
 from dataclasses import dataclass
+from fractions import Fraction
 
 import numpy as np
 from numpy.typing import NDArray
@@ -251,5 +252,16 @@ def distances(gains: Floats, chosen: int) -> dict[str, float]:
     ideal = gains[among].max(axis=0)
     shares = gains[:, ideal > 0.0] / ideal[ideal > 0.0]
     away = np.linalg.norm(shares[among] - shares[chosen], axis=1)
-    apart = {name: float(np.linalg.norm(shares[i] - shares[chosen])) for name, i in points.items()}
+    apart = {name: _length(shares[i] - shares[chosen]) for name, i in points.items()}
     return {"pareto": float(away.min()), **apart}
+
+
+def _length(vector: Floats) -> float:
+    """Return a vector's Euclidean length, with the same last digit on every processor.
+
+    Each square is added with a single rounding. Whether a linear algebra library does that depends on the processor.
+    """
+    sum_of_squares = 0.0
+    for entry in map(Fraction, vector.tolist()):
+        sum_of_squares = float(entry * entry + Fraction(sum_of_squares))
+    return math.sqrt(sum_of_squares)
