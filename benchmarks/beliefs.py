@@ -32,9 +32,9 @@ from environment.engine.compiled_scenario import RUSSIA
 from environment.log import Event
 from environment.rules.draws import DAY
 from environment.state import ATTACK
-from experiments.compiled import run_to_array, simulate_many
+from experiments.compiled import run_to_array, simulate_over_sets
 from experiments.settings.scenario import resolve, resolve_with_ranges
-from experiments.uncertainty.parameter_sets import BLOCK, over_sets, replication_scenario
+from experiments.uncertainty.parameter_sets import BLOCK, replication_scenario
 
 RANGES = {
     "reliability": "0.15..0.6",
@@ -61,7 +61,7 @@ def check_ranges(runs: int) -> Iterator[Figures]:
             resolve_with_ranges(settings={**RANGES, str(key): row[end]}) for end in ("low_end", "high_end")
         )
         low, high = (
-            adjusted_survival(over_sets(simulate_many, each, FRESH_SEED, range(runs))) for each in scenarios
+            adjusted_survival(simulate_over_sets(each, FRESH_SEED, range(runs))) for each in scenarios
         )
         change = Paired.mean(high - low).by_block(np.arange(runs) // BLOCK)
         levels = {"fitted_ends": [row["at_low"], row["at_high"]], "direct_ends": [low.mean(), high.mean()]}

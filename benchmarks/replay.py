@@ -21,10 +21,9 @@ from pathlib import Path
 import ceasefire
 from analysis.estimation.event_counts import Count
 from benchmarks.common import Figures, alternate, finish, ratio, say_machine
-from experiments.compiled import simulate_many
+from experiments.compiled import simulate_over_sets
 from experiments.running.progress import showing_progress
 from experiments.settings.scenario import resolve, without_partners, without_response
-from experiments.uncertainty.parameter_sets import over_sets
 
 QUESTIONS = {
     "month": ceasefire.count("violation", actor="Russia"),
@@ -38,7 +37,7 @@ def simulate(runs: int, days: float) -> None:
     """Simulate the plan and both baselines."""
     plan = resolve(days=days)
     for scenario in (plan, without_partners(plan), without_response(plan)):
-        over_sets(simulate_many, scenario, 1, range(runs))
+        simulate_over_sets(scenario, 1, range(runs))
 
 
 def answer(folder: Path, events: Count, by: str, runs: int | None = None) -> str:

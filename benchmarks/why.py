@@ -23,10 +23,9 @@ from pathlib import Path
 import ceasefire
 from benchmarks.common import Figures, finish, say_machine
 from benchmarks.store import spent
-from experiments.compiled import simulate_many
+from experiments.compiled import simulate_over_sets
 from experiments.designs.study import Study, stored_study
 from experiments.sweep import design_of
-from experiments.uncertainty.parameter_sets import over_sets
 
 
 def processor_seconds(part: Callable[[], object]) -> float:
@@ -47,7 +46,7 @@ def explain(folder: Path, runs: int, studies: list[Study]) -> None:
 def simulate(study: Study) -> None:
     """Simulate every case of a study."""
     for scenario in design_of(study).scenarios:
-        over_sets(simulate_many, scenario, 1, range(study.runs))
+        simulate_over_sets(scenario, 1, range(study.runs))
 
 
 def benchmark(runs: int = 400, rounds: int = 3, days: float = 365.0) -> Figures:

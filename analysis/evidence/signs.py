@@ -37,13 +37,14 @@ from environment.parameters import schema
 from environment.support.toml_files import is_toml, read_toml
 from environment.support.user_files import user_path
 from experiments.engines import ENGINES, load_engine
+from experiments.running.shards import engine_function
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.keys import domain_in_file
 from experiments.settings.plain_names import CALIBRATED, stored_settings
 from experiments.settings.scenario import Scenario, resolve
 from experiments.settings.table import SETS
 from experiments.settings.violators import LOSS
-from experiments.uncertainty.parameter_sets import calibrated_digest, over_sets
+from experiments.uncertainty.parameter_sets import calibrated_digest
 
 FILE = Path(__file__).with_name("signs.toml")
 TESTED_INCENTIVES = ("marginally", "strongly")
@@ -308,9 +309,8 @@ type Run = Callable[[Sequence[Task]], Iterable[Mapping[str, Floats]]]
 
 def simulate_outcomes(task: Task) -> dict[str, Floats]:
     """Simulate a batch of runs and return each outcome per run, with the numerators and denominators of ratios."""
-    simulate = load_engine(ENGINES["compiled"]).run
-    batch = task.scenario, task.seed, range(task.first, task.first + task.runs)
-    runs = over_sets(simulate, *batch) if isinstance(task, CalibratedTask) else simulate(*batch)
+    simulate = engine_function(load_engine(ENGINES["compiled"]), calibrated=isinstance(task, CalibratedTask))
+    runs = simulate(task.scenario, task.seed, range(task.first, task.first + task.runs))
     outcomes: dict[str, Floats] = {}
     for name, (_, read) in OUTCOMES.items():
         values = read(runs)

@@ -27,7 +27,7 @@ from environment.frameworks.names import PLAN
 from environment.log import record
 from environment.parameters import Value
 from environment.support.formatting import listed
-from experiments.compiled import run, simulate_many
+from experiments.compiled import run, simulate_many, simulate_over_sets
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study, override
 from experiments.settings.combining import refuse_two_names
@@ -38,7 +38,6 @@ from experiments.sweep import design_of
 from experiments.uncertainty.parameter_sets import (
     conditional_draws,
     ordered_draws,
-    over_sets,
     replication_scenario,
 )
 from experiments.versioning.earlier_versions import KEY as MODEL_VERSION
@@ -311,7 +310,7 @@ def next_replication(request: CeasefireRequest, ending: str) -> dict[str, str]:
     """
     first = request.replication + 1
     simulate = (
-        partial(over_sets, simulate_many, request.undrawn)
+        partial(simulate_over_sets, request.undrawn)
         if request.draws
         else partial(simulate_many, request.resolved)
     )

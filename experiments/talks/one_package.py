@@ -9,11 +9,11 @@ import numpy as np
 
 from agents.talks.preferences import Draw, Floats, Preferences, drawn
 from environment.rules.draws import uniforms
-from experiments.compiled import simulate_many
+from experiments.compiled import simulate_over_sets
 from experiments.settings.scenario import Scenario
 from experiments.talks.engine import worth_of
 from experiments.talks.setting import Setting
-from experiments.uncertainty.parameter_sets import COLUMN, over_sets, set_index
+from experiments.uncertainty.parameter_sets import COLUMN, set_index
 
 FLEXIBLE = {"talks.red_lines": "cost", "weight.russia.aims": 0}
 """The settings under which Russia crosses its red lines at a price."""
@@ -37,7 +37,7 @@ def drawn_preferences(
 
 def calibrated_runs(scenario: Scenario, seed: int, runs: int) -> dict[str, Any]:
     """Return the outcomes of the runs that a comparison makes of a scenario, as arrays by column."""
-    columns = over_sets(simulate_many, scenario, seed, range(runs))
+    columns = simulate_over_sets(scenario, seed, range(runs))
     columns |= {
         "replication": range(runs),
         COLUMN: [set_index(seed, number, scenario.model_version) for number in range(runs)],

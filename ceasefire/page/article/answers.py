@@ -56,14 +56,13 @@ from environment.frameworks.framework import load, shipped, short_title
 from environment.frameworks.names import PLAN
 from environment.frameworks.text import differences
 from environment.parameters import defaults
-from experiments.compiled import simulate_many
+from experiments.compiled import simulate_over_sets
 from experiments.designs.study import DEFAULT_SEED
 from experiments.storage.journal import journal
 from experiments.storage.quarantine import rescue_others
 from experiments.uncertainty.parameter_sets import (
     BLOCK,
     ordered_draws,
-    over_sets,
     replication_scenario,
 )
 from experiments.versioning.model_record import digest_of
@@ -221,7 +220,7 @@ def count_saved(runs: int) -> dict[str, Any]:
 
     def saved(settings: Mapping[str, Any]) -> int:
         changed = with_settings(usual, settings)
-        again = (over_sets(simulate_many, changed, DEFAULT_SEED, range(k, k + 1))["ending"][0] for k in lost)
+        again = (simulate_over_sets(changed, DEFAULT_SEED, range(k, k + 1))["ending"][0] for k in lost)
         return sum(ending == "survived" for ending in again)
 
     return {"lost": len(lost), "saved": {key: saved(settings) for key, settings in tried.items()}}

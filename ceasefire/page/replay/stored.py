@@ -8,8 +8,7 @@ from typing import Any
 
 from ceasefire.page.replay.opening import opening_replication
 from ceasefire.page.request import CeasefireRequest, explanation, playback
-from experiments.compiled import simulate_many
-from experiments.uncertainty.parameter_sets import over_sets
+from experiments.compiled import simulate_over_sets
 
 
 def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[str, Any]]:
@@ -25,7 +24,7 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
         Number of replications to choose from.
     """
     usual = CeasefireRequest.parse({})
-    outcomes = over_sets(simulate_many, usual.undrawn, usual.seed, range(runs))
+    outcomes = simulate_over_sets(usual.undrawn, usual.seed, range(runs))
     endings = outcomes["ending"]
     lost = [k for k, ending in enumerate(endings) if ending != "survived"]
     held = [k for k, ending in enumerate(endings) if ending == "survived"]
