@@ -3,29 +3,24 @@
 from __future__ import annotations
 
 import textwrap
-from functools import partial
 from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
 
 from analysis.answers.answer import Answer
-from analysis.answers.cases import Cases
 from analysis.answers.caveats import study_caveats
 from analysis.answers.study_facts import TableLine
 from analysis.answers.words.totals import explain_total, format_rate, yearly_rate
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
-from analysis.effects.panel import paired_estimates
 from analysis.estimation.estimates import CONFIDENCE, Estimate
 from analysis.estimation.quantities import VIOLENCE
 from analysis.estimation.residuals import NO_RESIDUALS
-from analysis.estimation.verdicts import SMALL_RATE, SMALL_RELATIVE, is_change
-from analysis.figures.case_rows import Case
+from analysis.estimation.verdicts import SMALL_RATE, is_change
 from analysis.wording import phrases
 from analysis.wording.labels import (
     RELIABILITY,
-    TOTALS,
     ZERO_BASELINE,
     improvement_sign,
     outcome_name,
@@ -58,12 +53,11 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     results.panel(outcome)  # raises the error that says why, if failed runs leave nothing to compare
     table = as_improvements(results.effects(name)).set_index("point")
     estimated = table[table["effect"].notna()]
-    best = None if estimated.empty else _cases(results, estimated, name).ranked[0]
+    best = None if estimated.empty else int(estimated["effect"].idxmax())
     sentences = [
         results.usual_answer().sentences[0],
         _effect_sentence(results, table, name),
         explain_total(wording, name, best),
-        "" if estimated.empty else _differences_sentence(_cases(results, estimated, name)),
     ]
     shown, left_out = strongest_and_weakest(table, MOST_POINTS_SHOWN, "design points")
     heads = [
@@ -125,47 +119,11 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     estimated, name = table[table["effect"].notna()], outcome_subject(outcome)
     if estimated.empty:
         return f"There is no relative effect on {name}, because {ZERO_BASELINE}."
-    cases = _cases(results, estimated, outcome)
-    point = cases.ranked[0]
-    effect, place = cases.cases[point].estimate, results.wording.at(point)
-    if len(table) == 1:
-        place = f"under {results.wording.subject(point)}"
+    point = int(estimated["effect"].idxmax())
+    effect = Estimate(*estimated.loc[point, ["effect", "low", "high"]])
+    place = results.wording.at(point) if len(table) > 1 else f"under {results.wording.subject(point)}"
     counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
-    finding = f"Compared with monitoring only, {_change(name + counted, effect, outcome)} {place}"
-    if len(estimated) == 1:
-        return f"{finding}."
-    if cases.best is not None:
-        is_neutral = TOTALS.fullmatch(outcome) or outcome in results.reported_outcomes
-        is_best = is_change(effect, SMALL_RELATIVE) and effect.value > 0 and not is_neutral
-        return f"{finding}, the best setting." if is_best else f"{finding}."
-    rival = cases.rivals[0]
-    if np.isnan(cases.lead(point, rival).low) and not is_change(effect, SMALL_RELATIVE):
-        return f"{finding}."  # it says already that the runs cannot tell
-    tie = cases.tie(point, rival, f"this effect and the effect {results.wording.at(rival)}")
-    war = cases.war_clause(results.wording.risk_period)
-    return f"{finding}; {tie}, but {war}." if war else f"{finding}; {tie}."
-
-
-def _cases(results: Results, effects: pd.DataFrame, outcome: str) -> Cases[int]:
-    """Return the design points, compared by how much they improve an outcome."""
-    panel, table = results.panel(outcome), results.table
-    falls = paired_estimates(panel, outcome)
-    risk_key = results.wording.risk_key
-
-    def difference(first: int, second: int) -> Estimate:
-        fall = falls[panel.points.index(first)] - falls[panel.points.index(second)]
-        return fall.to_estimate().times(improvement_sign(outcome))
-
-    cases = {
-        point: Case(
-            results.wording.title(TableLine("", point)),
-            Estimate(row["effect"], row["low"], row["high"]),
-            table.get(risk_key, point),
-            phrase=results.wording.at(point),
-        )
-        for point, row in zip(map(int, effects.index), effects.to_dict("records"), strict=True)
-    }
-    return Cases(cases, difference, partial(table.between, risk_key), small=SMALL_RELATIVE)
+    return f"Compared with monitoring only, {_change(name + counted, effect, outcome)} {place}."
 
 
 def _change(subject: str, improvement: Estimate, outcome: str) -> str:
@@ -177,23 +135,6 @@ def _change(subject: str, improvement: Estimate, outcome: str) -> str:
         return clause
     size = change if change.value > 0 else change.times(-1)
     return f"{clause} by {percent(size.value, size.low, size.high)}"
-
-
-def _differences_sentence(cases: Cases[int]) -> str:
-    """Return a sentence that counts the cases which clearly differ from the leading one, by the rule of its ties."""
-    first, *others = cases.ranked
-    if not others:
-        return ""
-    leads = [cases.lead(first, other) for other in others]
-    if all(np.isnan(lead.low) for lead in leads):
-        return "There are too few runs to compare the design points with each other."
-    if len(others) == 1:  # the sentence on the effect has the verdict
-        return ""
-    count = sum(is_change(lead, SMALL_RELATIVE) for lead in leads)
-    if not count:  # the sentence on the effect states the tie
-        return ""
-    place = cases.cases[first].in_sentence
-    return f"The effect {place} clearly differs from that in {count} of the {len(others):,} other cases."
 
 
 def _precision_note(results: Results, effects: pd.DataFrame, outcome: str | None, width: float) -> str:

@@ -267,16 +267,6 @@ def effects() -> Entries:
         _effect_sentence(results, tiny, "violence"),
     )
     yield "A substantial effect", _effect_sentence(results, 100 * tiny, "violence")
-    for heading, violence in {
-        "The best effect": 0.4,
-        "A lead below one point": 0.494,
-        "Level effects": 0.5,
-    }.items():
-        runs = results.runs.assign(
-            violence=results.runs["reliability"].map({0.0: 0.5, 1.0: violence}).fillna(1.0)
-        )
-        table = pd.DataFrame({name: [0.5, 1 - violence] for name in ("effect", "low", "high")})
-        yield heading, _effect_sentence(Results.from_runs(results.study, runs), table, "violence")
 
 
 def outlooks() -> Entries:

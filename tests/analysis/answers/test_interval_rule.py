@@ -6,13 +6,10 @@ import re
 import pytest
 
 from analysis.answers.asking.old_values import old_values
-from analysis.answers.cases import Cases
 from analysis.answers.changes import ChangeResults
 from analysis.answers.words.quantity_notes import WIDENED
-from analysis.documents.effect_summary import _differences_sentence
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
-from analysis.figures.case_rows import Case
 from analysis.wording.notes import WHY_WITHHELD
 from analysis.wording.rounding import change_digits
 from ceasefire.api.changes import changed_study
@@ -49,14 +46,6 @@ def test_a_clear_interval_excludes_zero():
 )
 def test_the_old_value_is_that_of_the_comparison(settings, key, new, old):
     assert old_values(study_of(**settings), {key: new}).get(key) == old
-
-
-def test_the_summary_of_effects_does_not_count_a_tied_case_as_different():
-    effects = {k: Case(str(k), Estimate(value)) for k, value in enumerate((0.5, 0.478, 0.3))}
-    cases = Cases(
-        effects, lambda a, b: Estimate.around(effects[a].estimate.value - effects[b].estimate.value, 0.02)
-    )
-    assert cases.rivals == [1] and "in 1 of the 2 other cases" in _differences_sentence(cases)
 
 
 @pytest.mark.slow

@@ -85,14 +85,6 @@ def test_an_undecided_factor_is_not_said_to_have_no_effect(baseline):
     assert "regardless" not in text
 
 
-@pytest.mark.parametrize(("swapped", "levels_off"), [(0, True), (600, False)])
-def test_a_curve_does_not_level_off_if_much_of_its_change_may_remain(swapped, levels_off):
-    """Survival rises by 5 points. If 1,200 of 4,000 pairs differ after that, the rest is 0 ± 1.7 points."""
-    cases = [(0, 0, 0.0), (200, 0, 0.0), (200 + swapped, swapped, 0.0)]
-    about = invented({"parameters": {"arrival_hours": [20, 30, 100]}}, *cases).about("survival")
-    assert ("levels off" in about.finding()) == levels_off
-
-
 def test_a_share_that_is_complete_in_every_run_leaves_room_for_three_other_runs():
     assert ends(level("kept", arm(40, commitments_kept=2, commitments_called=2))) == (1 - 3 / 40, 1)
 

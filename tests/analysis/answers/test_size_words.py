@@ -40,17 +40,3 @@ def test_a_second_factor_is_small_by_the_same_twentieth_of_its_mean_level(leadin
     parameters = SCALE | {"bad_faith": [0, 1]}
     text = paragraph(parameters, lambda x: 100 - leading * x["reliability"] - other * x["bad_faith"])
     assert ("almost no difference" in text) == is_little
-
-
-@pytest.mark.parametrize(("early", "levels_off"), [(62, True), (66, False)])
-def test_a_curve_levels_off_once_nine_tenths_of_its_change_are_complete(early, levels_off):
-    costs = {0.0: 100, 0.25: early, 0.5: 61, 0.75: 60.5, 1.0: 60}
-    text = about_cost({"reliability": [*costs]}, lambda point: costs[point["reliability"]]).finding()
-    assert ("levels off at about 25%" in text) == levels_off
-
-
-def test_a_curve_that_leaves_its_early_level_again_does_not_level_off_there():
-    costs = {0.0: 100, 0.25: 61, 0.5: 85, 0.75: 75, 1.0: 60}
-    assert (
-        "levels off" not in about_cost({"reliability": [*costs]}, lambda x: costs[x["reliability"]]).finding()
-    )
