@@ -114,15 +114,13 @@ class StudyNotes(StudyFacts):
         sources = f"{set_count} {self.sets}"
         if self.has_ranges:
             sources += " and the given 90% ranges"
-        intervals = f"{OVER_SETS}s over {sources} ({size})."
-        fewest_runs = min(len(arm) for arm in arms)
-        if fewest_runs >= HEADLINE_RUNS:
-            return Note(f"{marks}: {intervals}", Rank.STANDING)
-        return Note(
-            f"{marks}: {intervals} Their ends are rough below {HEADLINE_RUNS:,} runs.",
-            Rank.STANDING,
-            brief=f"{marks}: rough {intervals}",
-        )
+        text = f"{marks}: {OVER_SETS}s over {sources} ({size})."
+        coverage = " with the given ranges" if self.has_ranges else ""
+        brief = f"{OVER_SETS}s{coverage} ({size})."
+        if min(len(arm) for arm in arms) >= HEADLINE_RUNS:
+            return Note(text, Rank.STANDING, brief=f"{marks}: {brief}")
+        rough = f"{text} Their ends are rough below {HEADLINE_RUNS:,} runs."
+        return Note(rough, Rank.STANDING, brief=f"{marks}: rough {brief}")
 
     @property
     def _change(self) -> Mapping[str, Any]:

@@ -27,7 +27,7 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "major_attacks": "major.attacks",
     "lesser_violations": "lesser.violations",
     "cost": "cost",
-    "survival": "survival|contribution|gain over|last a year",
+    "survival": "survival|contribution|gain over|last a year|cease-fires that last",
 }
 UNITS = {
     "major_attacks": "per year",

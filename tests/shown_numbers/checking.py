@@ -82,7 +82,7 @@ def sentence_faults(kind, sentences, stored):
             "At the threshold"
         ):  # it lies between the cases, and is among the stated numbers
             continue
-        for clause in re.split(r", while |, and (?=the)|; (?=responses)", sentence):
+        for clause in re.split(r", while |, although |, and (?=the)|; (?=responses)", sentence):
             quantity = quantity_in(clause) or kind.quantities[0]
             yield from (f"{fault}: {clause}" for fault in _clause_faults(kind, clause, quantity, stored))
 
@@ -90,7 +90,7 @@ def sentence_faults(kind, sentences, stored):
 def _clause_faults(kind, clause, quantity, stored):
     rows = [row for row in stored if quantity_in(row.heading) in (quantity, "threshold", "")]
     for verb, *ends in re.findall(rf"(rise|fall|move)s?(?: by \S+)? from ({NUMBER})%? to ({NUMBER})", clause):
-        if quantity in QUANTITIES:
+        if quantity in QUANTITIES and "on average" not in clause:
             levels = kind.levels(quantity)
             if not all(any(agrees(end, each, kind.tolerance) for each in levels) for end in ends):
                 yield f"no case has {ends}"

@@ -61,7 +61,7 @@ KINDS = {
         stated=(47.75, 74.55),
     ),
     "comparison": Kind(
-        partial(ceasefire.compare, "plan", "snapback"), "UsualAnswer", (FRAMEWORKS,), stated=(58.135, 52.641)
+        partial(ceasefire.compare, "plan", "snapback"), "UsualAnswer", (FRAMEWORKS,), stated=(52.641, 58.135)
     ),
     "what-if": Kind(
         partial(ceasefire.compare, changes={"reliability": 0.8}),

@@ -110,7 +110,7 @@ def test_the_command_and_python_have_the_runs_that_are_set_by_hand(tmp_path, unr
     by_hand = ceasefire.compare(changes=BY_HAND, out=tmp_path / "hand", **SMALL)
     for result in (called, ceasefire.load(tmp_path / "typed")):
         pd.testing.assert_frame_equal(result.runs, by_hand.runs)
-        assert text.startswith(str(result)) and UNITED_STATES_STAYS in text
+        assert text.startswith(str(result)) and UNITED_STATES_STAYS.beyond_brief in text
         assert result.answer().paragraph.endswith("The United States still takes part.")
     assert text.startswith("What if the coalition consists only of the United Kingdom and France?")
 
