@@ -51,6 +51,10 @@ SHARED_TALKS = {  # 9 of the 20 lucks agree in both cases; 4 of these change the
     "^talks that agree in both cases": Number(180, "number"),
 }
 
+PRESSURES = {
+    r"twice the usual|\b0.2\b": {"reliability": 0.2},
+    r"8 times the usual|\b0.8\b": {"reliability": 0.8},
+}
 KINDS = {
     "sweep": Kind(sweep(parameters=THREE), "UsualAnswer", (RELIABILITY,), stated=(51.1, 74.55)),
     "curve": Kind(
@@ -187,7 +191,7 @@ KINDS = {
     "talks": Kind(
         partial(ceasefire.sweep, {"talks.pressure": [0.2, 0.8]}),
         "TalksResults",
-        (shares(0.2, 0.8),),
+        (PRESSURES,),
         quantities=("agreed",),
         about="talks_days",
         stated=(45, 75),
@@ -196,7 +200,7 @@ KINDS = {
     "terms of talks": Kind(
         partial(ceasefire.sweep, {"talks.pressure": [0.2, 0.8]}, quantity="agreed_line"),
         "TalksResults",
-        (shares(0.2, 0.8),),
+        (PRESSURES,),
         quantities=("agreed_line_withdrawal", "agreed_line_zone", "agreed_line_current", "no_agreement"),
         about="agreed_line",
         comparisons=4,
