@@ -20,8 +20,8 @@ if TYPE_CHECKING:
 FONT = 8.5
 PANEL_WIDTH = 2.4
 """The width of the panel in inches."""
-LETTERS_PER_INCH = 12
-KEY_LETTERS = 44
+LETTERS_PER_INCH = 12.5
+KEY_LETTERS = 38
 LINE = 0.14
 """The height of a line of text in inches."""
 
