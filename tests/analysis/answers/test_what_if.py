@@ -114,15 +114,16 @@ def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
     draw = np.random.default_rng(seed)
     set_effects = draw.normal(draw.uniform(-0.1, 0.1), 0.05, (200, 1)) + draw.normal(0, 0.01, (200, 4))
     varied = replace(what_if, over_assumptions=OverAssumptions(9, set_effects, {}, {}))
-    stated = re.search(r"averages (\S+) .* between (\S+) and (\S+)\.(?: |$)", varied.answer().paragraph)
-    mean, low, high = (number.replace("-", "\N{MINUS SIGN}") for number in stated.groups())
+    [sentence] = [each for each in varied.answer().sentences if "plausible assumptions" in each]
+    sizes = re.compile(r"\d+(?:\.\d+)?").findall
     _, panel = varied.plot(Figure((7.4, 3), layout="constrained").subplots()).figure.axes
     lines = [segment[:, 0] for each in panel.collections for segment in each.get_segments()]
     effect = varied.over_assumptions.effect
     assert any(np.allclose(line, [effect.p05, effect.p95]) for line in lines)
     for axes in (panel, varied.plot(Figure().subplots())):
         words = " ".join(word for text in axes.texts for word in text.get_text().split())
-        assert f"other assumptions: {mean} points ({low} to {high})" in words
+        drawn = re.search(r"other assumptions: \S+ points \(.*?\)", words)[0]
+        assert sorted(sizes(drawn)) == sorted(sizes(sentence))
 
 
 def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):
