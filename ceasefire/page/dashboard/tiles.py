@@ -97,7 +97,7 @@ def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
     css_class = "partners empty" if is_empty else "partners"
     return f"""<div class="{css_class}"><div class="title-row"><h3>{_subject(in_breach, responses)}</h3>
         <ul class="key">{legend}</ul></div><p class="reasons">{main_reasons(model, choices)}</p>
-        <ul class="states">{tiles}</ul><small>{TILE_KEY}</small></div>"""
+        <small>{TILE_KEY}</small><ul class="states">{tiles}</ul></div>"""
 
 
 def main_reasons(model: CeasefireModel, choices: Sequence[Activity]) -> str:
