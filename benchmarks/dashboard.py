@@ -35,7 +35,7 @@ def compare_with_step(page: Page, repetitions: int) -> Figures:
     step = page.get_by_role("button", name="Step", exact=True).element_handle()
     slider = page.get_by_role("slider", name="Partners’ reliability").element_handle()
     stances = itertools.cycle(
-        page.get_by_role("button", name=f"US {stance}").element_handle()
+        page.get_by_role("button", name=f"US stays {stance}").element_handle()
         for stance in ("committed", "disengaged")
     )
     parts = [
