@@ -15,6 +15,7 @@
   text: "–", interval: "", percent: "–", percent_interval: "", what: "", unit: "",
   less_text: "–", less_interval: "", less_percent: "–", less_percent_interval: "",
   signed_text: "–", signed_percent: "–", percent_low: "–", percent_high: "–", plain_range: "", percent_range: "", named_range: "",
+  whole: "–", less_whole: "–", signed_whole: "–", extent: "–",
 ))
 #let unbroken(interval) = interval.replace(" ", "\u{a0}")
 #let joined(value, interval) = if interval == "" { value } else [#value~#text(size: .92em, unbroken(interval))]
@@ -36,6 +37,12 @@
 #let signed(name) = joined(number(name).signed_text, number(name).interval)
 #let change(name) = joined(number(name).signed_percent + "%", number(name).percent_interval)
 #let more(name) = joined(in-points(number(name).signed_percent), number(name).percent_interval)
+#let shift(name) = joined(number(name).signed_percent, number(name).percent_interval)
+// Sentences omit Monte Carlo intervals, and round to whole points.
+#let signed-pct(name) = number(name).signed_percent + "%"
+#let points(name) = in-points(number(name).whole)
+#let less-points(name) = in-points(number(name).less_whole)
+#let signed-points(name) = in-points(number(name).signed_whole)
 // Print only the interval of a plain number, of a share or of a difference.
 #let ends(name) = number(name).plain_range
 #let span(name) = [#number(name).percent_low to #number(name).percent_high%]
@@ -47,6 +54,7 @@
 #let guesspct(name) = ranged(number(name).percent + "%", name)
 #let guesspts(name) = ranged(in-points(number(name).percent), name)
 #let interval(name) = number(name).named_range
+#let runs-from(name) = number(name).extent
 
 #let units = (d: "days", h: "hours", "1/y": "a year")
 #let p(key) = {
@@ -78,7 +86,8 @@
   let scope = (
     n: n, ci: ci, pct: pct, pctci: pctci, pts: pts, less-ci: less-ci, less-pct: less-pct, less-pctci: less-pctci, less-pts: less-pts,
     signed: signed, change: change, more: more, ends: ends, span: span, spanpts: spanpts, hundred: hundred, guess: guess, guesspct: guesspct,
-    guesspts: guesspts, interval: interval,
+    guesspts: guesspts, interval: interval, runs-from: runs-from,
+    shift: shift, signed-pct: signed-pct, points: points, less-points: less-points, signed-points: signed-points,
     p: p, ppct: ppct, prange: prange, sourced: sourced, fw: fw, hours: hours, what: what,
   )
   let body = eval(it.say, mode: "markup", scope: scope)

@@ -58,7 +58,7 @@
 
 #[
   #set par(first-line-indent: 0pt, justify: false)
-  #set text(size: 9.2pt)
+  #set text(size: 8.2pt)
   #bibliography("references.bib", style: "american-psychological-association", title: "References")
 ]
 

@@ -82,10 +82,9 @@ def main() -> None:
 
     \b
     First steps:
-      ceasefire compare plan           How many cease-fires last a year under the plan?
       ceasefire sweep reliability      How reliable must Ukraine's partners be?
       ceasefire run                    Simulate one cease-fire and explain how it ended.
-      ceasefire app                    Explore the model in a browser.
+      ceasefire app --dashboard        Watch the agents decide, in a browser (needs the extra "app").
 
     A framework is a set of rules for responding to violations. "The plan" is the three-tier response that Ukraine
     and its partners are reported to have agreed. `ceasefire list` names the built-in studies, scenarios and frameworks,

@@ -24,6 +24,7 @@ from ceasefire.publishing.findings import (
     HEADLINE_BEGINS,
     HEADLINE_ENDS,
     findings_page,
+    findings_pages,
     study_figures,
     with_headline,
     with_validation_figures,
@@ -240,6 +241,11 @@ def _subfolder(page: Path) -> str:
     return page.stem if page.suffix else f"{page.name}-files"
 
 
+def _further_page(page: Path) -> str:
+    """Return the name of the page of further findings, beside the page."""
+    return f"{page.stem}-further.md"
+
+
 def _page_files(paper: Paper, estimates: CommittedEstimates, command: str, page: Path) -> dict[str, bytes]:
     """Return the findings page and every file that goes with it, by path relative to the page's folder."""
     figures = study_figures(paper.studies)
@@ -249,10 +255,11 @@ def _page_files(paper: Paper, estimates: CommittedEstimates, command: str, page:
     paths = {name: name if name in (FIGURE, PAPER) else f"{_subfolder(page)}/{name}" for name in files}
     links = {name: quote(path) for name, path in paths.items()}
     images = {name: links[f"{name}.png"] for name in figures}
-    text = findings_page(paper, command, images, [downloads_section(links)])
-    return (
-        {paths[name]: data for name, data in files.items()} | supplement(paper) | {page.name: text.encode()}
-    )
+    further_page = _further_page(page)
+    addresses = quote(page.name), quote(further_page)
+    main, further = findings_pages(paper, command, addresses, images, downloads_section(links))
+    pages = {further_page: further.encode(), page.name: main.encode()}
+    return {paths[name]: data for name, data in files.items()} | supplement(paper) | pages
 
 
 def _page(out: str | None) -> Path | None:
@@ -261,7 +268,8 @@ def _page(out: str | None) -> Path | None:
     page = check_suffix(out, "--out", ".md")
     if page.is_dir():
         raise BadInput("--out", out, f"a file, for instance {page / 'findings.md'}")
-    check_out(str(page.parent), names=(page.name, FIGURE, PAPER, f"{_subfolder(page)}/numbers.csv"))
+    names = (page.name, _further_page(page), FIGURE, PAPER, f"{_subfolder(page)}/numbers.csv")
+    check_out(str(page.parent), names=names)
     return page
 
 

@@ -24,6 +24,7 @@ from ceasefire.page.ask.screen import screen_data
 from ceasefire.page.replay.map import front_line as front_line
 from ceasefire.page.theme import style_sheet
 from ceasefire.page.tools.design_form import design_form
+from ceasefire.publishing.anchors import anchor
 from environment.data import tables
 from environment.engine.sources import ROOT
 from environment.frameworks import framework as frameworks
@@ -188,13 +189,26 @@ def _data_address(kind: str, content: bytes) -> str:
     return f"data:{kind};base64,{base64.b64encode(content).decode()}"
 
 
-@cache
-def findings_page() -> str:
-    """Return docs/findings.md as HTML with embedded figures. Links to other Markdown files become plain text."""
+def _findings_html() -> str:
+    """Render both pages of findings, whose links to each other become local and to other pages plain text."""
     from markdown_it import MarkdownIt
 
-    text = re.sub(r"(?<!!)\[([^]]+)\]\([^):]+\.md[^)]*\)", r"\1", FINDINGS.read_text("utf-8"))
+    pages = FINDINGS, FINDINGS.with_stem(f"{FINDINGS.stem}-further")
+    text = "\n".join(page.read_text("utf-8") for page in pages)
+    for page in pages:
+        text = text.replace(f"]({page.name}#", "](#")
+    text = re.sub(r"(?<!!)\[([^]]+)\]\([^):]+\.md[^)]*\)", r"\1", text)
+    text = re.sub(r'(?m)^- (?:<a id="[^"]+"></a>)+', "- ", text)  # the headings get these anchors
     body = MarkdownIt("commonmark").enable("table").render(text)
+    return re.sub(
+        r"<(h[12])>(.+)</\1>", lambda head: f'<{head[1]} id="{anchor(head[2])}">{head[2]}</{head[1]}>', body
+    )
+
+
+@cache
+def findings_page() -> str:
+    """Return both pages of findings as one HTML page with embedded figures and tables."""
+    body = _findings_html()
     body = re.sub(
         r'<img src="([^"]+\.png)"',
         lambda found: f'<img src="{_data_address("image/png", (FINDINGS.parent / found[1]).read_bytes())}"',

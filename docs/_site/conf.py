@@ -25,7 +25,11 @@ numpydoc_show_class_members = False  # its tables would list the methods inherit
 html_title = f"{project} {release}"
 html_theme = "pydata_sphinx_theme"
 html_theme_options = {"header_links_before_dropdown": 8, "navbar_align": "left"}
-html_sidebars: dict[str, list[str]] = {"docs/findings": [], "docs/gallery/index": []}
+html_sidebars: dict[str, list[str]] = {
+    "docs/findings": [],
+    "docs/findings-further": [],
+    "docs/gallery/index": [],
+}
 html_show_copyright = False
 html_copy_source = False
 html_static_path = ["static"]

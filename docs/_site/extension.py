@@ -23,7 +23,7 @@ EARLIER_PREDICTION = re.compile(r"docs/prediction-\d+")
 """Matches the dated pages that the current prediction links to. They are in neither the navigation nor the search."""
 MOVED = {
     "docs/gallery/choose.html": "docs/tutorials/first-comparison.html#choose-a-framework",
-    "docs/gallery/states.html": "docs/findings.html#what-does-the-united-states-change",
+    "docs/gallery/states.html": "docs/findings-further.html#what-does-the-united-states-change",
     "docs/gallery/table.html": "docs/tutorials/sweep-for-a-paper.html#export-a-table",
     "docs/gallery/two-factors.html": "docs/tutorials/sweep-for-a-paper.html",
     "docs/reference/mechanisms.html": "docs/gallery/why.html#which-effect-is-explained",

@@ -4,7 +4,7 @@
 
 The model is an agent-based, discrete-event simulation built on the Python library Mesa @terhoeven2025. It covers a front line of #count("line")~km in #count("sectors") sectors, for #p("scenario.days")
 unless stated otherwise. @fig-model shows its structure. The repository has a full description that follows the ODD+D protocol
-@grimm2020 @mueller2013.
+@grimm2020 @mueller2013, and the source and range of every parameter. @tab-parameters lists those that matter most. Most values are assumed. A language model chose them, and no expert has checked them.
 
 #include "diagram.typ"
 
@@ -35,7 +35,7 @@ The base probability that an exchange becomes direct war is #ppct("war.per_excha
 #ppct("halting.local_in_attack") of its usual effect against a major attack, because Ukraine would resist such an attack even without a plan.
 
 *A cease-fire can end in three ways.* It _collapses_ if a major attack continues for #p("endings.collapse_hours"). A party can _renounce_ it
-at a review held every #p("endings.review_days"). Or _direct war_ can break out between Russia and the partners. Reviews begin in the second month, unless Russia signed in bad faith. After a collapse or a renunciation, the partners are asked
+at a review held every #p("endings.review_days"). Or _direct war_ can break out between Russia and the partners. Reviews begin at a random time in the second month, unless Russia signed in bad faith. After a collapse or a renunciation, the partners are asked
 to respond once more, although they are less willing to join an open war. Without this rule, a violator could avoid any response by ending the cease-fire. All reported risks
 of direct war include this last response.
 
@@ -85,14 +85,21 @@ circumstances can raise its probability but not lower it.
 A coalition state that responds sends combat forces with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
 probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody sends them unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
 #cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who did what their treaty required, and these partners have pledged a response
-whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, most of which were not. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
+whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, of which one in seven was. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
 A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: past enforcers often took days to fire (@sec-validation), and NATO's response to Russian drones over Poland @devdiscourse2025 suggests #sourced("precedent") in all.
 
-Russia's initial belief in a response does not come from the plan's text. It expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
+== What Russia believes <sec-beliefs>
+
+Russia's initial belief in a response does not come from the plan's text. By default it knows the partners' reliability, and expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
 The shorter wait is the time from the third tier's call to a collapse, and we use it for the second tier too.
 Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives.
+
+By default, Russia judges each tier separately. It multiplies its forecast by $(N + a) \/ (N + e)$, where $a$ counts that tier's responses, $e$ those that it expected, and $N$ is #p("beliefs.strength"). Both counts fade with a half-life of #p("beliefs.half_life_days"). The third tier supplies most of the deterrent but is seldom called, so refusals at the second hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
+Two optional rules depart from it. Russia may start with a mistaken belief about $r$. And it may _learn a reputation_, as #cite(<weisiger2015>, form: "prose") would expect, which multiplies its initial forecast for every tier and for an open war:
+$ R_t = (1 + s thin A_t) / (1 + s thin E_t). $ <eq-reputation>
+Here $A_t$ counts the responses that have arrived at any of the partners' tiers, and $E_t$ those that Russia's initial forecasts implied. The _spillover_ $s$ is zero by default. If responses are Poisson events, $R_t$ is the posterior mean of a factor with a Gamma prior of mean one and variance $s$.
 
 == Outcomes and uncertainty
 
@@ -101,5 +108,5 @@ in force, and the risk of direct war per year. _Violence during the cease-fire_ 
 
 Unless a section says that its parameters are fixed, runs are spread over _calibrated parameter sets_: posterior draws of the calibrated parameters, including Russia's
 incentive. Each block of four runs uses one set, and an estimate is the mean over all runs. All comparisons are paired: each framework gets the same
-parameter sets and random numbers @salmon2011. Round brackets give the _#(data.interval)_ over the sets, after removing Monte Carlo noise. Square brackets give the
-#data.confidence _Monte Carlo interval_, which shows only how precisely the runs determine the mean. Differences are taken before rounding.
+parameter sets and random numbers @salmon2011. Round brackets give the _#(data.interval)_ over the sets, after removing Monte Carlo noise. Square brackets in tables give the
+#data.confidence _Monte Carlo interval_, which shows only how precisely the runs determine the mean. It is a point or two for survival, and the text omits it. Differences are taken before rounding.

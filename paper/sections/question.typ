@@ -10,11 +10,12 @@ _major attack_ (the plan says "expanded attack"), a joint military response with
 
 Whether such a plan deters is really three questions, because a cease-fire can go wrong in three ways. It can be eroded by daily fire and small incursions. It can _collapse_ in an
 offensive that nobody halts. Or a government can _renounce_ it and return to open war. The partners' commitment likewise has two parts: a _timely response_ to a breach, through the second and third tiers, and
-the prospect of _help in an open war_, which is a guarantee in the usual sense. We ask which part prevents which failure.
+the prospect of _help in an open war_, which is a guarantee in the usual sense. We ask which part prevents which failure, and how much of either depends on what the partners do rather than on what Russia expects of them.
 
 Historical data cannot answer this directly. We know of no cease-fire with such a plan, and similar arrangements were not
 assigned at random, since peacekeepers are sent where peace is hard to keep @fortna2004. We therefore use a simulation, in which we can remove one part and hold everything else constant.
-It cannot establish what Russia would do. It can show what follows from explicit assumptions, and on which of them a policy argument depends.
+It cannot establish what Russia would do. It can show what follows from explicit assumptions, and on which of them a policy argument depends. That map is our contribution: we give each size together with the assumption that decides it.
 
-#strong(claim("argument")) #if supported("deterrence-lead") [A slow response deters fewer attacks.] The first three findings (@sec-findings) establish what is deterred, and by what. The next three apply the distinction to
-firmer commitments, better monitoring and a stronger Ukraine. The last concerns the treaty's terms. @sec-validation compares the model with the evidence, @sec-robustness varies its assumptions, and @sec-discussion discusses implications and limits.
+Three results emerge. #strong(claim("helps-message")) #strong(claim("violence-message")) #strong(claim("belief-message")) To establish the last, we separate the partners' conduct from Russia's belief about it, and show how the value of keeping a promise depends on an unsettled question: whether reputations carry over from small tests to large ones.
+
+@sec-findings gives these results, divides the gain between the two parts of the commitment, and values the terms of the treaty. @sec-validation compares the model with the evidence, @sec-robustness varies its assumptions, and @sec-discussion discusses implications and limits.

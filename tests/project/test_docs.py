@@ -187,7 +187,8 @@ def test_the_manual_has_fewer_than_52_000_words() -> None:
 
 def anchors(name: str) -> set[str]:
     heads = re.findall(r"^#+ (.*)$", text(name), re.MULTILINE)
-    return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads}
+    explicit = re.findall(r'<a id="([^"]+)"', text(name))
+    return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads} | {*explicit}
 
 
 @pytest.mark.parametrize("name", DOCUMENTS)

@@ -148,7 +148,13 @@ def test_a_wrong_command_in_a_guide_would_fail(line: str, reader_folder) -> None
 
 
 def test_the_readme_is_short() -> None:
-    assert len(text("README.md").split()) < 900
+    assert len(text("README.md").split()) <= 850
+
+
+def test_the_help_recommends_the_first_steps_of_the_readme() -> None:
+    first_screen = [block for block in fences("README.md") if block.heading == "Run it"]
+    steps = [shlex.join(words) for words in commands(first_screen) if words[0] == "ceasefire"]
+    assert re.findall(r"(?m)^ +(ceasefire .+?)  ", main.help) == steps
 
 
 RUN_ELSEWHERE = [
@@ -190,7 +196,8 @@ def test_a_python_example_without_stored_output_runs(name: str, reader_folder, m
     for code in blocks:
         exec(code, variables)
         answer = " ".join(capsys.readouterr().out.split())
-        assert "8 runs" in answer and "failed" not in answer
+        assert ("days_survived" if "CeasefireModel" in code else "8 runs") in answer
+        assert "failed" not in answer
 
 
 EXAMPLE = "examples/cautious_neighbour.py"

@@ -6,7 +6,15 @@ import re
 import pytest
 
 from analysis.formats.named_numbers import number
-from ceasefire.publishing.paper.claims import HOLDS, Claim, is_true, judge, refuse_unsupported, sentence
+from ceasefire.publishing.paper.claims import (
+    HOLDS,
+    Claim,
+    as_markdown,
+    is_true,
+    judge,
+    refuse_unsupported,
+    sentence,
+)
 from ceasefire.publishing.paper.earlier_results import (
     DEPENDS,
     LARGER,
@@ -54,10 +62,19 @@ def test_inconclusive_results_give_inconclusive_sentences(kind):
         assert re.search(r"\bno clear\b", found.text(name)), found.text(name)
 
 
-def test_the_headline_gives_the_contribution_with_its_named_interval_and_both_levels():
-    pattern = r"In the model, .* from 65% .* to 65%: about 20 percentage points \(90% interval 10 to 30\)\."
-    assert re.fullmatch(pattern, made_paper("helps").text("quote"))
-    assert made_paper("unknown").text("quote").endswith("5 percentage points (too few runs for an interval).")
+def test_the_quotation_gives_both_levels_without_their_difference_and_then_the_range():
+    pattern = r"In the model, \D* from 65% \D* to 65%\. \D* runs from 10 to 30 \(90% interval\)\."
+    assert re.fullmatch(pattern, made_paper("helps").text("quote", "quote-range"))
+    assert made_paper("unknown").text("quote-range").endswith("needs more runs for an interval.")
+
+
+@pytest.mark.parametrize(
+    ("value", "text"),
+    [(0.204, "20 points, +20 points"), (-0.009, "−1 point, −1 point"), (-0.001, "0 points, 0 points")],
+)
+def test_a_sentence_rounds_to_whole_points(value, text):
+    numbers = {"a.b": number("a.b", value, low=value - 0.01, high=value + 0.01, digits=3)}
+    assert as_markdown('#points("a.b"), #signed-points("a.b")', numbers) == text
 
 
 def test_a_loss_on_average_is_stated_even_if_some_parameter_sets_lack_it():
@@ -79,7 +96,8 @@ def sentence_with(claim: str, **ends: tuple[float, float]) -> str:
 def test_a_mean_contribution_is_stated_even_if_some_parameter_sets_have_none():
     ends = {"frameworks_posterior_added_multi_tier": (-0.004, 0.32)}
     text = sentence_with("quote", **ends, frameworks_partners_add_marginally=(0.08, 0.14))
-    assert ": about 16 percentage points" in text and "(90% interval 0 to 32)" in text
+    assert "the partners raise" in text
+    assert "the partners add 16 points (0 to 32)" in sentence_with("earns", **ends)
 
 
 def test_the_first_case_with_a_true_condition_is_printed():

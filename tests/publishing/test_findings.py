@@ -25,6 +25,7 @@ from ceasefire.compat.findings import points_section, sections, signs_section, t
 from ceasefire.page import document
 from ceasefire.page.article import answers
 from ceasefire.publishing import findings as findings_document
+from ceasefire.publishing.anchors import anchor
 from ceasefire.publishing.findings import (
     DETAILS_BEGIN,
     DETAILS_END,
@@ -33,12 +34,15 @@ from ceasefire.publishing.findings import (
     STUDIES,
     TEXTS,
     findings_page,
+    findings_pages,
     with_headline,
 )
+from ceasefire.publishing.paper.claims import CALL, FORMS
 from ceasefire.publishing.paper.plan import VARIED_TERMS, PaperResults, load_plan
 from ceasefire.publishing.paper.step_keys import step_key
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, RunFailed
+from environment.frameworks.framework import Framework
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve
 from experiments.talks import shipped as worth
@@ -64,39 +68,65 @@ def headline(*studies: str) -> str:
     return with_headline(HEADLINE_BEGINS + HEADLINE_ENDS, invented_paper(*studies), "ceasefire findings")
 
 
-def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
+def pages(**figures: str) -> tuple[str, str]:
+    return findings_pages(invented_paper(), "ceasefire findings", ("a.md", "b.md"), figures, "## Tables")
+
+
+def test_the_page_opens_with_three_messages_and_one_table_and_then_its_origin():
     head, reading, *_ = page().split("\n## ")
+    assert re.findall(r"(?m)^\*\*(\d)\. ", head) == ["1", "2", "3"]
+    assert head.count("\n|--") == 1
     order = (
-        "> **In the model, the partners raise",
+        "not a forecast",
+        "more likely to last",
         "90% interval",
-        "good faith",
-        "README.md#the-result-to-quote",
         "direct war",
+        "\n|--",
+        "which Russia knows",
     )
     assert sorted(order, key=head.index) == [*order]
     assert "`ceasefire findings --runs 4 --seed 7` with model version" in reading
     assert "add `runs=4, seed=7` to the code" in reading
 
 
-def test_the_page_has_the_papers_seven_findings_and_then_shorter_ones():
+def test_the_first_page_has_the_papers_findings_and_the_second_the_others():
     figures = {each["figure"]: "a.png" for each in TEXTS["findings"] if "figure" in each}
-    *main, rest = re.sub(r"<a id=.*\n\n", "", page(**figures)).split("\n## ")[2:-1]
-    further = rest.split("\n### ")[1:]
+    first, second = (re.sub(r"(?m)^<a id=.*\n\n", "", each).split("\n## ") for each in pages(**figures))
+    main, further = first[2:-2], second[1:-1]
     in_paper = re.findall(r"(?m)^ *== (.*\?)", (ROOT / "paper/sections/findings.typ").read_text("utf-8"))
-    assert [part.partition("\n")[0] for part in main] == in_paper and len(main) == 7
+    assert [part.partition("\n")[0] for part in main] == in_paper and len(main) <= 6
     assert len(main + further) == len(TEXTS["findings"])
     for part in main + further:
         assert re.match(r".+\?\n\n\*\*.+\.\*\*\n", part), part
-        assert re.search(r"```python\n(.+\n){1,7}```\n", part) and len(part.split()) < 350, part
+        assert re.search(r"</summary>\n\n```python\n(.+\n){1,7}```\n\n</details>\n$", part), part
+        assert len(part.split()) < 350, part
     for part in main:
-        exhibits = 2 if part.startswith("What is deterred?") else 1
-        assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == exhibits, part
-        assert re.search(r"```\n\n\*\*What would change it\.\*\* .+\n$", part), part
+        assert len(re.findall(r"^(?:\|:?--|!\[)", part, re.MULTILINE)) == 1, part
+        assert "\n**What would change it.** " in part, part
 
 
-def test_the_contents_link_to_every_finding():
-    head = page().partition("\n## ")[0]
-    assert re.findall(r"\[(.+\?)\]\(#", head) == [each["asks"] for each in TEXTS["findings"]]
+def test_the_first_page_keeps_the_anchors_of_the_second_and_leads_there():
+    first, _ = pages()
+    for finding in (each for each in TEXTS["findings"] if each.get("further")):
+        (entry,) = re.findall(rf"(?m)^- (.+)\[{re.escape(finding['asks'])}\]\((.+)\)$", first)
+        assert re.findall(r'id="(.+?)"', entry[0]) == [anchor(finding["asks"]), *finding.get("formerly", ())]
+        assert entry[1] == f"b.md#{anchor(finding['asks'])}"
+
+
+def test_every_link_between_findings_leads_to_the_page_that_has_its_heading():
+    texts = dict(zip(("a.md", "b.md"), pages(), strict=True))
+    for name, text in texts.items():
+        links = re.findall(r"\]\(([ab]\.md|)#(.+?)\)", text)
+        assert {address for address, _ in links} >= texts.keys() - {name}
+        for address, target in links:
+            assert target in map(anchor, re.findall(r"(?m)^#+ (.+)", texts[address or name])), target
+
+
+def test_no_sentence_prints_a_monte_carlo_interval():
+    """The record of past enforcers has intervals of its own, which describe data."""
+    said = [case.say for claim in CLAIMS.values() for case in claim.cases]
+    for form, name, _ in CALL.findall(" ".join(said)):
+        assert "interval}" not in FORMS.get(form, "") or name.endswith(".observed"), name
 
 
 def test_the_code_of_the_findings_uses_only_the_public_interface():
@@ -119,14 +149,14 @@ def test_every_finding_begins_with_one_sentence_without_a_bracket_whatever_the_n
 def test_findings_and_figures_without_results_are_left_out():
     text = page("frameworks", "reliability")
     assert "Does better monitoring help" not in text and "red lines" not in text
-    assert "\n### How reliable do the partners need to be?\n" in text
-    assert "**In the model" in text and "numerical assumptions vary" not in text
+    assert "\n## How reliable do the partners need to be?\n" in text
+    assert "**1. The partners" in text and "**3. " not in text and "numerical assumptions vary" not in text
     assert "numerical assumptions vary" in page()
-    quoted = [re.search(r"(?m)^> .*", each)[0] for each in (page(*STUDIES), page())]
-    assert quoted[0] == quoted[1], "the default command gives the whole passage to quote"
-    assert "only to gain a pause |" in re.sub(" +", " ", headline(*STUDIES))
+    short, whole = (re.search(r"(?m)^> .*", each)[0] for each in (headline(*STUDIES), headline()))
+    assert short == whole.replace(f" {invented_paper().text('quote-range')}", "") != whole
+    assert "signs in bad faith |" in re.sub(" +", " ", headline(*STUDIES))
     assert "Partners take a week" not in headline(*STUDIES)
-    assert "![" not in page() and "](findings/headline.png)" in page(headline="findings/headline.png")
+    assert "![" not in page() and "](findings/parts.png)" in page(parts="findings/parts.png")
 
 
 @pytest.mark.slow
@@ -142,7 +172,8 @@ def test_the_released_picture_of_parameter_sets_gives_the_range_of_survival():
 def test_the_web_app_embeds_the_csv_files_as_downloads(tmp_path, monkeypatch):
     (tmp_path / "findings").mkdir()
     (tmp_path / "findings" / "talks.csv").write_bytes(b"a,b\n1,2\n")
-    (tmp_path / "findings.md").write_text("[talks.csv](findings/talks.csv)", "utf-8")
+    (tmp_path / "findings.md").write_text("# Findings", "utf-8")
+    (tmp_path / "findings-further.md").write_text("[talks.csv](findings/talks.csv)", "utf-8")
     monkeypatch.setattr(document, "FINDINGS", tmp_path / "findings.md")
     link = re.search(
         r'download="talks.csv" href="data:text/csv;base64,([^"]+)"', document.findings_page.__wrapped__()
@@ -155,11 +186,9 @@ def test_the_answer_replaces_the_text_between_the_marks():
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     assert found.startswith(f"before\n{HEADLINE_BEGINS}\n> **In the model, the partners raise")
     assert found.endswith(f"{HEADLINE_ENDS}\nafter\n") and "\nold\n" not in found
-    assert re.search(
-        r"risk of direct war .*%\. It averages .*% if the assumptions are drawn at random", found
-    )
-    assert "| The plan" not in found
-    assert found.count("\n| ") == 1 + 6, "the table of assumptions that lower the gain"
+    assert re.search(r"risk of direct war .*%, or .*% on average if the assumptions vary", found)
+    assert "| Monitoring only" not in found
+    assert found.count("\n| ") == 1 + 6, "the table of survival in other cases"
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
@@ -167,7 +196,7 @@ def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
     old = f"{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nbetween\n{DETAILS_BEGIN}\nold\n{DETAILS_END}\nafter\n"
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     first, second = found.split("\nbetween\n")
-    assert "its reliability" in first and "| Assumption" in first and "| The plan" not in first
+    assert "its reliability" in first and "| Ukraine alone" in first and "| Monitoring only" not in first
     assert re.search(r"\| The plan +\| 65% \(60 to 70\) +\| 65% \(60 to 70\)", second)
     assert second.count("\n| ") == 1 + 3
     assert (
@@ -345,6 +374,8 @@ def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
 def test_every_study_of_the_paper_has_the_runs_of_the_headline():
     headline = comparison((), {})
     exceptions = {"large-sample": (10 * headline.runs, headline.seed), "treaty-five-years": (1000, 2)}
+    exceptions |= dict.fromkeys(("signal", "lesser-calls", "bluff-learning"), (1000, headline.seed))
+    exceptions |= dict.fromkeys(("belief-second-seed", "bluff-learning-second-seed"), (1000, 2))
     for name, each in load_plan().studies.items():
         study = load_study(ROOT / each.source if each.study.endswith(".toml") else each.study)
         runs, seed = exceptions.get(name, (headline.runs, headline.seed))
@@ -368,6 +399,28 @@ def test_the_checks_of_the_treaty_repeat_its_cases():
         framework, settings = treaty.settings_at({"case": case})
         changed, expected = resolve(settings={key: value}), resolve(framework, settings=settings)
         assert values_of(changed) == values_of(expected) != values_of(resolve()), case
+
+
+@pytest.mark.parametrize(
+    ("name", "check"),
+    [
+        ("belief", "belief-second-seed"),
+        ("signal", "belief-second-seed"),
+        ("bluff-learning", "bluff-learning-second-seed"),
+    ],
+)
+def test_a_second_seed_repeats_a_study_at_the_lowest_and_the_highest_spillover(name, check):
+    first, second = (load_plan().studies[each].load() for each in (name, check))
+    rows = [row for row in first.rows() if row["beliefs.spillover"] != 1]
+    assert {0.3, 1.5} <= {row["beliefs.spillover"] for row in rows}
+    assert all(row in second.rows() and first.settings_at(row) == second.settings_at(row) for row in rows)
+
+
+def test_the_plan_without_its_second_tier_differs_in_nothing_else():
+    plan = Framework.load("multi-tier").to_dict()
+    short = Framework.load(ROOT / "paper/frameworks/no-second-tier.toml").to_dict()
+    plan["tier_2"] = plan.pop("tier_3")
+    assert {key for key in plan | short if plan.get(key) != short.get(key)} == {"name", "title", "summary"}
 
 
 def test_halved_pressure_differs_from_the_built_in_study_only_in_the_penalty():
@@ -398,9 +451,11 @@ def test_the_published_headline_is_what_compare_prints(default_comparison):
     _, alone, plan = (row[1].split()[0] for row in results.answer().rows)
     added = results.table.row("holds", 0, UKRAINE_ALONE)
     mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))
-    for name in ("README.md", "docs/findings.md"):
-        text = " ".join((ROOT / name).read_text("utf-8").split())
-        assert f"from {alone} with Ukraine alone to {plan}:" in text
-        assert f"{mean} percentage points (90% interval {low} to {high})" in text
+    readme, text = (
+        " ".join((ROOT / name).read_text("utf-8").split()) for name in ("README.md", "docs/findings.md")
+    )
+    assert f"from {alone} with Ukraine alone to {plan}." in readme
+    assert f"{alone} of cease-fires last a year if Ukraine acts alone, and {plan} under the plan" in text
+    assert f"the partners add {mean} points ({low} to {high})" in text
     rows = results.answer().rows
     assert all(f"| {cell} |" in text for cell in (*(row[1] for row in rows), rows[-1][-1]))

@@ -559,10 +559,9 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     ]
     done = CliRunner().invoke(ceasefire.main, [*words, "--out", str(docs / "page.md")])
     assert done.exit_code == 0, done.output
-    page = (docs / "page.md").read_text("utf-8")
+    page = "".join((docs / name).read_text("utf-8") for name in ("page.md", "page-further.md"))
     shown = re.findall(r"!\[[^]]+\]\(([^)]+)\)", page)
     assert shown == [
-        "page/headline.png",
         "page/deterrence.png",
         "page/parts.png",
         "page/treaty.png",
@@ -571,13 +570,16 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
         "page/levers.png",
         "page/pressure.png",
     ]
-    assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "page/response.png", "paper.pdf"))
+    assert all(
+        (docs / name).stat().st_size > 10_000
+        for name in (*shown, "page/headline.png", "page/response.png", "paper.pdf")
+    )
     assert all(finding["asks"] in page for finding in PAGE["findings"])
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
-    headline, _, other_gains = answer.partition("\n\n")
+    headline, _, other_cases = answer.partition("\n\n")
     assert headline.startswith("> **In the model, ")
-    assert headline in page
-    assert "| Partners never fire " in other_gains
+    assert other_cases.partition("\n\n")[0] in page
+    assert "| The promise is empty" in other_cases
 
     tables = {Path(name).stem: pd.read_csv(docs / name) for name in re.findall(r"\]\(([^)]+\.csv)\)", page)}
     answers = {f"{name.partition('.')[0]}-answers" for name in load_plan().questions}
@@ -646,8 +648,9 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
     assert first.exit_code == 0 and "Simulating" in first.stderr, first.output
     again = CliRunner().invoke(ceasefire.main, words)
     assert again.exit_code == 0 and "Simulating" not in again.stderr
-    page = (tmp_path / "page.md").read_text("utf-8")
-    assert re.sub(r"!\[[^\n]*\n\n", "", page).partition("\n## Tables")[0] == again.stdout
+    page = "\n".join((tmp_path / name).read_text("utf-8") for name in ("page.md", "page-further.md"))
+    page = re.sub(r"!\[[^\n]*\n\n|## Further results\n\n(- .+\n)+\n|page(-further)?\.md", "", page)
+    assert page.partition("\n## Tables")[0] == again.stdout
     provenance = (tmp_path / "page/provenance/united-states.json").read_text("utf-8")
     assert load_study(SOURCES / "united-states.toml").title in provenance and "Outdated" not in provenance
     other_seed = CliRunner().invoke(ceasefire.main, [*words, "--seed", "2"])

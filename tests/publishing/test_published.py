@@ -65,7 +65,12 @@ def test_the_readme_and_the_findings_are_what_the_committed_estimates_give(paper
     command = findings._command(PUBLISHED)
     findings.publish(paper, PUBLISHED, command, tmp_path / "findings.md", (tmp_path / "README.md", emptied))
     assert (tmp_path / "README.md").read_text("utf-8") == readme, STORED
-    for name in ("findings.md", "findings/numbers.csv", "findings/violence-prevented.csv"):
+    for name in (
+        "findings.md",
+        "findings-further.md",
+        "findings/numbers.csv",
+        "findings/violence-prevented.csv",
+    ):
         assert (tmp_path / name).read_text("utf-8") == (ROOT / "docs" / name).read_text("utf-8"), STORED
     written, kept = ({*map(Path.as_posix, _files(each / "findings"))} for each in (tmp_path, ROOT / "docs"))
     assert written == kept
@@ -98,7 +103,9 @@ def test_the_estimates_support_every_claim_and_have_the_numbers_of_all_its_cases
 
 @pytest.mark.slow
 def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
-    linked = re.findall(r"\]\(findings/([^)]+\.csv)\)", (ROOT / "docs" / "findings.md").read_text("utf-8"))
+    linked = re.findall(
+        r"\]\(findings/([^)]+\.csv)\)", (ROOT / "docs/findings-further.md").read_text("utf-8")
+    )
     assert {*linked} == {path.name for path in committed.FOLDER.glob("*.csv")}
     rows = pd.read_csv(committed.FOLDER / "frameworks.csv").set_index(["incentive", "framework", "quantity"])
     assert rows.index.is_unique
@@ -106,7 +113,7 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
     row, number = rows.loc["calibrated", "multi-tier", "survival"], paper.numbers[name]
     assert name in cited_numbers(paper)
     assert (row["estimate"], row["p05"], row["p95"]) == pytest.approx((number.value, number.low, number.high))
-    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_600_000
+    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_800_000
 
 
 @pytest.mark.slow
@@ -143,8 +150,11 @@ def test_the_current_release_has_a_record_of_what_it_published():
 
 def test_the_passage_to_quote_and_the_findings_stay_short():
     page = (ROOT / "docs/findings.md").read_text("utf-8")
-    assert len(re.search(r"(?m)^> (.*)", page)[1].split()) <= 55
-    assert len(page.split()) <= 5000
+    quotation = re.search(r"(?m)^> (.*)", (ROOT / "README.md").read_text("utf-8"))[1]
+    assert len(quotation.split()) <= 65
+    assert "good faith" in quotation and "believes the promise" in quotation
+    assert len(page.split()) <= 2000
+    assert len((ROOT / "docs/findings-further.md").read_text("utf-8").split()) <= 3000
 
 
 @pytest.mark.slow
@@ -153,9 +163,23 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
     [
         ("quote-deterred", "frameworks.attacks.marginally.multi-tier", 0.2),
         ("quote-deterred", "frameworks.lesser.marginally.multi-tier", 10),
-        ("quote-lower", "doubts.posterior.added.bad-faith", 0.05),
-        ("quote-speed", "deterrence.attacks-relative.72.0.41", -0.2),
-        ("abstract-attacks", "deterrence.attacks-relative.18.0.41", 0.1),
+        ("violence-message", "violations.lesser-relative.defaults", -0.1),
+        ("violence", "deterrence.attacks-relative.72.0.41", -0.2),
+        ("violence", "deterrence.attacks-relative.18.0.41", 0.1),
+        ("belief-message", "belief-second-seed.contribution.empty.any-breach.0", -0.04),
+        ("belief-lead", "belief-second-seed.lasts-added.empty.any-breach.0.3", 0.06),
+        ("belief-signal", "signal.versus.lasts.empty.any-breach.1.5", 0.1),
+        ("belief-signal", "belief-second-seed.versus.lasts.underrated.any-breach.0.3", -0.1),
+        ("belief-attacks-only", "belief-second-seed.lasts-added.honest.attacks-only.0.3", -0.06),
+        ("belief-brief", "belief.contribution.empty.any-breach.1", 0.02),
+        ("abstract-risk", "all-assumptions.range.war", 0.01),
+        ("abstract-varied", "all-assumptions.attacks-change", -0.05),
+        ("violations-displaced", "violations.incursions-added.defaults", -0.3),
+        ("treaty-line", "treaty.line-in-place-only", 0.03),
+        ("belief-calls", "lesser-calls.versus.lasts.neither.attacks-only", 0.03),
+        ("bluff-learning", "bluff-learning-second-seed.versus.lasts.support.1.5", 0.1),
+        ("deterrence-premises", "attack-premises.attacks-relative.doubted", -0.2),
+        ("monitoring-attribution", "slow-attribution.versus.holds.osce-style-observers", 0.06),
         ("violations-slight", "violations.level.1", -20),
         ("patterns", "validation.forces", 0.2),
         ("allies", "validation.fire_lesser", 0.05),
@@ -165,8 +189,8 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
         ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
         ("deterrence-varied", "fast-partners.attacks-change", 0.15),
-        ("violations-lead", "violations.incursions-added.defaults", -2),
-        ("violations-lead", "violations.strikes-added.defaults", -10),
+        ("violations-lesser", "violations.incursions-added.defaults", -2),
+        ("violations-lesser", "violations.strikes-added.defaults", -10),
         ("deadlines-lead", "deadlines.on-time-reliable.2", -0.2),
         ("argument", "parts.renounced-added.on-time.almost-none", -0.03),
         (
@@ -180,9 +204,11 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("drivers-lead", "contribution-drivers.total.reliability", 0.2),
         ("separate", "partners.versus.holds.as-one", 0.03),
         ("us-lead", "united-states.posterior.added.without", -0.02),
-        ("treaty-lead", "varied-army.losses", -0.1),
-        ("treaty-lead", "treaty-five-years.versus.lasts.us-late", 0.05),
-        ("treaty-review", "treaty.late-rare-reviews", -0.05),
+        ("treaty-lead", "treaty.versus.holds.us-commits", -0.05),
+        ("treaty-lead", "treaty.versus.holds.line-in-place", -0.05),
+        ("treaty-review", "frequent-reviews.versus.holds.late-30", 0.1),
+        ("treaty-foresight", "treaty.contribution.late-no-foresight", -0.05),
+        ("terms-lead", "treaty.versus.holds.few", -0.1),
         (
             "pressure-lead",
             "pressure-second-seed.flexible-line.agreed_line_withdrawal.on-both-sides.change",
@@ -331,6 +357,7 @@ def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_t
     clone, cache = tree(tmp_path / "clone"), tmp_path / "cache"
     for name in (
         "findings.md",
+        "findings-further.md",
         "paper.pdf",
         "reliability.png",
         "findings/numbers.csv",
@@ -343,6 +370,7 @@ def test_a_fresh_clone_without_the_engine_rebuilds_the_documents_with_the_same_t
     for name in (
         "README.md",
         "docs/findings.md",
+        "docs/findings-further.md",
         *(f"docs/findings/{each}" for each in _files(committed.FOLDER)),
         *(f"docs/supplement/{each}" for each in _files(ROOT / "docs/supplement")),
     ):

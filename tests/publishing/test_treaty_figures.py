@@ -47,7 +47,7 @@ def term_numbers(**changes_and_losses):
     return invented(values) | registry(ends)
 
 
-def test_each_term_has_one_row_and_those_that_keep_their_sign_come_first():
+def test_each_term_has_one_row_and_the_largest_loss_comes_first():
     numbers = term_numbers(army=(-0.02, 0.8), us_late=(-0.07, 0.95), more_troops=(0.03, 0.6))
     plot, table = Figure().subplots(1, 2)
     list(plot_worth([plot, table], numbers))
@@ -61,16 +61,10 @@ def test_each_term_has_one_row_and_those_that_keep_their_sign_come_first():
     assert plot.collections[0].get_segments()[0][:, 0] == pytest.approx([-15, -13])
 
 
-@pytest.mark.parametrize(
-    ("terms", "ending"),
-    [
-        ({"few": (-0.05, 0.95), "army": (-0.02, 0.85)}, "survival falls with a smaller coalition"),
-        ({"few": (-0.05, 1), "more_troops": (0.02, 0)}, "coalition, and rises with a larger Western force"),
-        ({"few": (-0.005, 0.95)}, "no term of the treaty to keep its sign under most assumptions"),
-    ],
-)
-def test_the_title_names_only_clear_changes_that_keep_their_sign(terms, ending):
-    assert terms_finding(term_numbers(**terms)).endswith(ending)
+@pytest.mark.parametrize("losses", [0.1, 0.5, 0.95])
+def test_the_title_gives_the_sizes_however_often_the_signs_are_kept(losses):
+    numbers = term_numbers(few=(-0.05, losses), army=(-0.02, 1 - losses), more_troops=(0.02, losses))
+    assert terms_finding(numbers).endswith("by −5.0 to +2.0 points")
 
 
 def test_without_the_runs_over_assumptions_the_chart_says_that_they_were_not_tried():

@@ -48,7 +48,7 @@ def made_numbers(kind: str) -> dict[str, NamedEstimate]:
     """Every number that a claim or a table of the main result asks for, as it might be."""
     low, value, high = KINDS[kind]
     found = {}
-    rows = [*table_rows(TEXTS["main"]["table"]), *table_rows(TEXTS["main"]["lower"])]
+    rows = [*table_rows(TEXTS["findings"][0]["table"]), *table_rows(TEXTS["main"]["cases"])]
     tabled = NUMBERS.findall(" ".join(map(" ".join, rows)))
     for name in (*tabled, *(name for claim in CLAIMS.values() for name in claim.numbers())):
         parts = name.split(".")

@@ -66,6 +66,11 @@ FORMS: Mapping[str, str] = {
     "signed": "{signed_text} {interval}",
     "change": "{signed_percent}% {percent_interval}",
     "more": "{signed_percent_points} {percent_interval}",
+    "shift": "{signed_percent} {percent_interval}",
+    "signed-pct": "{signed_percent}%",
+    "points": "{whole_points}",
+    "less-points": "{less_whole_points}",
+    "signed-points": "{signed_whole_points}",
     "span": "{percent_low} to {percent_high}%",
     "spanpts": "{percent_low} to {percent_high} points",
     "ends": "{plain_range}",
@@ -74,6 +79,7 @@ FORMS: Mapping[str, str] = {
     "guesspct": "{percent}% {percent_range}",
     "guesspts": "{percent_points} {percent_range}",
     "interval": "{named_range}",
+    "runs-from": "{extent}",
     "what": "{what}",
 }
 """Markdown templates for the number-formatting functions of paper/lib.typ. `texts_of` supplies their fields."""
@@ -248,21 +254,31 @@ def as_markdown(text: str, numbers: Mapping[str, NamedEstimate]) -> str:
 
 def texts_of(number: NamedEstimate) -> dict[str, str]:
     """Return every printed form of a number by key, including its interval as ``(1 to 5)``."""
-    texts = printed(number)
+    texts = printed(number) | {
+        "whole": typeset(100 * number.value, 0),
+        "less_whole": typeset(-100 * number.value, 0),
+        "signed_whole": typeset(100 * number.value, 0, signed=True),
+    }
     if math.isnan(number.low):
         return texts | {
             "plain_range": "",
             "percent_range": "",
             "named_range": "(too few runs for an interval)",
+            "extent": "needs more runs for an interval",
         }
     ends = "{percent_low} to {percent_high}".format_map(texts)
     plain = " to ".join(typeset(end, number.digits) for end in (number.low, number.high))
-    return texts | {"plain_range": plain, "percent_range": f"({ends})", "named_range": f"({INTERVAL} {ends})"}
+    return texts | {
+        "plain_range": plain,
+        "percent_range": f"({ends})",
+        "named_range": f"({INTERVAL} {ends})",
+        "extent": f"runs from {ends} ({INTERVAL})",
+    }
 
 
 def _number(form: str, number: NamedEstimate) -> str:
     texts = texts_of(number)
-    for key in ("percent", "less_percent", "signed_percent"):
+    for key in ("percent", "less_percent", "signed_percent", "whole", "less_whole", "signed_whole"):
         texts[f"{key}_points"] = f"{texts[key]} point{'' if texts[key].strip('+−') == '1' else 's'}"
     return form.format(**texts).rstrip()
 

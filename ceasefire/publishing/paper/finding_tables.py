@@ -38,11 +38,7 @@ def filled_table(table: Mapping[str, Any], numbers: Mapping[str, NamedEstimate])
 
 def finding_tables(numbers: Mapping[str, NamedEstimate]) -> dict[str, Table]:
     """Return the tables of the findings and of the supplement, each under the name ``finding-NAME``."""
-    tables = {
-        each["table"].get("name", each["name"]): each["table"]
-        for each in TEXTS["findings"]
-        if "table" in each
-    }
+    tables = {each["name"]: each["table"] for each in TEXTS["findings"] if "table" in each}
     return {
         f"finding-{name}": filled_table(table, numbers)
         for name, table in (tables | TEXTS["supplement"]).items()

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from typing import TYPE_CHECKING, NamedTuple
 
-from analysis.answers.words.assumption_words import RELIABLE_SHARE, rounded_share
+from analysis.answers.words.assumption_words import rounded_share
 from analysis.figures.colours import BLACK, GREY, Colour
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
 from analysis.wording.setting_words import setting_label
 from ceasefire.publishing.paper.plan import VARIED_TERMS
-from environment.support.formatting import filled, listed, typeset
+from environment.support.formatting import filled, typeset
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -44,13 +44,6 @@ class Term(NamedTuple):
         share = self.varied(numbers, "gains" if self.change(numbers).value > 0 else "losses")
         return rounded_share(share.value) if share else None
 
-    def firm_sign(self, numbers: Numbers) -> int:
-        """Return the sign of a change that is clear by default and kept under most assumptions, and otherwise 0."""
-        change, share = self.change(numbers), self.same_sign(numbers)
-        if share is None or share < RELIABLE_SHARE:
-            return 0
-        return int(change.low > 0) - int(change.high < 0)
-
 
 TERMS = (
     Term("army", "Ukraine's army has 600,000\nsoldiers, not 800,000", "a smaller Ukrainian army"),
@@ -62,20 +55,19 @@ TERMS = (
 
 
 def terms_finding(numbers: Numbers) -> str:
-    """Return the chart's title, which names the terms that keep their sign."""
-    clauses = []
-    for sign, direction in ((-1, "falls"), (1, "rises")):
-        if nouns := [term.noun for term in TERMS if term.firm_sign(numbers) == sign]:
-            clauses.append(f"{direction} with {listed(nouns, 'or')}")
-    if not clauses:
-        return "In the model, these runs show no term of the treaty to keep its sign under most assumptions"
-    return f"In the model, under most assumptions, one-year survival {', and '.join(clauses)}"
+    """Return the chart's title, which gives the lowest and the highest change with the default assumptions."""
+    lowest, *_, highest = (_points(term.change(numbers)) for term in _by_change(numbers))
+    return f"With the model's defaults, these terms change one-year survival by {lowest} to {highest} points"
+
+
+def _by_change(numbers: Numbers) -> list[Term]:
+    return sorted(TERMS, key=lambda term: term.change(numbers).value)
 
 
 def plot_worth(panels: Sequence[Axes], numbers: Numbers) -> Iterator[str]:
-    """Plot each term's change in one-year survival beside a table. The terms that keep their sign come first."""
+    """Plot each term's change in one-year survival beside a table, starting with the largest loss."""
     plot, table = panels
-    terms = sorted(TERMS, key=lambda term: not term.firm_sign(numbers))
+    terms = _by_change(numbers)
     for row, term in enumerate(terms):
         _plot_change(plot, row, term, numbers)
         _write_cells(table, row, term, numbers)
@@ -102,7 +94,7 @@ def plot_worth(panels: Sequence[Axes], numbers: Numbers) -> Iterator[str]:
 
 
 def _plot_change(axes: Axes, row: int, term: Term, numbers: Numbers) -> None:
-    colour = {-1: Colour.HARM.value, 0: GREY, 1: Colour.PLAN.value}[term.firm_sign(numbers)]
+    colour = Colour.PLAN.value
     if spread := term.varied(numbers, "range"):
         axes.hlines(row, 100 * spread.low, 100 * spread.high, color=colour, lw=6, alpha=0.35)
     change = term.change(numbers)

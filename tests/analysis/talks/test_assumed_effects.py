@@ -71,7 +71,7 @@ def test_the_answer_about_a_deal_ends_with_its_assumed_effects():
 
 def test_the_findings_and_the_survival_of_deals_name_every_assumed_effect():
     [sentence] = assumed_effects()
-    assert sentence in (ROOT / "docs/findings.md").read_text("utf-8")
+    assert sentence in (ROOT / "docs/findings-further.md").read_text("utf-8")
     assert sentence in TALKS_QUANTITIES[SURVIVAL].note
 
 
