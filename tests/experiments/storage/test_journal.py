@@ -91,7 +91,7 @@ def test_stopped_answers_of_the_page_resume_and_are_the_same(tmp_path, monkeypat
     monkeypatch.setattr(answers, "write_json", lambda path, content: written.append(repr(content)))
     with pytest.raises(KeyboardInterrupt):
         answers.renew(tmp_path / "data", 4)
-    long = [(many, "over_sets"), (grid, "simulate_versions"), (answers, "count_saved")]
+    long = [(many, "engine_function"), (grid, "simulate_versions"), (answers, "count_saved")]
     again = [calls_of(monkeypatch, *each) for each in long]
     monkeypatch.setattr(answers, "write_stories", lambda folder, *_, **__: (folder / "runs.json").touch())
     answers.renew(tmp_path / "data", 4)
