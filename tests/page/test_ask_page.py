@@ -44,7 +44,7 @@ RELEASED = {  # address: the section that it opens, and words there on a server 
     'design={"steps":2}': ("design", "Step 2: hours", "Step 2: hours"),
     "talks=3": ("talks", "--replication 3", "--replication 3"),
     "q=minsk": ("ask", "As in Donbas", "As in Donbas"),
-    "run=1-5&model=10&hour=720": ("stage", "model version 10 (seed 1, replication 5,", None),
+    "run=1-5&model=10&hour=720": ("stage", "model version 10 is used (seed 1, replication 5,", None),
     'run=1-357&model=10&cease-fire={"fixed_parameters":true}': ("stage", "357, fixed parameters", None),
     "part=results": ("folders", "no results folder", NO_SERVER),
     "q=kept&at=questions": ("ask", "reliability of 90%", "reliability of 90%"),
