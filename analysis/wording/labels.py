@@ -199,6 +199,7 @@ PLAIN_PHRASES = {
     "collective-defence": "under NATO-style collective defence",
     "delegated-command": "with a commander who may act at once",
     "forward-tripwire": "with a force on the front line",
+    "multi-tier-europe": "with Europe replacing the United States",
     "snapback": "under sanctions snapback",
 }
 """How a paragraph, which is quoted without those definitions, places a result under these frameworks."""

@@ -42,6 +42,8 @@ class Label:
     """How its kind of value is shown."""
     trend: str = ""
     """A clause that says that the setting increases: "the partners take longer to arrive". Most have none."""
+    places: Mapping[str, str] = field(default_factory=dict)
+    """Templates of phrases that place a result at a value, by stored value: "with a 90-day delay"."""
 
     @property
     def text(self) -> str:
@@ -95,6 +97,7 @@ def label_of(key: str, as_released: bool = False) -> Label:
                 clauses=_clauses("clauses", form),
                 comparisons=_clauses("comparisons", form),
                 trend=wording["trends"].get(form, "").format(**parts),
+                places=_clauses("places", form),
                 parts=parts,
                 form=form,
                 display=wording["units"].get(kind, {}),

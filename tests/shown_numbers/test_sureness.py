@@ -186,7 +186,7 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
     assert "With Ukraine alone, the share rises from 31% to 38% as" in results.answer().paragraph
-    assert "With Ukraine alone, it falls from" in results.about("major_attacks").answer().paragraph
+    assert "With Ukraine alone, this figure falls from" in results.about("major_attacks").answer().paragraph
     moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 400_000})

@@ -16,7 +16,7 @@ from analysis.estimation.estimate_table import EstimateTable
 from analysis.wording.assumptions import long_list
 from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_words
 
-REPLACED_WORDS = 9
+REPLACED_WORDS = 13
 """The length up to which a paragraph describes the unchanged case of a what-if."""
 RANKING_REFERENCE = 0
 """The design point with which a ranking compares the others."""

@@ -45,7 +45,7 @@ class MovedBaseline(NamedTuple):
         ]
         noun = replace(alone.measure, selection=Selection(alone.measure.selection.key)).noun
         if not selection.baseline:
-            noun = "the share" if alone.measure.is_survival else "it"
+            noun = "the share" if alone.measure.is_survival else "this figure"
         return cls(alone, max(changes, key=Effect.strength), noun) if changes else None
 
     @property
@@ -54,7 +54,11 @@ class MovedBaseline(NamedTuple):
         factors = self.alone.layout.factors
         effect = ascending(self.effect, factors[self.effect.factor])
         words = EffectWords(self.alone)
-        old, new = (LevelWords(self.alone).level(effect.means[level]) for level in (effect.start, effect.end))
+        levels = LevelWords(self.alone)
+        old, new = (
+            levels.level(effect.means[effect.start]),
+            levels.level(effect.means[effect.end], with_unit=True),
+        )
         claim = f"with {UKRAINE_ALONE}, {self.noun} {phrases.direction(effect.change)} from {old} to {new}"
         average = "on average" if self._is_averaged else ""
         factor = factors[effect.factor]

@@ -234,7 +234,7 @@ def test_changes_are_listed_from_the_plan_as_reported():
         {"frameworks": ["snapback", "multi-tier"]}, lambda x: (0.7, len(x["framework"]) / 3, 0.05)
     )
     assert re.search(
-        "is lower under sanctions snapback.*, against .* under the plan",
+        "lower under sanctions snapback.*, against .* under the plan",
         rivals.about("major_attacks").sentences()[0],
     )
 

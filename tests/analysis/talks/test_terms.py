@@ -73,9 +73,7 @@ def test_the_paragraph_names_agreement_the_options_by_their_labels_and_the_issue
     assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.footnotes()
 
 
-@pytest.mark.parametrize(
-    ("ceding", "deals"), [(50, "every simulated deal"), (46, "nearly every simulated deal"), (44, "")]
-)
+@pytest.mark.parametrize(("ceding", "deals"), [(50, "every deal"), (46, "nearly every deal"), (44, "")])
 def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     case = [CEDED, ZONE] * (ceding // 2) + [ZONE | {"agreed_line": "current"}] * (50 - ceding)
     paragraph = answer_about(experiment_of(case, case), "agreed", "").answer().paragraph
@@ -91,7 +89,7 @@ def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_
     ]
     experiment = experiment_of(deals * 20, deals * 30, **{"talks.red_lines": "cost"})
     assert (
-        " In every simulated deal Ukraine hosts Western troops. "
+        " In every deal Ukraine hosts Western troops. "
         in answer_about(experiment, "agreed", "").answer().paragraph
     )
 
@@ -170,7 +168,7 @@ def test_an_answer_about_gains_leads_with_the_change_in_the_same_talks():
     before = [CEDED] * 40
     after = [TRADED] * 20 + [CEDED] * 60
     answer = answer_about(experiment_of(before, after), "gain_russia", "").answer()
-    assert "among the 40 talks that agree in both cases" in answer.sentences[0]
+    assert "in talks that succeed either way" in answer.sentences[0]
     assert (
         "falls from 0.600 to 0.500" in answer.sentences[0] or "falls from 0.60 to 0.50" in answer.sentences[0]
     )
