@@ -196,8 +196,10 @@ def test_a_python_example_without_stored_output_runs(name: str, reader_folder, m
     for code in blocks:
         exec(code, variables)
         answer = " ".join(capsys.readouterr().out.split())
-        assert ("days_survived" if "CeasefireModel" in code else "8 runs") in answer
-        assert "failed" not in answer
+        if "CeasefireModel" in code:
+            assert answer.isdigit(), "the number of major attacks"
+        else:
+            assert "8 runs" in answer and "failed" not in answer
 
 
 EXAMPLE = "examples/cautious_neighbour.py"
