@@ -201,6 +201,7 @@ PLAIN_PHRASES = {
     "forward-tripwire": "with a force on the front line",
     "multi-tier-europe": "with Europe replacing the United States",
     "snapback": "under sanctions snapback",
+    "two-sided": "under a plan that also binds Ukraine",
 }
 """How a paragraph, which is quoted without those definitions, places a result under these frameworks."""
 

@@ -135,13 +135,18 @@ def test_the_best_case_has_the_most_of_a_quantity_of_which_more_is_better():
 
 def test_tied_cases_have_no_best_one():
     counts = COUNTS | {"drones patrol": 14.01}
-    assert "two options roughly tie" in counted_cases("gains", counts).about("outages").sentences()[0]
+    assert (
+        "is too close to the first to rank" in counted_cases("gains", counts).about("outages").sentences()[0]
+    )
 
 
 def test_the_best_case_is_named_first_even_if_only_a_harm_is_clear():
     counts = {"as agreed": 20, "Russia has a veto": 30, "drones patrol": 20}
     first = counted_cases("gains", counts).about("outages").sentences()[0]
-    assert re.search("two options roughly tie: .*drones patrol.*, against .* if Russia has a veto", first)
+    assert (
+        re.search("against .*if Russia has a veto.*is too close to the first", first)
+        and "drones patrol" in first
+    )
 
 
 def test_several_quantities_share_the_order_of_the_first():
