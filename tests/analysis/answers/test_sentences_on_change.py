@@ -30,7 +30,7 @@ def test_a_shortfall_reads_as_less_than_what_is_required():
 def test_an_objective_is_said_to_change_only_if_its_printed_value_does():
     before, same, lower = (SimpleNamespace(exploitability=value) for value in (20.0, 19.99999, 10.0))
     assert "from" not in gains(["exploitability"], before, same, {"exploitability": "gain"})
-    assert "(-50%)" in gains(["exploitability"], before, lower, {"exploitability": "gain"})
+    assert "from 20.0 to 10.0" in gains(["exploitability"], before, lower, {"exploitability": "gain"})
 
 
 def test_the_web_app_claims_no_invisible_difference():

@@ -4,7 +4,7 @@ import pytest
 
 import ceasefire
 from analysis.answers.without_effect import scenario_notes, study_notes
-from analysis.wording.deciding_rules import rule_notes
+from analysis.wording.deciding_rules import KNOWN_RELIABILITY, rule_notes
 from analysis.wording.limits import MONITORING_LIMIT, PROVOCATION_LIMIT, STRENGTH_LIMIT
 from analysis.wording.setting_words import setting_name
 from environment.errors import notice
@@ -101,10 +101,9 @@ def test_a_change_to_the_present_value_is_named():
     note, limit = study_notes(study, changes)
     assert limit == MONITORING_LIMIT
     assert percentages(note) == [60] and "Germany" in note
-    assert (
-        setting_name("verification.delay_hours") not in note
-        and study_notes(study, {"reliability": 0.41}) == []
-    )
+    assert setting_name("verification.delay_hours") not in note and study_notes(
+        study, {"reliability": 0.41}
+    ) == [KNOWN_RELIABILITY]
 
 
 def test_fixing_a_calibrated_parameter_at_its_default_is_a_change_unless_parameters_are_fixed():

@@ -82,6 +82,21 @@ def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     assert "red lines" in " ".join(answer_about(experiment_of(case, case), "agreed", "").answer().notes)
 
 
+@pytest.mark.parametrize(
+    ("unguaranteed", "is_reversed"), [((40, 5), True), ((5, 40), False), ((5, 5), False)]
+)
+def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguaranteed, is_reversed):
+    study = parse_study({"parameters": {"talks.pressure": [0, 1]}, "runs": RUNS, "seed": 1}, "test")
+    full, baselines = (
+        runs_of(*([ZONE] * count for count in counts)).query("arm == 'full'")
+        for counts in ((20, 60), unguaranteed)
+    )
+    runs = pd.concat([baselines.assign(arm="observe-only"), full], ignore_index=True)
+    runs["baseline"] = runs["point"]
+    paragraph = answer_about(talks_experiment(study, runs), "agreed", "").answer().paragraph
+    assert ("the order is reversed" in paragraph) == is_reversed
+
+
 def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
     deals = [
         ZONE | {"agreed_deployment": "rear"},
