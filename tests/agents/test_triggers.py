@@ -171,7 +171,7 @@ def test_the_solvers_refuse_a_lowest_level_unless_a_plain_trigger_says_the_same(
 
 def test_questions_and_the_web_app_name_the_level():
     setting = {"framework.tier_2.lowest_level": 3}
-    assert describe_settings(setting) == "tier 2 applies only to a deep strike or worse"
+    assert describe_settings(setting) == "the second-tier response applies only to a deep strike or worse"
     assert idle(resolve(settings=setting).framework.tiers[1]).endswith(
         "24 hours. Only for a deep strike or worse."
     )

@@ -113,7 +113,7 @@ def test_results_display_as_text_and_html(results):
         assert "Does it read back?" in shown and "reliability" in shown
     levels, effects, _ = results._repr_html_().split("</table>")
     assert levels.count("<tr>") == 1 + 2 + 2  # with both baselines
-    assert effects.count("<tr>") == 1 + 2 and "direct war" in results.answer().paragraph
+    assert effects.count("<tr>") == 1 + 2 + 1 and "direct war" in effects
 
 
 @pytest.mark.long

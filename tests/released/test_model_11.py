@@ -167,7 +167,7 @@ def test_a_what_if_extends_to_the_bytes_of_the_release_and_keeps_its_warning():
     assert not Path("europe/quarantine").exists()
     for answer in (results, ceasefire.load("europe")):
         text = " ".join(repr(answer).split())
-        assert "expires after 20 days instead of 50 years?" in text
+        assert "expires after 20 days?" in text
         assert "Warning:" in text and "Ukraine's own action" in text
         assert "--set model_version=11 --change entry.term_days=20" in text
 

@@ -125,7 +125,9 @@ def in_table(table, notes):
     heads = ["quantity" if head == "terms" else head for head in heads]
     if heads[-2:] == ["low", "high"]:
         heads = heads[:2]
-        rows = [[case, f"{value} ({low} to {high})"] for case, value, low, high in rows]
+        rows = [
+            [case, f"{value} ({low} to {high})".removesuffix(" (- to -)")] for case, value, low, high in rows
+        ]
     first = max(k for k, head in enumerate(heads) if k == 0 or head in CASE_HEADS) + 1
     reference = next((" ".join(row[:first]) for row in rows if "reference" in row), "")
     repeated = {"quantity": "", "comparison": ""}

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from typing import TYPE_CHECKING, NamedTuple
 
-from analysis.answers.words.assumption_words import rounded_share
 from analysis.figures.colours import BLACK, GREY, Colour
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
 from analysis.wording.setting_words import setting_label
@@ -18,6 +17,10 @@ if TYPE_CHECKING:
 
 type Numbers = Mapping[str, NamedEstimate]
 
+SHARE_STEP = 0.05
+"""The share of sets with a sign is rough, so it is rounded to a multiple of this."""
+RELIABLE_SHARE = 0.9
+"""The rounded share from which a sign is said to hold."""
 TEXT_SIZE = 8
 SIGN_COLUMN, RISK_COLUMN, ASSUMPTION_COLUMN = 0.06, 0.3, 0.46
 """The positions of the columns beside the plot, as shares of their panel's width."""
@@ -42,7 +45,7 @@ class Term(NamedTuple):
     def same_sign(self, numbers: Numbers) -> float | None:
         """Return the rounded share of the sets of assumptions in which the change has its default sign."""
         share = self.varied(numbers, "gains" if self.change(numbers).value > 0 else "losses")
-        return rounded_share(share.value) if share else None
+        return round(SHARE_STEP * round(share.value / SHARE_STEP), 2) if share else None
 
 
 TERMS = (

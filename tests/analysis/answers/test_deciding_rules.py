@@ -13,7 +13,7 @@ from experiments.designs.study import load_study
 from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
 US_LEADS = (
-    "The model assumes that the other partners join the US-led part of the response "
+    "This assumes that the other partners join the US-led part of the response "
     "only if the United States does."
 )
 BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom").replace("US-led", "third-tier")

@@ -22,7 +22,7 @@ def paragraph(parameters, cost):
 def test_a_change_below_a_twentieth_of_the_level_is_called_small(fall, is_slight):
     text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
     assert ("barely changes" in text) == is_slight
-    assert ("falls" in text) != is_slight
+    assert ("falls" in text.partition(":")[0]) != is_slight
 
 
 def test_a_title_gives_the_range_of_an_effect_over_the_frameworks():

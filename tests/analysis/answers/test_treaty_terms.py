@@ -172,10 +172,10 @@ def test_talks_and_solvers_name_the_alternative(use, key, value, alternative):
 @pytest.mark.parametrize(
     ("change", "question", "translation"),
     [
-        ("army=600,000", "600,000 soldiers instead of 800,000", limits.ARMY_ONLY_HALTS),
-        ("troops=10k", "10,000 troops instead of 22,500", limits.TROOPS_TRANSLATION),
-        ("signature_day=20", "on day 20 instead of day 0", limits.SIGNATURE_TRANSLATION),
-        ("guarantee_years=15", "15 years instead of 50 years", limits.TERM_TRANSLATION),
+        ("army=600,000", "600,000 soldiers", limits.ARMY_ONLY_HALTS),
+        ("troops=10k", "10,000 troops", limits.TROOPS_TRANSLATION),
+        ("signature_day=20", "on day 20", limits.SIGNATURE_TRANSLATION),
+        ("guarantee_years=15", "15 years", limits.TERM_TRANSLATION),
     ],
 )
 def test_a_what_if_states_its_translation_once(change, question, translation, tmp_path, unrendered):

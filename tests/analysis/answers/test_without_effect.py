@@ -117,7 +117,7 @@ def test_no_built_in_study_has_a_setting_without_effect():
     names = {*shipped_studies()} - {"screening", "all-assumptions"}  # these vary every parameter, used or not
     notes = {note for name in names for note in study_notes(load_study(name))}
     lead_state = rule_notes(["response.fights_usa"], [resolve().framework])
-    assert notes == {MONITORING_LIMIT, PROVOCATION_LIMIT, STRENGTH_LIMIT, *lead_state}
+    assert notes == {MONITORING_LIMIT, PROVOCATION_LIMIT, STRENGTH_LIMIT, KNOWN_RELIABILITY, *lead_state}
 
 
 def test_a_single_run_says_so_on_standard_error(capsys):
