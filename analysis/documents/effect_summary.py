@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 import numpy as np
 import pandas as pd
@@ -52,11 +52,10 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     name, wording = outcome or results.outcomes[0], results.wording
     results.panel(outcome)  # raises the error that says why, if failed runs leave nothing to compare
     table = as_improvements(results.effects(name)).set_index("point")
-    estimated = table[table["effect"].notna()]
-    best = None if estimated.empty else int(estimated["effect"].idxmax())
+    best = cast(int, table["effect"].idxmax()) if table["effect"].notna().any() else None
     sentences = [
         results.usual_answer().sentences[0],
-        _effect_sentence(results, table, name),
+        _effect_sentence(results, table, name, best),
         explain_total(wording, name, best),
     ]
     shown, left_out = strongest_and_weakest(table, MOST_POINTS_SHOWN, "design points")
@@ -100,9 +99,7 @@ def _cell(row: Estimate, digits: int) -> str:
 def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: float) -> list[str]:
     least, most = int(table["runs"].min()), int(table["runs"].max())
     runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
-    cautions = []
-    if RELIABILITY in results.parameters and not results.ukraine_apart:
-        cautions.append(WHO_EARLIER)
+    cautions = [WHO_EARLIER] if RELIABILITY in results.parameters and not results.ukraine_apart else []
     if not results.compensated:
         cautions.append(NO_RESIDUALS)
     if results.failed:
@@ -115,12 +112,11 @@ def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: fl
     ]
 
 
-def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str:
-    estimated, name = table[table["effect"].notna()], outcome_subject(outcome)
-    if estimated.empty:
+def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str, point: int | None) -> str:
+    name = outcome_subject(outcome)
+    if point is None:
         return f"There is no relative effect on {name}, because {ZERO_BASELINE}."
-    point = int(estimated["effect"].idxmax())
-    effect = Estimate(*estimated.loc[point, ["effect", "low", "high"]])
+    effect = Estimate(*table.loc[point, ["effect", "low", "high"]])
     place = results.wording.at(point) if len(table) > 1 else f"under {results.wording.subject(point)}"
     counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
     return f"Compared with monitoring only, {_change(name + counted, effect, outcome)} {place}."

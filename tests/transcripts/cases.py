@@ -264,9 +264,9 @@ def effects() -> Entries:
     tiny = pd.DataFrame({"effect": [0.002], "low": [0.001], "high": [0.003]})
     yield (
         "An effect that rounds to zero is neither a rise nor a fall",
-        _effect_sentence(results, tiny, "violence"),
+        _effect_sentence(results, tiny, "violence", tiny["effect"].idxmax()),
     )
-    yield "A substantial effect", _effect_sentence(results, 100 * tiny, "violence")
+    yield "A substantial effect", _effect_sentence(results, 100 * tiny, "violence", tiny["effect"].idxmax())
 
 
 def outlooks() -> Entries:
