@@ -34,7 +34,8 @@ def test_scenarios_and_talks_have_the_digests_of_release_0_5_0():
 def test_a_later_parameter_counts_in_the_digest_only_when_it_is_switched_on(key):
     off, spec = later_parameters(10)[key], schema()[key]
     on = next(value for value in spec.choices or (spec.max, spec.min) if value != off)
-    unset, switched_off, switched_on = (resolve(settings=TEN | own) for own in ({}, {key: off}, {key: on}))
+    base = TEN | ({"response.by_measure": 1} if key == "beliefs.spillover" else {})  # which it needs
+    unset, switched_off, switched_on = (resolve(settings=base | own) for own in ({}, {key: off}, {key: on}))
     assert unset.values[key] == off
     assert unset.digest() == switched_off.digest() != switched_on.digest()
 
