@@ -37,7 +37,7 @@ def drawn_preferences(
 
 def calibrated_runs(scenario: Scenario, seed: int, runs: int) -> dict[str, Any]:
     """Return the outcomes of the runs that a comparison makes of a scenario, as arrays by column."""
-    columns = simulate_over_sets(scenario, seed, range(runs))
+    columns: dict[str, Any] = simulate_over_sets(scenario, seed, range(runs))
     columns |= {
         "replication": range(runs),
         COLUMN: [set_index(seed, number, scenario.model_version) for number in range(runs)],

@@ -8,6 +8,7 @@ import pytest
 from environment.data import tables
 from environment.frameworks.framework import load_measures
 from environment.log import UKRAINE, Event
+from environment.outcome_names import without_derived
 from environment.parameters import schema
 from environment.rules.draws import DAY
 from experiments import compiled
@@ -247,7 +248,8 @@ def test_a_run_in_a_batch_equals_the_same_run_alone(number):
     case = varied(number)
     batch = compiled.simulate_many(case.scenario, PURPOSE, range(RUNS))
     for replication, (_, totals) in enumerate(case.runs()):
-        assert {name: batch[name][replication] for name in totals} == totals
+        stored = without_derived(totals)
+        assert {name: batch[name][replication] for name in stored} == stored
 
 
 @over_cases

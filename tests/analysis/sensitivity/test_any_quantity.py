@@ -137,6 +137,7 @@ def test_ukraine_alone_is_run_only_on_request_and_resuming_adds_and_keeps_its_ru
     assert type(grown) is type(usual) and grown.tidy().equals(direct.tidy())
     assert grown.about("cost", "ukraine-alone").tidy().equals(grown.about("cost", "Ukraine alone").tidy())
     assert tables.pop("answer.csv") != files("grown", "*.csv")["answer.csv"]  # it follows the new quantity
+    assert len(tables.pop("runs.csv")) < len(files("grown", "*.csv")["runs.csv"])  # it gains Ukraine alone
     assert tables.items() < files("grown", "*.csv").items()
     assert sweep("grown", "cost").tidy().equals(cost)
     assert files("grown", "baselines/*") and files("grown", "*/*.parquet") == files("direct", "*/*.parquet")
