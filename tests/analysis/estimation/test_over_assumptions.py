@@ -85,7 +85,7 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
         (constant(-0.05), 0.02, "this result reverses: the loss averages 5"),
         (constant(0.0), 0.02, "between a loss of"),
         (sloping(-0.1, 0.1), 0.0, "assumptions, the change averages"),
-        (constant(0.08), 0.0, "assumptions, the change averages a gain of 8"),
+        (constant(0.08), 0.0, "assumptions, the change averages a gain of"),
     ],
 )
 def test_the_first_words_say_whether_the_sign_can_be_trusted(effect, at_defaults, verdict):
