@@ -52,6 +52,7 @@ def test_every_agent_reports_an_activity_without_affecting_the_run() -> None:
     assert alone.run() == model.outcomes() and alone.log == model.log
 
 
+@pytest.mark.slow
 def test_before_the_signature_only_the_partners_wait_for_the_guarantee() -> None:
     late = {"framework.entry.condition": "signature", "entry.signature_day": 30}
     found, _ = state_activities(**late)
@@ -59,6 +60,7 @@ def test_before_the_signature_only_the_partners_wait_for_the_guarantee() -> None
     assert len(waiting) == 36 and sum(each.what == DELIVERED for each in found) == 1
 
 
+@pytest.mark.slow
 def test_reported_arrival_times_and_strengths_match_the_log() -> None:
     found, model = state_activities(reliability=0.8)
     arrived = {(row.tier, row.time / HOUR): row.x for row in model.log if row.event == Event.RESPONSE_ARRIVED}
@@ -76,6 +78,7 @@ def test_states_are_blocked_by_a_lead_that_declines() -> None:
     }
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("occasion", [{}, RENOUNCED], ids=["breach", "open war"])
 def test_willing_states_are_blocked_where_the_quorum_fails(tmp_path, occasion) -> None:
     (tmp_path / "all.toml").write_text(
@@ -174,6 +177,7 @@ def test_activities_distinguish_ordered_unauthorised_and_retaliatory_fire() -> N
     assert said == {0, 1, 2}
 
 
+@pytest.mark.slow
 def test_a_scripted_attack_and_a_renunciation_are_named_as_such() -> None:
     assert next(attack_steps(hours=3)).parties.leaderships[0].doing().why == "The scenario prescribes it."
     model = CeasefireModel(days=61, **{"abrogation.war_value": 1000.0, "readiness.initial": 1.0})

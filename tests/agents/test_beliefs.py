@@ -29,6 +29,7 @@ def test_r21_forgetting_matches_a_hand_calculation():
     assert forget(10.0, 4.0, math.inf, 1e9) == 10.0
 
 
+@pytest.mark.slow
 def test_belief_is_scaled_by_what_is_deployed():
     assert deliverable(0.6, 0.2, 0.8) == pytest.approx(0.15)
     assert deliverable(0.6, 0.9, 0.8) == pytest.approx(0.675), (
@@ -78,7 +79,7 @@ def by_closed_form(
     return a / (a + b)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(("reliability", "half_life"), [(0.3, NEVER), (0.7, NEVER), (0.5, 5.0), (0.5, 60.0)])
 def test_simulated_belief_is_the_beta_mean_of_discounted_observations(tmp_path, reliability, half_life):
     given = {"beliefs.strength": 6.0, "beliefs.half_life_days": half_life}
@@ -118,7 +119,7 @@ def test_beliefs_of_zero_or_one_are_never_updated(tmp_path, credibility, mean):
     assert russia(run).beliefs.mean(0, run.now / HOUR) == mean
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc", "article-5", "two-sided"])
 @pytest.mark.parametrize("credibility", [0.5, 1.0, 1.4])
 def test_the_earlier_rules_prior_mean_is_the_computed_probability_times_credibility(framework, credibility):
@@ -139,6 +140,7 @@ def test_without_deployment_less_is_believed_deliverable():
     assert party.expects(1, 0.0, 1.0, False) == 0.0, "nothing is expected before entry into force"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("a", "b", "critical", "runs"), [(3, 1, 0.5, 3), (6, 2, 0.5, 5), (3, 1, 0.3, 7), (2, 2, 0.25, 5)]
 )

@@ -81,7 +81,7 @@ def test_a_secret_loss_of_will_is_seen_as_a_broken_promise_and_a_public_one_is_n
     assert (lost(change | {"schedule.a.public": 0}), lost(change)) == (1.0, 0.0)
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("wait", [0.0, 720.0])
 @pytest.mark.parametrize("is_capped", [True, False])
 def test_a_discredited_promise_deters_at_most_as_one_that_was_never_believed(wait, is_capped):

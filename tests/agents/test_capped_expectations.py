@@ -22,6 +22,7 @@ def russia_under(settings):
     return compose(resolve(settings=settings)).parties.leaderships[0]
 
 
+@pytest.mark.slow
 def test_a_discredited_promise_of_support_does_not_raise_the_share_expected_to_fight():
     def shares(switches):
         record = russia_under(switches | {"doctrine.major": "support"}).record
@@ -34,6 +35,7 @@ def test_a_discredited_promise_of_support_does_not_raise_the_share_expected_to_f
     assert shares({}) == (before, before)
 
 
+@pytest.mark.slow
 def test_a_discredited_promise_of_force_loses_as_much_as_without_the_cap():
     def expectation(switches):
         record = russia_under(switches | {"doctrine.major": "force"}).record
@@ -55,7 +57,7 @@ def expectations(russia, discredit):
     return np.concatenate([np.ravel(part) for part in parts])
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("lesser", "major"), PROMISES)
 def test_no_expectation_rises_with_the_loss_of_credibility(lesser, major):
     random = Random(lesser + major)

@@ -48,6 +48,7 @@ def with_one_index(arguments, value):
                 yield field, arguments | {name: argument._replace(**{field: value})}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", [{}, {"framework": "observe-only"}, {"model_version": 12}])
 def test_every_index_outside_its_table_is_refused_by_name(settings):
     model, refused = CeasefireModel(days=5, **settings), set()

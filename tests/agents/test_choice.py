@@ -41,6 +41,7 @@ TINY = 1e-4
 finite = st.floats(-100, 100)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(finite, min_size=1, max_size=6), st.floats(0, 1, exclude_max=True))
 def test_infinite_precision_takes_the_first_of_the_best(values, u):
@@ -48,6 +49,7 @@ def test_infinite_precision_takes_the_first_of_the_best(values, u):
     assert chosen == values.index(max(values))
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.floats(0.01, 50), st.floats(0, 1, exclude_max=True))
 def test_high_precision_approaches_the_best(gap, u):
@@ -55,6 +57,7 @@ def test_high_precision_approaches_the_best(gap, u):
     assert quantal_yes(gap, 1e6, u)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(finite, min_size=2, max_size=6), st.floats(0, 3), st.floats(0, 1, exclude_max=True))
 @example([0.0, -math.inf, 2.5], 0.8, 0.12)  # what is forbidden is never chosen
@@ -173,6 +176,7 @@ def observed(rule: str) -> dict[str, bool | str]:
     }
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", NAMES)
 def test_every_decision_rule_behaves_as_classified(name):
     assert observed(name) == classify(decision_rules()[name])
@@ -235,6 +239,7 @@ def test_types_are_drawn_with_their_prior(size):
     assert draw_types(1.0, 50) == 50
 
 
+@pytest.mark.slow
 def test_the_types_of_the_two_sides_are_sampled_separately():
     scenario = resolve("none", settings={"rules.russia": "types", "rules.ukraine": "types"}, days=1)
     pairs = {

@@ -47,6 +47,7 @@ EVIDENCE = (0.22, 0.41, 0.50, 0.745)
 COALITION = tuple(s for s in tables.states() if s.group == "coalition")
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.floats(0.001, 0.999), st.floats(-40, 40))
 def test_commitment_is_logit_in_the_shift_and_exact_at_0_at_1_and_at_the_reference_state(r, shift):
@@ -162,7 +163,7 @@ def test_the_coalition_has_35_states_whose_leaders_decide_first():
     assert [tables.states()[i].iso3 for i in called[:2]] == ["GBR", "FRA"]
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc", "article-5", "multi-tier-europe"])
 def test_delivery_probability_starts_at_zero_and_rises_with_reliability(framework):
     asked = [{"reliability": r, "reliability.ukraine": r} for r in (0.0, 0.1, *EVIDENCE, 0.9, 1.0)]
@@ -268,6 +269,7 @@ def test_europeans_are_likelier_to_respond_with_us_backing():
     assert all(with_it > without for with_it, without in zip(backed, alone, strict=True))
 
 
+@pytest.mark.slow
 def test_the_risk_of_war_lowers_the_delivery_probability_of_partner_tiers():
     """Against a major attack, the risk of war lowers tier 3 most and leaves Ukraine's tier unchanged (R13)."""
 

@@ -76,6 +76,7 @@ def test_a_doctrine_binds_neither_a_disengaged_united_states_nor_a_state_that_ne
     assert (options(run, 2)["France"], options(run, 2)["United Kingdom"]) == ("decline", "force")
 
 
+@pytest.mark.slow
 def test_russia_s_first_belief_mixes_the_promise_with_what_partners_usually_do():
     usual = tier_probabilities(resolve(settings=EARLIER_STRENGTH).world).full[2]
     certain = tier_probabilities(resolve(settings=EARLIER_STRENGTH | {"reliability": 1.0}).world).full[2]
@@ -84,6 +85,7 @@ def test_russia_s_first_belief_mixes_the_promise_with_what_partners_usually_do()
         assert expected_answer(record, 2, MAJOR, 0.0)[0] == pytest.approx(0.6 * if_kept + 0.4 * usual)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option", ["decline", "force"])
 def test_the_forecast_mixes_the_promise_with_what_partners_usually_do(option):
     def mean_strength(credibility):
@@ -96,6 +98,7 @@ def test_the_forecast_mixes_the_promise_with_what_partners_usually_do(option):
     assert mean_strength(0.5) == pytest.approx((doubted + believed) / 2)
 
 
+@pytest.mark.slow
 def test_russia_anticipates_the_promise_and_not_the_conduct():
     def value(**settings):
         return russia(**settings).prospects(attack(value=10.0))[5]
@@ -104,6 +107,7 @@ def test_russia_anticipates_the_promise_and_not_the_conduct():
     assert decline > support > force == value(doctrine__major="force", conduct__major="decline")
 
 
+@pytest.mark.slow
 def test_a_promise_that_nobody_believes_leaves_russia_s_values_as_they_were():
     """With tier 2 made as strong against every level, the two ways of valuing a response must agree exactly."""
     same = {"response__severity": 0.0, "response__war_fear": 0.0}
@@ -113,6 +117,7 @@ def test_a_promise_that_nobody_believes_leaves_russia_s_values_as_they_were():
     )
 
 
+@pytest.mark.slow
 def test_the_cost_that_russia_expects_follows_the_promise_for_that_kind_of_violation():
     mild, firm = (russia(doctrine__lesser=each, doctrine__major="force") for each in ("support", "force"))
     called = attack(age=30.0, clock=30.0, confirmed=True, tiers=(CAME, CALLED, COMING, COMING))
@@ -121,6 +126,7 @@ def test_the_cost_that_russia_expects_follows_the_promise_for_that_kind_of_viola
     assert mild.review_values(major)[0] == pytest.approx(firm.review_values(major)[0])
 
 
+@pytest.mark.slow
 def test_russia_learns_from_a_bluff_and_from_a_promise_kept():
     _, before, bluffed = scripted(BLUFF | {"doctrine.broken_penalty": 0})  # see test_broken_promises.py
     _, _, kept = scripted({"doctrine.major": "force"})
@@ -136,6 +142,7 @@ def test_declining_a_lesser_violation_as_promised_costs_no_credit_for_major_atta
     assert expected_answer(after, 1, MAJOR, 140.0) == expected_answer(before, 1, MAJOR, 0.0)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("rule", "least_rise"), [({}, 0.01), (EARLIER_STRENGTH, 0.05)], ids=["trust", "Beta"]
 )
@@ -169,6 +176,7 @@ def test_the_baselines_have_no_doctrine():
     assert settings_without_partners(scenario, BLUFF) == {}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("promise", "choice"), [("decline", "force"), ("force", "support")])
 def test_a_player_can_break_the_promise_and_russia_learns_from_it(promise, choice):
     settings = {

@@ -30,6 +30,7 @@ def close_to(value):
     return pytest.approx(value, rel=1e-3, abs=3e-4)
 
 
+@pytest.mark.slow
 def test_russia_plans_with_the_mean_delay_of_verification():
     settings = {
         "verification.delay_hours": 20.0,
@@ -47,6 +48,7 @@ def test_russia_plans_with_the_mean_delay_of_verification():
     assert plan["confirm_delay"] - plan["attack_sooner"] == close_to(6.0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("night", [0.0, 0.3, 1.0])
 def test_the_expected_visibility_is_that_of_a_whole_day(night):
     hazard_of_a_day = -1.0 - detection_wait(0.5, night, 9.0, 24.0, math.inf)
@@ -61,6 +63,7 @@ def test_a_response_arrives_as_soon_as_the_parties_expect(minimum, mean):
         assert arrival_chance(minimum, mean, hours) == close_to(np.mean(delays <= hours))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("level", "denial"), [(2, 0.03), (ATTACK, 0.03 - 0.01 + 0.004)])
 def test_a_violation_is_halted_as_soon_as_the_violator_expects(level, denial):
     plan, stage = np.zeros(1, PLAN)[0], np.zeros(1, STAGE)[0]

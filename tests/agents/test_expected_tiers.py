@@ -79,14 +79,14 @@ def agreement(simulated, expected):
     return found
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("number", range(3 * len(RESPONDING)))
 def test_each_tier_is_delivered_as_often_as_russia_expects(number):
     scenario = drawn(number)
     assert min(agreement(scenario, scenario)) > LEVEL
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("level", [2, 3, 4])
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc"])
 def test_expected_deliveries_match_the_simulation_for_lesser_violations(framework, level):
@@ -97,6 +97,7 @@ def test_expected_deliveries_match_the_simulation_for_lesser_violations(framewor
     assert min(agreement(scenario, scenario)) > LEVEL
 
 
+@pytest.mark.slow
 def test_ukraine_acts_ad_hoc_as_often_as_russia_expects_whoever_backs_it():
     scenario = drawn(RESPONDING.index("ad-hoc"), **{"us.initial_stance": "disengaged"})
     assert min(agreement(scenario, scenario)) > LEVEL
@@ -119,6 +120,7 @@ def test_russia_plans_for_exactly_the_tiers_that_can_still_be_delivered():
     assert russia.record["kinds"][0]["plan"]["status"][:3].tolist() == [CAME, COMING, WILL_NOT]
 
 
+@pytest.mark.slow
 def test_the_comparison_detects_a_wrong_reliability():
     plan = RESPONDING.index("multi-tier")
     assert min(agreement(drawn(plan, reliability=0.4), drawn(plan, reliability=0.5))) < LEVEL

@@ -69,6 +69,7 @@ def test_r21_trust_is_the_responses_that_came_over_those_that_were_due():
     assert trust_after(0.0, 8.0, 2.0, 2.0) == 0.0
 
 
+@pytest.mark.slow
 def test_silent_states_do_not_hide_the_united_states():
     silent = {"reliability.coalition": 0}
     assert deterrent(silent) == pytest.approx(deterrent(silent | {"coalition_members": "Estonia"}))

@@ -67,6 +67,7 @@ def test_a_force_that_came_before_the_collapse_is_not_counted_again():
     )
 
 
+@pytest.mark.slow
 def test_the_response_to_war_comes_as_often_as_russia_expects():
     """2,000 runs detect a difference of five percentage points. With the short wait the tiers would rarely come."""
     constant = {"cohesion.fatigue": 0, "us.returns_per_year": 0, "reliability": 0.6, "cohesion.in_step": 0.5}
@@ -79,7 +80,7 @@ def test_the_response_to_war_comes_as_often_as_russia_expects():
         assert expected > 0.2 and stats.binomtest(came, 2000, expected).pvalue > 1e-5
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("doctrine", ["none", "force"])
 @pytest.mark.parametrize("delays", [SLOW, SIX_DAYS])
 def test_with_a_long_wait_russia_fears_slow_partners_as_much_as_prompt_ones(delays, doctrine):

@@ -55,6 +55,7 @@ def test_a_prior_of_zero_or_one_ignores_carried_counts(reliability):
         assert russia(run).beliefs.mean(tier, 0.0) == reliability
 
 
+@pytest.mark.slow
 def test_carried_counts_change_the_run_identically_in_both_engines():
     doubts = {f"carried.failed.tier_{k}": 500.0 for k in (1, 2, 3)}
     logs = []
@@ -68,6 +69,7 @@ def test_carried_counts_change_the_run_identically_in_both_engines():
     assert logs[0] != logs[1]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("half_life", [5.0, 60.0])
 def test_remembered_counts_match_their_closed_form(tmp_path, half_life):
     memory = {"carried.kept.tier_1": 4.0, "carried.failed.tier_1": 11.0}
@@ -85,6 +87,7 @@ def test_remembered_counts_match_their_closed_form(tmp_path, half_life):
     assert believed == pytest.approx((3.0 + a) / (6.0 + a + b), rel=1e-9)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "two-sided", "article-5"])
 def test_remembered_counts_equal_the_belief_counts_minus_the_prior(framework):
     settings = SETTINGS | AGAINST_RUSSIA | AGAINST_UKRAINE | {"beliefs.half_life_days": 20.0}
@@ -112,6 +115,7 @@ def test_remembered_counts_equal_the_belief_counts_minus_the_prior(framework):
     assert compared >= 4 and learned >= 3
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("rule", [{"us.changes_per_year": 0}, EARLIER_STRENGTH], ids=["trust", "Beta"])
 def test_carrying_the_final_counts_into_a_new_run_preserves_beliefs(rule):
     """Trust takes the carried calls as due under the initial US stance, so it needs that stance to be constant."""
@@ -135,6 +139,7 @@ def test_deliveries_are_remembered_even_if_beliefs_are_certain(tmp_path):
     assert outcomes["remembered_failed_1"] == 0.0
 
 
+@pytest.mark.slow
 def test_the_stance_at_the_end_is_the_last_one_of_the_log():
     seen = set()
     for initial in STANCES:

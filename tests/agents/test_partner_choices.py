@@ -107,6 +107,7 @@ def test_the_story_names_who_uses_force_and_why_others_decline():
     assert "sending combat forces: " in line and "the United States gives little backing" in line
 
 
+@pytest.mark.slow
 def test_a_subclass_can_choose_support_and_one_that_delegates_writes_the_same_log():
     def log(fights):
         model = build_model(settings={"violator": "strongly", "scenario.days": 120}, replication=1)

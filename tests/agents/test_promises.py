@@ -37,12 +37,13 @@ def belief_after(deadline, arrives):
     return run.model.parties.leaderships[0].belief(1, 720.0)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("deadline", "kept", "missed"), [(48, 20, 40), (72, 40, 60), (120, 60, 110)])
 def test_a_missed_deadline_leaves_a_lower_belief_than_a_kept_one(deadline, kept, missed):
     assert belief_after(deadline, missed) < belief_after(deadline, kept)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("arrives", [10, 40, 60, 110])
 def test_with_the_same_arrivals_a_laxer_deadline_never_leaves_a_higher_belief(arrives):
     beliefs = [belief_after(deadline, arrives) for deadline in (48, 72, 120, 168)]
@@ -74,6 +75,7 @@ def test_a_delay_is_remembered_and_can_be_carried_into_the_next_truce():
     assert play(carried__delay__tier_2=30.0).model.parties.leaderships[0].expected_delay(1, 0.0) == 78.0
 
 
+@pytest.mark.slow
 def test_a_lower_required_strength_changes_only_the_record():
     plan, token = outcomes({}), outcomes(TOKEN)
     for name in EFFECTS:
@@ -81,6 +83,7 @@ def test_a_lower_required_strength_changes_only_the_record():
     assert token["deadlines_met"].sum() > plan["deadlines_met"].sum()
 
 
+@pytest.mark.slow
 def test_without_a_discount_deadlines_change_only_the_record():
     plan, lax = (outcomes({"beliefs.delay_discount": 0.0, **each}) for each in ({}, LAX))
     for name in EFFECTS:
@@ -100,7 +103,7 @@ def test_shorter_deadlines_deter_more_attacks():
     assert short < plan < lax
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("reliability", [0.1, 0.41, 0.9])
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_an_automatic_tier_is_at_least_as_likely_to_come_as_one_that_each_state_decides(reliability, stance):

@@ -68,7 +68,7 @@ def test_r12_an_ended_violation_counts_only_for_a_tier_that_a_breach_triggers():
     assert is_severe_enough(PERSIST, 3, 3, 3) and not is_severe_enough(PERSIST, 3, 2, 4)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(("trigger", "lowest"), EVERY_RULE)
 def test_russia_expects_a_tier_exactly_where_the_engine_calls_it(trigger, lowest):
     settings = second_tier(trigger, lowest)
@@ -87,6 +87,7 @@ def test_russia_expects_a_tier_exactly_where_the_engine_calls_it(trigger, lowest
         assert (stop < free_stop - 1e-6, go_on < free_go_on - 1e-6) == (if_stopped, if_continued), level
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("trigger", ["breach", "persist"])
 def test_waiting_until_the_hour_has_passed_does_not_avoid_a_tier(trigger):
     """Deep strikes pay only if the tier does not respond. Russia must not plan to shell first and strike for free."""
@@ -124,6 +125,7 @@ def test_a_closed_case_does_not_raise_the_level_of_the_next():
     assert len(run.find(Event.CASE_OPENED)) == 2 and run.times(Event.TIER_OPENED, tier=2) == hours(24)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("one", "other"),
     [({"lowest_level": 1}, {}), ({"lowest_level": 5}, {"trigger": "expanded"})],
@@ -162,6 +164,7 @@ def test_a_lowest_level_that_does_not_exist_is_refused(level):
         frameworks.load("plan", {"tier_2.lowest_level": level})
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("solver", [reduced, lambda settings: case_parameters(resolve(settings=settings))])
 def test_the_solvers_refuse_a_lowest_level_unless_a_plain_trigger_says_the_same(solver):
     with pytest.raises(BadInput, match=r"tier_2.lowest_level.*no lowest level, because"):

@@ -22,6 +22,7 @@ def war_value(scenario, replication):
     return float(live.state["leaders"][RUSSIA]["war_value"])
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("value", [-1.0, 40.0], ids=["drawn", "fixed"])
 @pytest.mark.parametrize("denial", [0.25, 1.0])
 def test_it_scales_the_value_of_war_in_all_three_cases(value, denial):
@@ -42,6 +43,7 @@ def test_russia_renounces_less_often_as_it_rises():
     assert np.diff([*map(renounced, (0.0, 0.5, 0.9))]).max() < -0.15
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("value", [-1.0, 60.0], ids=["drawn", "fixed"])
 def test_both_engines_agree_on_runs_that_it_changes(value):
     usual, armed = (

@@ -178,7 +178,7 @@ def test_sampled_points_get_their_answer_and_no_tables_of_a_grid(tmp_path, metho
     assert instead in done.output and "ceasefire report" in done.output
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["ending", "seed", "reliability", "violense"])
 def test_columns_that_are_not_outcomes_are_refused(folder, name):
     done = invoke(str(folder), "--outcome", name)

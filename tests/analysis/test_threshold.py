@@ -32,6 +32,7 @@ PLAIN = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("per_exchange", [0.0, 0.036])
 def test_the_advantage_of_persisting_matches_a_direct_calculation(per_exchange):
     """After the last tier is called (72 h) come reviews at 96 and 120 h and the tail: 24 + 24 + 48 h of m - 2 each."""

@@ -25,12 +25,14 @@ def docstrings(name):
     return [docstring for owner in (public, *parts) for docstring in finder.find(owner, name)]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", NAMES)
 def test_every_public_name_has_an_example_that_is_not_skipped(name):
     executed = [each.source for each in docstrings(name)[0].examples if doctest.SKIP not in each.options]
     assert [source for source in executed if not source.startswith(("import ", "from "))]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(
     "name", [pytest.param(name, marks=() if name in QUICK else pytest.mark.slow) for name in NAMES]

@@ -32,6 +32,7 @@ def test_both_engines_give_the_same_log():
     assert "the cease-fire takes effect" in one.text and "Outcome" in one.text
 
 
+@pytest.mark.slow
 def test_importing_loads_no_heavy_library():
     code = "import sys, ceasefire; print({'numpy', 'pandas', 'numba', 'mesa', 'click'} & set(sys.modules))"
     assert python("-c", code).stdout == "set()\n"

@@ -178,6 +178,7 @@ def test_a_sampled_study_prints_summarises_and_plots_the_same_numbers(method: st
         assert set(results.pooled.estimates["runs"]) == {16}
 
 
+@pytest.mark.slow
 def test_resuming_a_folder_of_an_earlier_model_version_names_the_version(tmp_path: Path) -> None:
     folder = released("semantics-7", tmp_path)
     study = load_study(folder / "study.toml").model_copy(update={"fixed_parameters": False})
@@ -226,6 +227,7 @@ def test_a_change_is_the_difference_between_two_comparisons(compared: Results, t
     assert repr(changed).startswith("What if partners' reliability is 90% instead of 41%?")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("call", "message"),
     [

@@ -131,6 +131,7 @@ def test_the_stored_study_of_a_sweep_with_two_names_still_opens():
     assert stored_study(Path()).size() == 4
 
 
+@pytest.mark.slow
 def test_a_game_that_was_saved_with_two_names_still_opens():
     saved_by_0_4_0 = {
         "format": "ceasefire-game", "model_version": 9, "seed": 1, "replication": 0, "seats": ["usa"],
@@ -190,7 +191,7 @@ def test_a_group_or_a_misspelt_state_gets_advice(key, advice):
         resolve(settings={key: 0.1})
 
 
-@pytest.mark.quick_cases(4)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("call", "field", "suggestion"),
     [
@@ -220,6 +221,7 @@ def test_a_message_names_the_argument_that_was_given(call, field, suggestion):
     assert (caught.value.where, caught.value.field, caught.value.nearest) == (None, field, suggestion)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("options", "start"),
     [

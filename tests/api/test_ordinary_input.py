@@ -37,6 +37,7 @@ def test_a_range_in_another_notation_is_shown_in_the_right_one(value):
     assert refused.value.nearest == "0.15..0.6"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "call",
     [

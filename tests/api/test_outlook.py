@@ -79,6 +79,7 @@ def test_more_histories_are_searched_until_enough_match(monkeypatch):
     )
 
 
+@pytest.mark.slow
 def test_news_that_too_few_histories_match_is_refused(tmp_path):
     words = "outlook --day 2 --days 1 --major-attacks 9 --runs 100 --workers 1 --out odds"
     done = command_line.ceasefire(*words.split(), cwd=tmp_path)

@@ -65,6 +65,7 @@ def test_a_setting_wins_over_the_parameter_set():
     assert ceasefire.run(violator="calibrated", days=1).scenario == ceasefire.run(days=1).scenario
 
 
+@pytest.mark.slow
 def test_a_new_seed_before_the_first_step_draws_its_set_also_in_a_copy():
     expected = ceasefire.build(seed=2, days=10)
     outcomes, first = expected.run(), ceasefire.build(seed=1, days=10)
@@ -74,6 +75,7 @@ def test_a_new_seed_before_the_first_step_draws_its_set_also_in_a_copy():
         assert model.run() == outcomes and model.log == expected.log
 
 
+@pytest.mark.slow
 def test_the_comparison_and_the_reruns_keep_the_parameter_set(collapsed):
     drawn = {key: collapsed.scenario.values[key] for key in ordered_draws()[0]}
     changed = [rerun.change.applied(collapsed.scenario) for rerun in collapsed.explanation.reruns]

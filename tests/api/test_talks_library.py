@@ -36,6 +36,7 @@ def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
     assert said == agreed.as_json() and said.items() <= agreed.to_dict().items()
 
 
+@pytest.mark.slow
 def test_a_negotiation_tabulates_and_plots(agreed):
     said = agreed.to_dict()
     assert agreed.summary().loc["with the plan"].to_dict() == said["acceptance_on_same_terms"]["plan"]
@@ -45,6 +46,7 @@ def test_a_negotiation_tabulates_and_plots(agreed):
     assert agreed.plot(ax) is ax and ax.get_title("left").startswith(f"{said['zone']['size']} of 4 packages")
 
 
+@pytest.mark.slow
 def test_without_an_agreement_the_table_shows_what_each_side_accepts(agreed):
     first = replace(agreed.course.meetings[0], outcome=TALKS_ENDINGS.index("deadline"), agreed=-1)
     failed = replace(agreed, course=Course(agreed.course.values, [first]))

@@ -41,6 +41,7 @@ BAD = [
 ]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("words", "said"), BAD, ids=[" ".join(w) for w, _ in BAD])
 def test_bad_input_gives_one_message_and_exit_code_2(words, said, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -97,6 +98,7 @@ for words in [(), ("frameworks", "show"), *((name,) for name in main.commands)]:
 """
 
 
+@pytest.mark.slow
 def test_no_help_loads_a_heavy_library():
     assert python("-c", HELP).stdout.count("Usage:") == 2 + len(main.commands)
 
@@ -111,6 +113,7 @@ def test_help_lists_every_command_for_users_in_a_section_with_a_whole_sentence()
     assert [row for row in rows if not row.endswith(".") or row.endswith("..")] == []
 
 
+@pytest.mark.slow
 def test_parameters_are_listed_and_found_by_a_word():
     every, night = ceasefire("run", "--explain"), ceasefire("run", "--explain", "Night")
     assert every.exit_code == night.exit_code == 0

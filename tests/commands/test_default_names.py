@@ -54,7 +54,7 @@ def test_a_failed_write_under_a_default_name_leaves_no_file(monkeypatch):
     assert not list(Path().iterdir())
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("option", "first", "second"),
     [("--tidy", "tidy.csv", "tidy-2.csv"), ("--memo", "memo.docx", "memo-2.docx")],
@@ -141,6 +141,7 @@ LONGER = {"parameters": {"reliability": [0.2, 0.5, 0.8]}}
 FEW, MANY = {"few": {"reliability": 0.2}}, {"many": {"reliability": 0.8}}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("own", "later", "requested"),
     [

@@ -103,6 +103,7 @@ def test_only_new_files_in_source_folders_mark_a_checkout_as_dirty(tmp_path, mon
     assert plan._git()["dirty"] is True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("word", "key"),
     [
@@ -116,6 +117,7 @@ def test_parameters_are_found_by_everyday_words(word, key):
     assert key in ceasefire("run", "--explain", word).stdout.split()
 
 
+@pytest.mark.slow
 def test_searching_for_motive_finds_attack_gains_but_not_tension_gain():
     keys = ceasefire("run", "--explain", "motive").stdout.split()
     assert "ladder.deep_strike.gain" in keys and "tension.gain" not in keys

@@ -34,6 +34,7 @@ def test_the_list_has_every_name_that_the_other_commands_accept():
     assert reliability.title in text and reliability.question not in text
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("kind", NAMES)
 def test_one_kind_is_listed_with_the_same_descriptions_in_text_and_json(kind):
     text, values = printed("list", kind), json.loads(printed("list", kind, "--format", "json"))

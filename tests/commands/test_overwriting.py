@@ -47,6 +47,7 @@ def link(kind, target, name):
         pytest.skip("this system does not allow links")
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("kind", [None, os.symlink, os.link])
 def test_the_log_may_not_be_the_resumed_game_under_any_name(kind):
     Game("usa", days=5).save("game.json")
@@ -94,6 +95,7 @@ def test_the_log_may_not_be_a_module_that_an_agent_imports(tmp_path, monkeypatch
     assert "overwrite the input" in refused("run --set rules.russia=own.py:Own --log helper_of_agent.py")
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "command",
     [
@@ -128,6 +130,7 @@ def test_a_log_may_replace_an_earlier_one_or_go_to_a_device():
     assert b"ceasefire_begins" in Path("log").read_bytes()
 
 
+@pytest.mark.slow
 def test_effects_does_not_write_through_a_link_into_its_results(stored_sweep):
     shutil.copytree(stored_sweep, "results")
     Path("out").mkdir()
@@ -161,6 +164,7 @@ def test_a_study_is_not_saved_over_its_framework():
     assert contents() == before
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "given", [None, 3, io.StringIO(), "a\0b.toml"], ids=["None", "number", "open file", "null"]
 )

@@ -50,6 +50,7 @@ def test_a_game_is_resumed_where_it_stopped_and_no_other_is_overwritten(tmp_path
     assert [len(choices(path)) for path in sorted(tmp_path.iterdir())] == [2, 0]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("words", "message"),
     [
@@ -73,6 +74,7 @@ def test_bad_options_get_one_message(words: tuple[str, ...], message: str, tmp_p
     assert [path.read_text("utf-8") for path in tmp_path.iterdir()] == ["mine"]
 
 
+@pytest.mark.slow
 def test_a_standing_order_is_given_at_the_start_and_changed_later(tmp_path: Path) -> None:
     typed = "1\norder force\norder model\nquit\n"
     done = play(tmp_path, typed, "--seat", "russia", "--days", "200", "--standing-order", "comply")
@@ -145,12 +147,14 @@ def test_the_exercise_is_resumed_at_any_point_and_ends_with_lessons(tmp_path: Pa
     )
 
 
+@pytest.mark.slow
 def test_talks_without_a_deal_end_with_a_debrief(tmp_path: Path) -> None:
     done = play(tmp_path, "1\n" * 5 + "\n" * 15, "--exercise", "--firm", "--seed", "5")
     assert done.exit_code == 0 and "The talks end without agreement" in done.stdout
     assert TalksGame.load(tmp_path / "game-exercise-1.json").rounds_left == 0
 
 
+@pytest.mark.slow
 def test_an_exercise_of_an_earlier_model_is_resumed_under_it(tmp_path: Path) -> None:
     talks = TalksGame(26, model_version=9)
     talks.propose("zone", "rear", "uncapped", "phased")  # which both sides accept under version 10

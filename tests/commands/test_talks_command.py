@@ -109,6 +109,7 @@ def test_json_says_what_was_agreed_and_both_engines_write_the_same_log(tmp_path)
     assert sum(e["event"] == "ceasefire_begins" for e in events) == len(said["truces"])
 
 
+@pytest.mark.slow
 def test_without_guarantees_there_is_nothing_with_a_response_to_agree():
     done = talks("--seed", "1", "--format", "json", "--without-guarantees")
     said = json.loads(done.stdout)
@@ -137,6 +138,7 @@ BAD = [
 ]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("words", "said"), BAD, ids=[" ".join(w) for w, _ in BAD])
 def test_bad_input_gives_one_message_and_exit_code_2(words, said, tmp_path):
     done = ceasefire("talks", *words, cwd=tmp_path)
@@ -274,7 +276,7 @@ def test_a_study_that_cannot_be_run_is_refused(change, words, said, tmp_path):
     assert not (tmp_path / "out").exists()
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "name", ["commitment", "red-lines", "term", "conditionality", "two-sided", "pressure"]
 )

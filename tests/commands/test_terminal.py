@@ -28,7 +28,7 @@ def shown(folder, *words, charset="utf-8"):
         return CliRunner(charset).invoke(main, words, "6\n" + "1\n" * 20, catch_exceptions=False).output
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "words",
     [

@@ -66,6 +66,7 @@ def test_unusable_values_get_advice(typed, advice, meant):
     assert refusal.value.nearest == meant
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("guess", "works"),
     [
@@ -101,6 +102,7 @@ def test_a_refused_guess_gets_the_line_that_works(guess, works, tmp_path):
     assert not any(tmp_path.iterdir())
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "words",
     [

@@ -91,6 +91,7 @@ def test_batched_runs_equal_single_runs():
             assert {name: column[place] for name, column in columns.items()} == outcomes, number
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "framework"), [(1, "multi-tier"), (2, "none")])
 def test_the_command_line_writes_the_same_log_with_either_engine(seed, framework, tmp_path):
     words = f"run --framework {framework} --seed {seed} --days 120 --format json".split()
@@ -124,7 +125,7 @@ REDUCED = (
 BY_NAME = {fault.name: fault for fault in FAULTS}
 
 
-@pytest.mark.quick_cases(10)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_each_planted_fault_matches_exactly_one_place_in_the_source(fault):
     compile(faults.with_fault(fault), fault.place, "exec")

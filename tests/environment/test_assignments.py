@@ -109,6 +109,7 @@ def test_assignments_equal_their_schedule_beside_a_late_us_signature_and_other_s
     assert model.run() == scheduled.run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "unknown",
     [
@@ -124,6 +125,7 @@ def test_assigning_a_reliability_that_the_sides_do_not_know_announces_it(unknown
     assert finished(model) == finished(scheduled) and 2 * DAY in times(model)
 
 
+@pytest.mark.slow
 def test_an_assignment_before_the_us_signature_gives_the_log_of_the_schedule_and_is_made_once():
     late = {"us_signature_day": 40, "days": 50}
     model = new(late)
@@ -146,6 +148,7 @@ def test_assigning_any_other_setting_warns():
     assert sorted(silent) == []
 
 
+@pytest.mark.slow
 def test_assignments_read_back_keep_earlier_rows_and_are_repacked_once(monkeypatch):
     model, repacked, promised_in = new(), [], compose.promised_in
     monkeypatch.setattr(compose, "promised_in", lambda world: repacked.append(world) or promised_in(world))
@@ -183,6 +186,7 @@ def test_an_event_a_step_and_a_copy_make_the_same_change():
     assert times(twin) == [720 * HOUR + 1] and finished(original) == finished(new())
 
 
+@pytest.mark.slow
 def test_an_assignment_in_a_decision_acts_right_after_that_event():
     class Spoiler(ThirdParty):
         def each_day(self, world, state):
@@ -204,6 +208,7 @@ def test_assignments_may_come_on_more_days_than_a_schedule_allows():
     assert len(times(model)) == 26 and agent(model, "DEU").record["reliability"][1] == 0.8 * 0.5**26
 
 
+@pytest.mark.slow
 def test_assigning_the_current_value_does_nothing():
     class Storing(CeasefireModel):
         def __init__(self, reliability, **settings):
@@ -220,6 +225,7 @@ def test_assigning_the_current_value_does_nothing():
     assert finished(model) == finished(new(settings))
 
 
+@pytest.mark.slow
 def test_a_withdrawal_is_final():
     model = new({"schedule.a.day": 5, "schedule.a.us.stance": "committed", "state.USA.withdrawal_day": 9})
     usa = agent(model, "USA")
@@ -229,6 +235,7 @@ def test_a_withdrawal_is_final():
     assert usa.stance == "disengaged" and finished(model) == finished(new({"state.USA.withdrawal_day": 0}))
 
 
+@pytest.mark.slow
 def test_a_new_seed_before_the_run_keeps_the_assignments():
     model = new(seed=1)
     agent(model, "USA").remove()
@@ -316,6 +323,7 @@ def assigning(base, name, place):
     return Assigning
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("place", ["body", "before", "after", "helper", "step"])
 @pytest.mark.parametrize(
     ("role", "name", "route"),

@@ -21,6 +21,7 @@ from tests.support.scripted_runs import FRAMEWORKS
 PARTY = "examples/cautious_neighbour.py:CautiousNeighbour"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("framework", "seed"), [*zip(FRAMEWORKS, cycle([0, 1, 2**64 - 1]))])
 def test_a_year_has_the_same_log_and_outcomes_in_both_engines(framework, seed):
     scenario = resolve(framework)
@@ -96,6 +97,7 @@ def test_the_compiled_engine_rejects_a_python_agent_and_names_the_setting(comman
     assert not (tmp_path / "out").exists()
 
 
+@pytest.mark.slow
 def test_scenarios_have_records_of_one_type_so_that_the_loop_is_compiled_once():
     settings = {"rules.russia": "types", "scenario.days": 3, "us.initial_stance": "disengaged"}
     scenarios = [*map(resolve, FRAMEWORKS), resolve("none", "minsk", settings)]

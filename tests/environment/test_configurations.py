@@ -29,6 +29,7 @@ def drawn():
     return [configuration(number) for number in (*FIRST, *WITH_REPUTATION[::MEMBERS])]
 
 
+@pytest.mark.slow
 def test_every_bound_default_and_choice_of_every_key_occurs(drawn):
     seen = {
         (key, value) for c in drawn for key, value in chosen_values(c).items() if not isinstance(value, list)

@@ -37,6 +37,7 @@ def scenario(framework: str = "multi-tier", **changes: Any) -> Scenario:
     return resolve(framework, settings={key.replace("__", "."): value for key, value in changes.items()})
 
 
+@pytest.mark.slow
 @settings(max_examples=30, deadline=None)
 @given(st.lists(st.floats(0, 100), min_size=5, max_size=5), st.floats(1, 20), st.floats(0, 2))
 def test_exposure_cost_never_falls_with_severity(costs, attention, coverage):
@@ -70,6 +71,7 @@ def test_peace_is_worth_more_the_longer_it_lasts():
     assert consolidated(1.0, 90.0, 10.0) == 1.0
 
 
+@pytest.mark.slow
 def test_russia_attacks_less_if_peace_has_its_full_value_from_the_start():
     motivated = {"ladder__expanded_attack__loss": 2.0, "scenario__days": 60.0}
     young, old = (
@@ -101,6 +103,7 @@ def test_tier_reliability_is_a_probability_or_unset():
         check("reliability.tier_2", -0.5)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5"])
 def test_the_initial_us_stance_changes_the_delivery_probability(framework):
     odds = [
@@ -174,7 +177,7 @@ MOTIVATED = {"ladder__expanded_attack__loss": 1.2, "choice__precision_russia": 1
              "framework__deployment__half_life_days": 0.0}  # fmt: skip
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "less", "more"),
     [
@@ -228,6 +231,7 @@ def test_truce_restraint_also_reduces_ordered_low_level_fire():
     assert bound["violations_2"].sum() == 0
 
 
+@pytest.mark.slow
 def test_a_tier_that_could_be_called_only_after_the_collapse_does_not_deter_an_attack():
     nothing_else = {f"ladder__{level}__loss": 100.0 for level in
                     ("harassing_fire", "sustained_shelling", "deep_strike", "local_incursion")}  # fmt: skip

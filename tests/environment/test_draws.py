@@ -44,6 +44,7 @@ def test_r01_philox_matches_the_published_test_vectors(name):
 word16, word32 = st.integers(0, 2**16 - 1), st.integers(0, 2**32 - 1)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.tuples(word32, word32), word32, word16, word16, st.integers(0, 2**63 - 1))
 def test_each_address_maps_to_its_own_philox_counter(key, replication, stream, actor, index):
@@ -80,6 +81,7 @@ def test_addresses_do_not_overflow_at_the_longest_horizon():
 cause = st.tuples(st.integers(0, 2 ** (63 - draws.SUB_BITS) - 1), st.integers(0, 2**draws.SUB_BITS - 1))
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(cause, cause)
 def test_two_causes_never_share_an_address(one, other):
@@ -122,6 +124,7 @@ def test_normal_draws_are_the_inverse_of_the_normal_distribution_to_fifteen_digi
     assert draws.normal(0.5) == 0.0
 
 
+@pytest.mark.slow
 def test_poisson_is_exact_inversion_of_its_cumulative_distribution():
     rng = random.Random(5)
     for mean in (0.0, 0.3, 2.5, 40.0, 400.0):
@@ -134,6 +137,7 @@ def test_poisson_is_exact_inversion_of_its_cumulative_distribution():
     assert draws.poisson(400.0, 1.0 - 2.0**-53) < 2000
 
 
+@pytest.mark.slow
 def test_tabulated_binomial_counts_match_the_monitoring_rule():
     rng = random.Random(11)
     for seen in (0.0, 1.0, 0.5, *(rng.random() for _ in range(40))):

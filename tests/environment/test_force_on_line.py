@@ -54,6 +54,7 @@ def test_a_major_attack_that_ends_the_cease_fire_hits_the_force_only_once():
     assert len(run.find(Event.EXCHANGE, tier=-1)) == 1 and not run.find(Event.TRIPWIRE_HIT)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("to_war", [0, 1])
 def test_russia_expects_the_cost_and_the_risk_of_hitting_the_force(to_war):
     def advantage(option):

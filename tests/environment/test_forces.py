@@ -48,6 +48,7 @@ def test_the_defaults_change_no_scenario_and_are_not_sampled(version):
     assert terms.keys().isdisjoint([*uncertain(), *usual.canonical()["parameters"]])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("framework", ["plan", "forward-tripwire"])
 def test_twice_the_troops_double_the_land_force_and_nothing_else(framework):
     doubled = {"denial": 0.03, "punishment": 8, "cost": 4, "war_weight": 0.4}
@@ -102,6 +103,7 @@ def test_the_army_scales_the_calibrated_rate_of_halting(army, factor):
     assert scaled.halting_by_ukraine == pytest.approx(factor * usual.halting_by_ukraine, rel=1e-5)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
@@ -130,6 +132,7 @@ def test_russia_renounces_more_often_against_a_smaller_army_that_deters():
     assert renounced(400_000) > renounced(1_600_000) + 0.15
 
 
+@pytest.mark.slow
 def test_both_engines_agree():
     scenario = resolve(settings=TEMPTED | {"troops": 60_000, "army": 500_000, "army_exponent": 1}, days=65)
     for replication in range(3):
@@ -138,6 +141,7 @@ def test_both_engines_agree():
         assert as_bytes((model.log, outcomes)) == as_bytes(run(scenario, 1, replication))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("army", ["600", "800"])
 def test_the_army_is_that_of_the_talks(army):
     agreed = ceasefire(resolve_talks(), code_of(PLAN | {"army": army}))

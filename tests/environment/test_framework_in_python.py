@@ -23,6 +23,7 @@ def test_the_examples_run():
     assert found.attempted > 5 and not found.failed
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", frameworks.shipped())
 def test_a_built_in_framework_round_trips_through_a_dict_a_file_and_pickle(name, tmp_path):
     original = Framework.load(name)
@@ -48,6 +49,7 @@ def test_tiers_can_be_removed_added_and_replaced():
     assert PLAN.replace(tier_3={"decision": "each"}).tier_3.lead is None
 
 
+@pytest.mark.slow
 def test_a_framework_object_runs_like_the_same_settings():
     changed = PLAN.replace(deployment={"half_life_days": 0}, breach={"materiality": 0.01})
     settings = {"framework.deployment.half_life_days": 0, "framework.breach.materiality": 0.01}

@@ -168,6 +168,7 @@ SWITCHES: list[tuple[dict[str, object], str, object, str]] = [
 ]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("beside", "key", "value", "words"), SWITCHES)
 def test_a_switch_changes_exactly_the_clause_it_belongs_to(beside, key, value, words):
     # entry.days and tier_2.quorum are invalid without the setting that is changed here.
@@ -364,6 +365,7 @@ BAD_FILES = [
 ]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("old", "new", "field", "allowed", "received"), BAD_FILES)
 def test_a_faulty_file_is_refused_with_its_first_fault(old, new, field, allowed, received):
     fault = refused_text(old, new)
@@ -513,6 +515,7 @@ def test_any_value_under_any_key_gives_a_framework_or_one_message(key, value):
         assert fault.field and fault.allowed
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("source", shipped())
 def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
     source, tmp_path, monkeypatch

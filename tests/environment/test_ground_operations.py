@@ -64,6 +64,7 @@ def test_incursions_and_attacks_count_at_once_where_only_repeated_incidents_coun
     assert bool(run.find(Event.CASE_OPENED)) == counts
 
 
+@pytest.mark.slow
 def test_russia_knows_when_its_fire_would_not_count_yet():
     """A deep strike that cannot be confirmed is worth more."""
     seen = []

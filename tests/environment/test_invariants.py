@@ -519,7 +519,7 @@ def _flip(run: CeasefireModel) -> None:
     hidden["v_source"][confirmed[: len(hidden["v_source"])]] = UNAUTHORISED
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", [f for f in FRAMEWORKS if f not in ("none", "observe-only")])
 def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     acts = [begins(0, 4), begins(5, 3, 2), escalates(30), ceases(90), begins(100, 5), begins(110, 2, 4)]
@@ -530,7 +530,7 @@ def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     assert responses[0] == responses[1]
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [1, 2, 3, 4, 6, 8, 9, 10, 12, 13, 15]
 )  # in 5, 7, 11 and 14 nothing is ever confirmed
@@ -599,7 +599,7 @@ VARIANTS: list[tuple[str, dict[str, Any]]] = [
 ]
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", [1, 2])
 @pytest.mark.parametrize(("framework", "changes"), VARIANTS, ids=str)
 def test_zero_reliability_equals_monitoring_only_except_that_tiers_are_called(framework, changes, seed):
@@ -634,7 +634,7 @@ ANSWERS = {Event.RESPONSE_DECIDED, Event.OPTION_CHOSEN, Event.SELF_DEFENCE}
 DECISIONS = {Event.OPPORTUNITY, Event.REVIEW, Event.REPLY, Event.STRATEGIC_REVIEW}
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 9))
 @pytest.mark.parametrize(("key", "side"), [("rules.ukraine", UKRAINE), ("rules.russia", RUSSIA)])
 def test_logs_under_two_decision_rules_first_differ_at_a_decision_of_that_party(key, side, seed):
@@ -646,6 +646,7 @@ def test_logs_under_two_decision_rules_first_differ_at_a_decision_of_that_party(
     assert difference[0]._replace(x=0, level=0) == difference[1]._replace(x=0, level=0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 6))
 def test_logs_at_two_reliabilities_first_differ_at_a_decision(seed):
     plain, other = (
@@ -656,7 +657,7 @@ def test_logs_at_two_reliabilities_first_differ_at_a_decision(seed):
     assert all(row.event in DECISIONS | ANSWERS for row in difference)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("changed", [{"framework.tier_3.called": ["usa"]}, {"reliability.tier_3": 0.0}])
 def test_a_tier_that_is_never_reached_changes_nothing(changed):
     given = BUSY | {

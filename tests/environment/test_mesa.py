@@ -73,6 +73,7 @@ def test_keys_of_the_scenario_are_arguments() -> None:
     assert model.live.seed == 7
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("given", "said"),
     [
@@ -104,6 +105,7 @@ def test_a_model_can_be_built_from_a_compiled_scenario_and_custom_agents(whole: 
     assert model.log == whole.log
 
 
+@pytest.mark.slow
 def test_custom_agents_can_override_the_decision_rule_of_the_scenario() -> None:
     def parties(model: CeasefireModel) -> Parties:
         made = Composition(resolve(days=DAYS)).parties(model)
@@ -229,6 +231,7 @@ def test_the_heartbeat_fills_a_data_collector_of_the_user_once_a_step() -> None:
         assert len(model.datacollector.model_vars["cases"]) == 10
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("error::UserWarning")
 def test_batch_run_warns_only_if_its_limit_cuts_a_run_short(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("multiprocessing.set_start_method", lambda *_, **__: None)

@@ -115,6 +115,7 @@ def test_a_party_in_plain_python_runs_and_decides(own):
     assert {row.x for row in run.find(Event.REVIEW, actor=0)} == {0}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", ["Stranger", "Nobody", "not_a_class"])
 def test_a_class_that_lacks_the_agent_protocol_is_rejected(own, name):
     with pytest.raises(BadInput) as caught:
@@ -122,6 +123,7 @@ def test_a_class_that_lacks_the_agent_protocol_is_rejected(own, name):
     assert caught.value.field == "rules.russia"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "text", [None, "class Broken(:", "raise ValueError('no')", "import sys; sys.exit(3)"]
 )

@@ -260,6 +260,7 @@ def test_expected_detection_is_not_nan_at_parameter_bounds(key, value):
     assert not np.isnan(world.confirm_rate).any()
 
 
+@pytest.mark.slow
 def test_levels_are_misjudged_by_one_step_as_often_as_stated():
     for level in (2, 3, 4):
         found = np.array([assessed_level(level, 0.12, u, 5) for u in GRID])

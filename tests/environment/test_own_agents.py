@@ -56,6 +56,7 @@ def test_a_setting_reaches_the_constructor_and_leaves_the_class_alone():
     assert (outcomes["russia_probes"], outcomes["russia_days_per_probe"], Prober.patience) == (2, 30, 3)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("name", "given", "expected"),
     [
@@ -70,6 +71,7 @@ def test_a_value_gets_the_type_of_its_default(name, given, expected):
     assert repr(getattr(russia_of(**{f"russia.{name}": given}), name)) == repr(expected)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("key", "value", "said"),
     [
@@ -161,6 +163,7 @@ METHODS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("role", "base", "name"), METHODS)
 def test_only_an_overridden_method_reaches_python_and_the_log_stays(role, base, name):
     own = type("Own", (base,), {name: lambda self, *seen: getattr(base, name)(self, *seen)})
@@ -188,6 +191,7 @@ def test_a_compiled_decision_writes_to_the_record_of_its_own_agent():
     assert (first.tired_at, second.tired_at) == (0, 5)
 
 
+@pytest.mark.slow
 def test_paired_numbers_are_uniform_independent_and_the_same_in_all_cases():
     """With 2,000 numbers, this detects a correlation of 0.15 or an error of 0.06 in a probability."""
     model = CeasefireModel()

@@ -63,12 +63,14 @@ def test_a_check_fails_when_its_mechanism_is_switched_off(setting, value, name):
     assert contradictions(check, logs("the plan", **{setting: value}))
 
 
+@pytest.mark.slow
 def test_attacks_grow_from_lesser_breaches_and_end_in_every_way():
     every = [attack for log in logs("the plan") for attack in attacks(log)]
     assert {attack.start["event"] for attack in every} == {"violation_begins", "violation_escalates"}
     assert {"halted", "violation_ends", "collapse"} <= {attack.end for attack in every}
 
 
+@pytest.mark.slow
 def test_partners_use_all_three_options():
     both = logs("the plan") + logs("reliable partners")
     chosen = [event for log in both for event in find(log, "option_chosen")]

@@ -64,6 +64,7 @@ def solved_scenario(tmp_path_factory):
 TICKS = st.sampled_from([2, 1000, HOUR, 5 * HOUR, DAY]) | st.integers(2, DAY)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.floats(0.0, 1e5), TICKS)
 def test_a_duration_is_rounded_up_once_to_whole_ticks_and_lasts_at_least_one(hours, tick):
@@ -107,6 +108,7 @@ def test_stochastic_rounding_keeps_grid_values_despite_floating_point_error():
             assert in_grains(0.1 * count, 0.1, u) == pytest.approx(0.1 * count, abs=1e-12)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.floats(0.0, 1.0, exclude_max=True), st.integers(1, 99))
 def test_discretised_uniforms_are_midpoints_of_equal_intervals(u, points):
@@ -164,6 +166,7 @@ def test_engines_agree_on_the_reduced_scenario(framework):
     assert wanted <= events
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "observe-only"])
 def test_all_events_fall_on_whole_days(framework):
     for replication in (0, 2, 5):  # long runs; the last collapses under monitoring only
@@ -363,6 +366,7 @@ def test_sector_keys_depend_on_relevant_fields(one, other):
     assert sector(**one) != sector(**other)
 
 
+@pytest.mark.slow
 def test_tier_and_case_keys_depend_only_on_relevant_fields():
     assert tier_key(0, WAITING, 4, 7, False) == tier_key(0, WAITING, 5, 8, False)
     assert tier_key(0, 1, 4, 7, False) != tier_key(0, 1, 5, 7, False)

@@ -60,6 +60,7 @@ def test_a_change_in_any_numeric_parameter_reaches_the_records():
             assert contents(fast) == contents(plain), key
 
 
+@pytest.mark.slow
 def test_reuse_changes_no_outcome():
     scenario = resolve(days=60)
     for first in (0, BLOCK, 2 * BLOCK):
@@ -126,6 +127,7 @@ def test_a_blank_state_takes_only_its_uncleared_log_from_used_memory(monkeypatch
     assert [name for name in clean.dtype.names if used[name].tobytes() != clean[name].tobytes()] == ["rows"]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("ranges", [{}, {"endings.abrogation_intensity": "0.2..0.8"}], ids=["sets", "ranges"])
 def test_blocks_that_share_their_columns_give_the_outcomes_of_separate_blocks(seed, ranges):

@@ -109,6 +109,7 @@ def run_of(settings: dict[str, Any], replication: int, framework: str = "multi-t
     return model.log
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("framework", ["multi-tier", "forward-tripwire"])
 def test_a_term_of_zero_days_has_the_violence_and_the_ending_of_ukraine_alone(framework):
     scenario = resolve(framework, settings=SETTINGS | {"entry.term_days": 0})
@@ -120,6 +121,7 @@ def test_a_term_of_zero_days_has_the_violence_and_the_ending_of_ukraine_alone(fr
     assert limited["tier_1_called"].all()
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("framework", "rule"), [("article-5", {}), ("multi-tier", UKRAINE_TOO), ("forward-tripwire", UKRAINE_TOO)]
 )
@@ -134,6 +136,7 @@ def test_a_term_of_zero_days_that_leaves_no_tier_equals_observe_only_draw_for_dr
         assert not any(outcomes[name] for name in of_tiers)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("rule", "baseline"), [({}, without_partners), (UKRAINE_TOO, without_response)])
 def test_a_zero_day_term_with_late_entry_does_not_change_russian_expectations(rule, baseline):
     late = {"entry.term_days": 0, "framework.entry.condition": "signature", "entry.signature_day": 30}
@@ -147,6 +150,7 @@ BLIND = {"payoff.peace_ends": 0.0}
 """A violator who does not look ahead to the end of the guarantee."""
 
 
+@pytest.mark.slow
 def test_a_term_beyond_the_horizon_does_not_affect_a_myopic_violator():
     assert (
         run_of(BLIND, 0)
@@ -155,6 +159,7 @@ def test_a_term_beyond_the_horizon_does_not_affect_a_myopic_violator():
     )
 
 
+@pytest.mark.slow
 def test_a_term_does_not_affect_a_myopic_violator_before_it_ends():
     lapses = 0
     for replication in range(5):

@@ -110,7 +110,7 @@ def random_case(number):
     return random.choice(WITH_THREE_TIERS), states, EVENTFUL | settings
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("number", long_except(range(60), *range(8)))
 def test_both_ways_of_naming_a_coalition_give_the_same_runs(number):
     framework, states, settings = random_case(number)

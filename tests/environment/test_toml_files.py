@@ -125,6 +125,7 @@ LIMITS = {
 }
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("text", "allowed"), LIMITS.values(), ids=LIMITS)
 def test_a_file_past_a_limit_is_refused(text, allowed, tmp_path):
     """The long inputs would take hours if the parser rescanned the text for each quote or nesting level."""
@@ -134,6 +135,7 @@ def test_a_file_past_a_limit_is_refused(text, allowed, tmp_path):
     assert allowed in caught.value.allowed and len(str(caught.value)) < 800
 
 
+@pytest.mark.slow
 def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_path):
     (tmp_path / "mine.toml").write_text("a = " + "[" * 60, "utf-8")
     code = (
@@ -221,6 +223,7 @@ def written(folder: Path, old: str = "", new: str = "") -> str:
     return str(folder / "study.toml")
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("old", "new", "said"),
     [
@@ -473,6 +476,7 @@ def test_a_value_that_is_written_reads_back(value):
     assert tomllib.loads(f"a = {toml_value(value)}")["a"] == value
 
 
+@pytest.mark.slow
 @SHORT
 @given(st.text(max_size=30))
 def test_any_text_is_toml_or_one_message(text):

@@ -26,6 +26,7 @@ def scripted(settings, *acts):
     return play(*acts, **{key.replace(".", "__"): value for key, value in settings.items()})
 
 
+@pytest.mark.quick_cases(1)
 @OUT_OF_FORCE
 def test_ukraines_tier_opens_without_the_guarantee_and_the_partners_tiers_do_not(clause):
     def openings(switches):
@@ -36,6 +37,7 @@ def test_ukraines_tier_opens_without_the_guarantee_and_the_partners_tiers_do_not
     assert openings(UNCORRECTED) == []
 
 
+@pytest.mark.quick_cases(1)
 @OUT_OF_FORCE
 def test_ukraine_defends_itself_as_under_the_guarantee(clause):
     def denial(settings):
@@ -64,6 +66,7 @@ def test_a_tier_against_ukraine_needs_the_guarantee():
     assert openings({}) and not openings(EXPIRED)
 
 
+@pytest.mark.slow
 def test_without_the_guarantee_russia_plans_as_against_ukraine_alone():
     seen = Situation(24.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 0.0, False, 1.0, 1.0, 0.5)
 
@@ -99,7 +102,7 @@ def random_partners(random):
     }
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("number", range(12))
 def test_no_clause_on_entry_term_or_partners_changes_a_run_of_ukraine_alone(number):
     random = Random(number)

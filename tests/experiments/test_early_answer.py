@@ -71,6 +71,7 @@ def test_early_outputs_equal_those_written_at_the_end(pool, tmp_path):
     assert {name for name in late if late[name] != early[name]} <= {"provenance.json"}
 
 
+@pytest.mark.slow
 def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(pool, tmp_path, capsys):
     def full(*_):
         pool.released.set()

@@ -27,6 +27,7 @@ def test_only_equal_scenarios_share_tables():
     assert len(equal.cached_results["memo"]) > len(other.cached_results["memo"]) == 1
 
 
+@pytest.mark.slow
 def test_changing_a_model_does_not_change_the_next():
     expected = records(CeasefireModel(resolve()))
     first = CeasefireModel(fixed_parameters=True)

@@ -44,6 +44,7 @@ def signed(facts, draft, play):
     return talks.sign(replication=facts.replication(play))
 
 
+@pytest.mark.slow
 def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
     zones = [Facts({}).signable(seed, False) for seed in precomputed.stakes()]
     default, *others = map(len, zones)
@@ -59,6 +60,7 @@ def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
     assert not any(talks.propose(*MIDDLE).agreed for _ in range(talks.rounds_left))
 
 
+@pytest.mark.slow
 def test_following_the_hints_usually_signs_the_default_seed_and_seldom_seed_139(stored):
     default = precomputed.stakes()[0]
     assert seeds.deal_chance(stored.facts, default) >= 0.6
@@ -80,6 +82,7 @@ def test_the_chance_of_a_deal_is_that_of_played_games(stored):
     assert deals / len(DRAFTS) == pytest.approx(seeds.deal_chance(stored.facts, seed), abs=0.1)
 
 
+@pytest.mark.slow
 def test_released_seeds_stay_precomputed():
     assert set(RELEASED_SEEDS) < set(precomputed.stakes()) and precomputed.firm_seed() == 29
 
@@ -221,6 +224,7 @@ def test_each_draft_has_six_cease_fires_of_which_three_are_picked_for_a_decisive
     assert 0 < sum(by_chance) < len(by_chance) / 3
 
 
+@pytest.mark.slow
 def test_a_lone_player_gets_a_decisive_cease_fire_under_every_stored_treaty(stored):
     assert [*map(precomputed.lone_ceasefire, (8, 7, 1000, 1001))] == [6, 5, 2, 1]
     for seed, firm in [*((seed, False) for seed in precomputed.stakes()), (precomputed.firm_seed(), True)]:
@@ -259,6 +263,7 @@ def test_the_first_table_of_a_debrief_has_the_odds_that_each_order_showed_in_its
             assert [each["text"] for each in row["cells"][1:]] == odds[row["label"].partition(": ")[2]]
 
 
+@pytest.mark.slow
 def test_a_firm_russia_is_offered_with_a_deal_and_otherwise_comes_with_a_warning(stored):
     offered, other = (stored.part(f"2/talks/firm/{seed}") for seed in (precomputed.firm_seed(), 8))
     assert offered["zone"]["drafts"] and not offered["warning"]

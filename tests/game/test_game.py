@@ -119,7 +119,7 @@ def test_built_in_choices_give_the_ordinary_log_for_every_kind_of_choice() -> No
     assert {option for _, option in met} >= wanted | {"comply", "keep", "expanded_attack"}
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("seat", ["russia", "ukraine", "coalition", "usa", "Poland"])
 def test_a_crisis_with_standing_orders_and_what_ifs_is_the_ordinary_run_of_its_replication(seat: str) -> None:
     settings = BUSY | {"state.FRA.withdrawal_day": 9, "schedule.x.day": 15, "schedule.x.reliability": 0.9}
@@ -140,6 +140,7 @@ def test_a_game_survives_the_growth_of_the_agenda_and_the_log(monkeypatch: pytes
     assert_is_the_ordinary_run(game, **ATTACK)
 
 
+@pytest.mark.slow
 def test_a_checkpoint_holds_everything_that_changes() -> None:
     for settings in ({}, {"schedule.x.day": 5, "schedule.x.reliability": 0.1}):
         run = SeatedRun(scenarios.resolve(settings=settings, days=60), 1, 0, ())
@@ -215,6 +216,7 @@ def disturb(run: SeatedRun, seat: str) -> None:
         rows["event"][rows["event"] == Event.DETECTED] = Event.FALSE_ALARM
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seat", ["russia", "ukraine", "coalition", "usa", "FRA"])
 def test_hidden_state_changes_no_observation(seat: str, monkeypatch: pytest.MonkeyPatch) -> None:
     game = Game(seat, crisis=True, **BUSY)
@@ -279,7 +281,7 @@ def test_decisions_are_plain_data_without_a_score_or_the_built_in_reasons() -> N
         game.delegate()
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("seat", ["russia", "ukraine", "coalition"])
 def test_standing_orders_leave_five_to_fifteen_decisions_in_a_typical_year(seat: str) -> None:
     counts = [len(delegated(Game(seat, seed=seed, standing_orders=True)).choices) for seed in range(1, 6)]
@@ -294,6 +296,7 @@ def test_standing_orders_never_launch_a_major_attack_in_the_players_name() -> No
     assert game.outcomes["violations_5"] == 0 and game.outcomes["abrogated_by"] != "Russia"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("option", ["force", "suport", 0, None, True, ["support"], ""])
 def test_an_illegal_choice_is_named_and_loses_nothing(option: Any) -> None:
     game = Game("Germany", **ATTACK)
@@ -322,6 +325,7 @@ def test_an_interrupted_choice_loses_nothing(monkeypatch: pytest.MonkeyPatch) ->
     assert_is_the_ordinary_run(delegated(game), days=30)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("seats", "settings", "message"),
     [
@@ -357,6 +361,7 @@ def under_way(**settings: Any) -> Game:
     return game
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "duplicate", [Game.copy, copy.copy, copy.deepcopy, lambda game: pickle.loads(pickle.dumps(game))]
 )
@@ -368,6 +373,7 @@ def test_a_copy_is_the_same_game_and_independent(duplicate: Any) -> None:
     assert delegated(twin).rows == delegated(game).rows != other.rows
 
 
+@pytest.mark.slow
 def test_a_saved_game_is_small_and_replays_exactly(tmp_path: Path) -> None:
     game, path = under_way(reliability=np.float64(0.8)), tmp_path / "game.json"
     game.save(path)
@@ -391,7 +397,7 @@ def test_a_record_includes_the_files_that_it_was_played_with(tmp_path: Path) -> 
     assert tmp_path.name not in saved and delegated(Game.load(json.loads(saved))).rows == delegated(game).rows
 
 
-@pytest.mark.quick_cases(8)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("change", "message"),
     [
@@ -445,6 +451,7 @@ def test_a_checksum_ignores_the_scenarios_digest_and_the_layout_of_the_json(monk
     assert Game.load(json.loads(rewritten)).record() == saved
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("part", ["decision 2", "ending"])
 def test_a_record_that_replays_differently_is_refused(part: str) -> None:
     saved = delegated(under_way()).record()
@@ -456,6 +463,7 @@ def test_a_record_that_replays_differently_is_refused(part: str) -> None:
         Game.load(saved | {"checksum": records.checksum(saved)})
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("path", [None, io.StringIO(), ".", "", 3])
 def test_saving_to_what_is_no_file_writes_nothing(path: Any, tmp_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
@@ -474,6 +482,7 @@ def test_a_file_that_is_no_record_is_refused(content: bytes | None, tmp_path: Pa
         Game.load(tmp_path / "game.json")
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "bad",
     [

@@ -76,6 +76,7 @@ def test_the_debrief_values_a_major_attack_as_ordered(protected):
     assert "goes on until it is halted" in " ".join(str(debrief).split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seat", ["russia", "ukraine"])
 def test_a_side_that_always_complies_orders_no_violation(seat):
     def ordered(order):
@@ -163,6 +164,7 @@ def test_states_that_were_never_asked_are_not_said_to_decline():
     assert any("evidence is too weak" in text for text in told) and not any("states asked" in t for t in told)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("protected", [119.9, 150])
 @pytest.mark.parametrize("seat", ["usa", "coalition", "russia"])
 def test_every_decision_in_a_major_attack_says_when_the_cease_fire_collapses(seat, protected):

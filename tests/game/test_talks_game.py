@@ -106,6 +106,7 @@ def test_a_game_that_keeps_its_word_is_a_run_behind_the_estimates(doctrine):
         assert game.outcomes[name] == runs[name][-1]
 
 
+@pytest.mark.slow
 def test_saved_talks_replay_with_their_cease_fire(tmp_path):
     talks = agreed_talks()
     assert TalksGame.load(talks.record()).replies == talks.replies

@@ -55,6 +55,7 @@ def few_runs(monkeypatch):
     ask_more._question.cache_clear()
 
 
+@pytest.mark.slow
 def test_every_combination_is_stored_and_current(tmp_path):
     assert len(combinations()) == 1080 and STORED.keys() == {*combinations(), *PRESETS}
     assert ESTIMATES.stat().st_size < 1_000_000
@@ -98,6 +99,7 @@ def test_a_fresh_comparison_gives_the_same_small_gain():
     assert ask_estimates.estimates_of(fresh, fresh)["added"] == STORED[SMALL_GAIN]["added"]
 
 
+@pytest.mark.slow
 def test_a_further_column_outdates_the_table(monkeypatch):
     monkeypatch.setitem(ask_estimates.CHANGES, "cost_change", "cost")
     assert ask_estimates.why_outdated()
@@ -242,6 +244,7 @@ def test_a_chance_of_bad_faith_withholds_only_the_intervals_that_the_library_war
     assert (BAD_FAITH_INTERVAL in results.answer().notes) == is_withheld
 
 
+@pytest.mark.slow
 def test_two_questions_advance_in_turns_and_share_their_baselines(few_runs, monkeypatch):
     monkeypatch.setattr(in_memory, "PIECE_SECONDS", 0)
     first, second = ({"settings": MONTH | {"reliability": value}} for value in (0.1, 0.9))
@@ -257,6 +260,7 @@ def test_the_cache_drops_the_shard_that_was_used_longest_ago():
     assert sorted(shards) == ["first", "third"]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("question", "words"),
     [
@@ -310,6 +314,7 @@ def test_a_control_that_a_scenario_sets_has_the_values_of_its_first_key():
             assert option.settings in ({}, {KEYS[name][0]: float(option.value)})
 
 
+@pytest.mark.slow
 def test_the_optional_settings_of_the_forms_are_valid_keys():
     keys = {spec["key"] for spec in settings()["optional"]}
     chosen = {"state.FRA.strength": 50, "schedule.later.day": 9, "schedule.later.state.DEU.reliability": 0}

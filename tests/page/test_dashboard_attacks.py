@@ -36,6 +36,7 @@ def strongest_logged_choices(model, case):
     return {state: option for (state, _), option in ranked}
 
 
+@pytest.mark.slow
 def test_one_jump_shows_all_three_tiers_acting_and_steps_then_take_an_hour():
     model = DashboardModel(**OPENING)
     assert model.run_to_next_attack()

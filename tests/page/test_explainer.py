@@ -98,6 +98,7 @@ def test_the_committed_estimates_support_the_articles_words(answers):
     assert arming["below"] < arming["above"] and arming["alone"].high < arming["plan"].low
 
 
+@pytest.mark.slow
 def test_the_precomputed_answers_support_the_headings_of_the_curves_and_the_scatter_plot(answers):
     position = answers["grid"]["positions"][USUAL]
     plan, alone = (position["shares"][arm][-1] for arm in ("plan", "acts"))

@@ -49,6 +49,7 @@ def test_a_framework_of_ones_own_is_checked_and_compared() -> None:
     assert analysts.compare({"b": own, "runs": 10})["runs"] == 10
 
 
+@pytest.mark.slow
 def test_the_type_of_violator_is_among_the_settings() -> None:
     spec = next(each for each in analysts.settings()["parameters"] if each["key"] == "violator")
     asked = [CeasefireRequest.parse({"settings": {"violator": kind}}) for kind in spec["choices"]]

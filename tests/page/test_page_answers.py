@@ -64,6 +64,7 @@ def test_a_share_is_not_rounded_to_0_or_100() -> None:
     assert [in_hundred(share) for share in (0, 0.001, 0.5, 0.998, 1)] == ["0", "0.1", "50", "99.8", "100"]
 
 
+@pytest.mark.slow
 def test_every_question_of_the_page_has_an_answer() -> None:
     asked = set(re.findall(r'data-q="(\w+)"', served_page()))
     variants = {key for both in VARIANTS.values() for key, _ in both}

@@ -133,6 +133,7 @@ def test_text_in_the_data_stays_text():
     assert "</script><b>" not in page
 
 
+@pytest.mark.slow
 def test_the_findings_have_their_figures_and_no_link_into_the_repository():
     page = findings_page()
     assert "<table>" in page and 'src="data:image/png' in page

@@ -118,6 +118,7 @@ def test_the_api_reference_lists_every_exported_name() -> None:
     assert exported <= set(public_objects(text("docs/reference/api.md")))
 
 
+@pytest.mark.slow
 def test_the_generated_lists_are_current() -> None:
     assert not [path.name for path in outdated_pages()], "run `python -m docs.lists`"
 
@@ -191,6 +192,7 @@ def anchors(name: str) -> set[str]:
     return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads} | {*explicit}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", DOCUMENTS)
 def test_relative_links_and_anchors_exist(name: str) -> None:
     for link in re.findall(r"\]\(([^)\s]+)\)", text(name)):
@@ -228,6 +230,7 @@ def test_files_that_are_named_exist(name: str) -> None:
         assert (ROOT / path).exists(), path
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", [*DOCUMENTS, "references.bib"])
 def test_a_document_names_no_download_host_and_no_path_of_a_machine(name: str) -> None:
     hosts = r"py[p]i\.org|py[t]honhosted|astral\.sh|anaconda\.|raw\.githubusercontent|/releases/download|--index-url"

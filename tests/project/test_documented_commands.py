@@ -133,6 +133,7 @@ def test_a_built_in_study_runs_with_its_full_design(name: str, reader_folder) ->
     assert printed("sweep", name, "--set", cheap, "--runs", "2", "--workers", "1")
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", [name for name in DOCUMENTS if name.startswith(("docs/", "README"))])
 def test_documented_commands_have_valid_options(name: str) -> None:
     """Also covers pages whose commands need a server, a cluster or a PDF, and are run by other tests."""

@@ -49,6 +49,7 @@ def test_a_wheel_imports_our_modules_from_the_package_alone() -> None:
     assert count > 1000
 
 
+@pytest.mark.slow
 def test_sources_have_the_same_digest_in_a_wheel() -> None:
     for path in SOURCES:
         assert as_in_checkout(as_installed(path.read_bytes())) == as_in_checkout(path.read_bytes()), path

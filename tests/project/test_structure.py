@@ -162,6 +162,7 @@ SIMULATING = ("analysis.evidence", "analysis.closed_forms", "analysis.one_run", 
 """The parts of the analysis and of publishing that may run simulations, because they choose their own parameters."""
 
 
+@pytest.mark.slow
 def test_estimators_figures_and_documents_import_no_engine() -> None:
     found = [
         (module, imported)
@@ -386,6 +387,7 @@ def test_tests_read_and_write_text_in_the_same_encoding_on_every_system() -> Non
     assert {name: calls for name, calls in found.items() if calls} == {}
 
 
+@pytest.mark.slow
 def test_test_modules_can_be_imported_on_windows() -> None:
     posix_only = {"resource", "fcntl", "pwd", "grp", "pty", "termios"}
     for name in names_in("tests"):
@@ -402,6 +404,7 @@ def test_the_compiled_engine_loads_no_mesa() -> None:
     assert python("-c", loaded).stdout == "[]\n"
 
 
+@pytest.mark.slow
 def test_the_environment_reads_no_private_state_of_agents() -> None:
     for name in names_in("environment"):
         if "/talks/" not in name and name != "environment/engine/questions.py":
@@ -458,6 +461,7 @@ def rule_tests() -> dict[str, set[str]]:
     }
 
 
+@pytest.mark.slow
 def test_every_rule_has_a_test_named_after_it() -> None:
     assert set().union(*rule_tests().values()) == set(IDS)
 
@@ -479,6 +483,7 @@ def carries_a_rule(node: ast.AST) -> bool:
     return any(isinstance(mark, ast.Call) and getattr(mark.func, "id", "") == "rule" for mark in marks)
 
 
+@pytest.mark.slow
 def test_the_rules_digest_covers_every_dependency_of_a_rule() -> None:
     """The digest keys the cache of compiled rules, so a constant from any other file could become stale."""
     inside = {path.relative_to(ROOT).as_posix() for path in rule_sources()}
@@ -499,6 +504,7 @@ def test_the_rules_digest_covers_every_dependency_of_a_rule() -> None:
 KEYS = sorted(schema())
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("key", KEYS)
 def test_every_parameter_has_a_meaning_a_unit_a_source_and_a_range(key: str) -> None:
     spec = schema()[key]

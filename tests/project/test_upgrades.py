@@ -9,6 +9,7 @@ import ceasefire
 from packaging_support.upgrades import check_loaded_libraries
 
 
+@pytest.mark.slow
 def test_importing_after_an_upgrade_says_to_restart_the_session(monkeypatch):
     monkeypatch.setattr(np, "__version__", "2.0.2")
     with pytest.raises(ImportError, match=r"still uses numpy 2\.0\.2\. Restart the session"):

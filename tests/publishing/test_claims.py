@@ -29,6 +29,7 @@ from environment.errors import BadInput
 from tests.support.made_numbers import CLAIMS, KINDS, made_numbers, made_paper
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_claim_has_a_sentence_for_any_numbers(kind):
     found = made_paper(kind)
@@ -62,6 +63,7 @@ def test_inconclusive_results_give_inconclusive_sentences(kind):
         assert re.search(r"\bno clear\b", found.text(name)), found.text(name)
 
 
+@pytest.mark.slow
 def test_the_quotation_gives_both_levels_without_their_difference_and_then_the_range():
     pattern = r"In the model, \D* from 65% \D* to 65%\. \D* runs from 10 to 30 \(90% interval\)\."
     assert re.fullmatch(pattern, made_paper("helps").text("quote", "quote-range"))
@@ -199,6 +201,7 @@ def test_an_earlier_finding_depends_on_an_assumption_if_its_ends_disagree():
     assert [each.verdict for each in compare_findings(numbers)] == [STANDS], "the same sign at both ends"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("arm", ["ukraine-alone", "framework"])
 def test_a_failed_search_supports_no_claim_about_a_russia_that_learns(arm):
     numbers, name = made_numbers("helps"), f"learning.gain.best-weight.{arm}"
@@ -211,6 +214,7 @@ def test_a_failed_search_supports_no_claim_about_a_russia_that_learns(arm):
     assert lead().endswith("a search for its policy failed.")
 
 
+@pytest.mark.slow
 def test_policies_are_called_almost_equally_good_only_if_their_payoffs_are_close():
     def lead(shortfall, least):
         return sentence_with(

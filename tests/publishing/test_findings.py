@@ -72,6 +72,7 @@ def pages(**figures: str) -> tuple[str, str]:
     return findings_pages(invented_paper(), "ceasefire findings", ("a.md", "b.md"), figures, "## Tables")
 
 
+@pytest.mark.slow
 def test_the_page_opens_with_three_messages_and_one_table_and_then_its_origin():
     head, reading, *_ = page().split("\n## ")
     assert re.findall(r"(?m)^\*\*(\d)\. ", head) == ["1", "2", "3"]
@@ -192,6 +193,7 @@ def test_the_answer_replaces_the_text_between_the_marks():
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
+@pytest.mark.slow
 def test_a_readme_can_show_the_details_apart_from_the_result_to_quote():
     old = f"{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nbetween\n{DETAILS_BEGIN}\nold\n{DETAILS_END}\nafter\n"
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
@@ -316,6 +318,7 @@ def test_outdated_package_values_are_regenerated_before_the_studies(results, mon
     assert first.command == "python -m experiments.talks.shipped" and renewed == [3]
 
 
+@pytest.mark.slow
 def test_the_default_results_folder_changes_with_the_model(monkeypatch):
     before = basis(load_plan())
     assert basis(load_plan()) == before and len(before) == 8
@@ -339,6 +342,7 @@ def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(res
     assert not results.is_stored("backing") and key_of_runs(results, "backing")["probe"] == "0" * 16
 
 
+@pytest.mark.slow
 def test_new_estimators_keep_the_runs_of_a_sweep_but_not_a_finished_table(results, monkeypatch):
     for name in ("backing", "learning"):
         claim_folder(results, name)
@@ -383,6 +387,7 @@ def test_every_study_of_the_paper_has_the_runs_of_the_headline():
         assert (study.seed, study.precision, study.fixed_parameters) == (seed, None, False)
 
 
+@pytest.mark.slow
 def test_a_study_is_simulated_with_the_seed_of_its_file_and_keeps_it_in_its_key(tmp_path):
     results = PaperResults(load_plan(), tmp_path, seed=7)
     seeds = [step_key(results, name, probe="").seed for name in ("doubts", "treaty", "treaty-five-years")]
@@ -401,6 +406,7 @@ def test_the_checks_of_the_treaty_repeat_its_cases():
         assert values_of(changed) == values_of(expected) != values_of(resolve()), case
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("name", "check"),
     [

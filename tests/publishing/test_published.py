@@ -256,6 +256,7 @@ def test_reworded_reasons_reach_the_published_table(tmp_path, monkeypatch):
     assert committed.checksum(files["signs.csv"]).encode() in files["provenance/signs.json"]
 
 
+@pytest.mark.slow
 def test_a_new_quantity_outdates_its_study_but_a_reworded_contrast_does_not():
     plan, name = PUBLISHED.plan, "frameworks.argued"
     studies = plan.studies | {"doubts": plan.studies["doubts"].model_copy(update={"quantities": ("kept",)})}
@@ -288,6 +289,7 @@ def test_the_charts_main_case_and_the_replays_agree_with_the_default_runs(paper)
     assert replayed == pytest.approx(value("violations.lesser.defaults"))
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "words",
     [

@@ -18,6 +18,7 @@ def imbalance(features, length):
     return np.sum((features - features.mean(axis=0))[rows].sum(axis=1) ** 2)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(3))
 def test_rows_stay_in_their_strata_and_no_further_swap_improves_the_balance(seed):
     random = np.random.default_rng(seed)

@@ -83,6 +83,7 @@ def test_the_labels_of_the_terms_state_the_values_that_were_simulated():
         assert f"{cases[case][setting]:,}" in labels[case].partition("not ")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("decides", [True, False])
 def test_the_numbers_of_a_term_are_those_of_its_answer(decides, tmp_path):
     rng = np.random.default_rng(1)

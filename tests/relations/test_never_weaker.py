@@ -78,6 +78,7 @@ def test_the_change_deters_no_less(change, designs):
     assert {number: round(gain, 2) for number, gain in gains.items() if gain > TOLERANCE} == {}
 
 
+@pytest.mark.slow
 def test_the_comparison_detects_the_earlier_rules():
     pair = with_measure("air_defence_deployment", FIRST)(design(0))
     assert largest_gain(*(settings | {"response.by_measure": 0} for settings in pair)) > TOLERANCE

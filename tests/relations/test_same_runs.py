@@ -209,6 +209,7 @@ def test_the_runs_are_the_same(relation, designs):
     assert {number: count for number, count in differences.items() if count} == {}
 
 
+@pytest.mark.slow
 def test_the_comparison_detects_the_earlier_rules():
     asked, not_asked = (settings | {"response.by_measure": 0} for settings in absent_us(design(0)))
     assert differing_runs(asked, not_asked) > 0

@@ -30,6 +30,7 @@ def test_scenarios_and_talks_have_the_digests_of_release_0_5_0():
     assert resolve_talks(settings=TEN).digest()[:16] == "f2d7546536eaad16"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("key", [key for key in later_parameters(10) if key in defaults()])
 def test_a_later_parameter_counts_in_the_digest_only_when_it_is_switched_on(key):
     off, spec = later_parameters(10)[key], schema()[key]

@@ -180,6 +180,7 @@ def test_a_server_answers_a_link_as_the_release_did(kind):
     assert KINDS[kind](TWELVE) == LINKS[kind]
 
 
+@pytest.mark.slow
 def test_a_server_answers_an_exercise_link_from_the_numbers_of_its_version():
     def part(path):
         return Parts().quick({"path": path, **TWELVE})  # None if it would have to be simulated

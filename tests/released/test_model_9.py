@@ -59,6 +59,7 @@ def test_the_event_logs_match_the_golden_transcripts():
         assert difference(log.splitlines(), now) == "", framework
 
 
+@pytest.mark.slow
 def test_scenarios_presets_and_parameter_sets_have_their_digests():
     for framework, name, settings, *digests in EXPECTED["scenarios"]:
         scenario = resolve(framework, name, settings | NINE)

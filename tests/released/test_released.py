@@ -201,13 +201,14 @@ def test_a_command_ends_with_the_exit_code_of_what_stopped_it(
     assert ceasefire("verify", ".").exit_code == code
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("version", RELEASES)
 def test_keys_of_a_scenario_still_take_their_values(version: str) -> None:
     keys = released(version)["scenario_keys"]
     assert refusals(keys, lambda key, value: resolve(settings={key: value})) == []
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("version", RELEASES)
 def test_keys_of_the_talks_still_take_their_values(version: str) -> None:
     keys = released(version)["talks_keys"]
@@ -225,6 +226,7 @@ def test_keys_of_a_framework_still_take_their_values(version: str) -> None:
     assert refusals(keys, use) == []
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("version", RELEASES)
 def test_keys_of_a_study_still_exist_with_their_choices(version: str) -> None:
     assert [*without(released(version)["study_keys"], today.study_keys())] == []
@@ -609,6 +611,7 @@ def test_a_stored_what_if_with_a_range_opens_whole(tmp_path: Path) -> None:
     assert "between 20% and 60%" in " ".join(str(results).split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stored", ["semantics-7"], indirect=True)
 def test_version_7_results_keep_their_posterior_means_and_partners_contribution(stored: Path) -> None:
     """The numbers are those that the sweep printed and wrote."""

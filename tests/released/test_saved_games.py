@@ -52,6 +52,7 @@ def test_a_saved_game_replays_and_continues_as_in_its_release(path, expected):
     assert continued(game) == expected
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("path", "expected"), cases("talks", {"talks-signed"}))
 def test_saved_talks_replay_and_continue_as_in_their_release(path, expected):
     assert continued_talks(TalksGame.load(path)) == expected

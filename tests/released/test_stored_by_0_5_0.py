@@ -47,6 +47,7 @@ def test_a_game_replays_and_continues(name):
     assert found == EXPECTED[name]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", [name for name in EXPECTED if name.startswith(("talks", "exercise"))])
 def test_talks_replay_and_can_be_read_without_replaying(name):
     talks = TalksGame.load(FOLDER / name)

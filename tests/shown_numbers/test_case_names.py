@@ -18,6 +18,7 @@ NUMBERS = ("1.1", "1.10", "007", "1e3", "-5")
 OTHERS = ("NA", "None", "nan", "true", "", "-5%", "=a", "'quoted'", "a, b")
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(10))
 def test_names_come_back_from_a_table_and_its_copies_as_they_were_written(seed):
     rng = random.Random(seed)

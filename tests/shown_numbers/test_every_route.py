@@ -135,6 +135,7 @@ def test_each_number_stands_under_its_case_its_unit_and_its_interval(name, tmp_p
     assert not problems, "\n".join(problems)
 
 
+@pytest.mark.slow
 def test_no_kind_of_result_is_left_out():
     """A class that gives an answer its numbers, or that `load` can return, needs an entry in `KINDS`."""
     writers = set()

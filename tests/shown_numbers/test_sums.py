@@ -98,6 +98,7 @@ def in_titles_and_paragraphs(draw):
     return [text for each in results for text in (each.finding(), *each.answer().sentences)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("texts_of", [in_ask, in_the_article])
 def test_the_web_apps_numbers_add_up(texts_of):
     draw = random.Random(1)

@@ -82,6 +82,7 @@ def test_an_interrupted_search_raises_with_its_results_so_far(monkeypatch):
     assert "These results are incomplete" in str(stopped.value.result)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("function", "arguments", "message"),
     [

@@ -101,8 +101,8 @@ def test_the_engine_matches_the_closed_form_with_enough_power(oracle):
     check(oracle, oracle.quick, oracle.sees)
 
 
+@pytest.mark.slow
 @pytest.mark.slow_cases(3)
-@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("oracle", EXACT, ids=names)
 def test_a_planted_two_percent_error_in_a_threshold_is_detected(oracle):
     check_planted(oracle, oracle.quick, ERROR)
@@ -120,7 +120,7 @@ def test_a_planted_two_percent_error_is_detected_at_full_size(oracle):
     check_planted(oracle, oracle.full, ERROR)
 
 
-@pytest.mark.quick_cases(3)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("oracle", ORACLES, ids=names)
 def test_both_engines_give_identical_logs_in_the_simplified_scenarios(oracle):
     for world in oracle.worlds:
@@ -135,6 +135,7 @@ def test_both_engines_give_identical_logs_in_the_simplified_scenarios(oracle):
             assert len(rows) > 2, "something must happen"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("oracle", "rule"), THRESHOLDS)
 def test_the_mesa_engine_changes_its_choice_within_two_percent_of_a_threshold(oracle, rule):
     choices = []
@@ -165,6 +166,7 @@ def test_better_detection_of_severe_violations_lowers_violence():
     assert keen.mean() < 0.75 * blind.mean()
 
 
+@pytest.mark.slow
 def test_fewer_false_alarms_bring_fewer_false_responses():
     many_alarms, few = (
         many(reported(SUCCESS, VAGUE, rate, 0.0), 20)["false_responses"] for rate in (ALARMS, ALARMS / 5)
@@ -173,6 +175,7 @@ def test_fewer_false_alarms_bring_fewer_false_responses():
     assert few.sum() / many_alarms.sum() == pytest.approx(0.2, rel=0.1)
 
 
+@pytest.mark.slow
 def test_a_deterred_violator_always_stays_below_the_tiers_trigger():
     """T9 (salami tactics): a tier for major attacks is never triggered."""
     held, free = (

@@ -66,6 +66,7 @@ def divided(gap_days, rates, rounds, breakdown=0.0, **options):
     return first, (agreed / GRID, 1.0 - agreed / GRID)[first]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("gap", "rates", "rounds"),
     [(6.0, (2.0, 2.0), 600), (365.0, (2.0, 2.0), 10), (30.0, (2.0, 0.5), 120), (90.0, (0.8, 1.5), 40)],

@@ -66,7 +66,7 @@ def make(name: str, packages: int) -> Negotiator:
 whole = st.integers(-3, 6).map(float)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(STRATEGIES))
 @given(st.data())
 def test_no_negotiator_offers_or_accepts_a_vetoed_or_losing_package(name, data):

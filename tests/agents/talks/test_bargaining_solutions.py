@@ -67,6 +67,7 @@ def test_pareto_front_matches_brute_force(gains):
     assert s.solve(gains).front.tolist() == expected
 
 
+@pytest.mark.slow
 def test_two_party_front_matches_the_general_algorithm_and_duplicates_are_kept():
     rng = np.random.default_rng(3)
     gains = np.round(rng.normal(size=(5000, 2)), 2)

@@ -24,6 +24,7 @@ def lead_rules(study, changes=None):
     return [note.brief for note in study_notes(study, changes) if "framework.tier_3.lead" in note]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("fields", "changes", "expected"),
     [
@@ -51,6 +52,7 @@ def test_a_grid_that_is_too_large_to_check_at_every_point_names_the_lead_state()
     assert lead_rules(Study(parameters={"response.fights_usa": shares, "reliability": shares})) == [US_LEADS]
 
 
+@pytest.mark.slow
 def test_a_study_of_all_assumptions_singles_out_no_rule():
     study = load_study("all-assumptions").model_copy(update={"seed": 1})
     assert not lead_rules(study) and NO_DOMAINS not in study_notes(study)

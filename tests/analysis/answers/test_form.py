@@ -93,12 +93,14 @@ def test_a_paragraph_has_no_method_and_the_notes_do_not_repeat_it():
         assert not any(sentence in notes for sentence in re.split(r"(?<=\.) ", answer.paragraph))
 
 
+@pytest.mark.slow
 def test_good_faith_is_the_basis_only_if_nothing_is_more_specific():
     for key, basis in (("arrival_hours", RESTS_ON_GOOD_FAITH), ("reliability", KNOWN_RELIABILITY.brief)):
         answer = with_outcomes({"parameters": {key: SETTINGS[key][:2]}}, lambda _: (0.7, 1, 0.05)).answer()
         assert answer.paragraph.endswith(basis) and answer.text().count("good faith") == 1
 
 
+@pytest.mark.slow
 def test_what_a_long_paragraph_gives_up_is_still_printed():
     design = {"parameters": {"reliability": [0.2, 0.8]}}
     cases = (0, 0, 0.001), (400, 0, 0.009)
@@ -113,6 +115,7 @@ def test_what_a_long_paragraph_gives_up_is_still_printed():
     assert KNOWN_RELIABILITY.brief in " ".join([long.paragraph, *long.footnotes()])
 
 
+@pytest.mark.slow
 def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
     russias = {"knows": {}, "trusts": {"believed_reliability": 0.41}, "learns": {"beliefs.spillover": 1}}
     slopes = {"knows": 0.4, "trusts": 0.1, "learns": 0.25}
@@ -132,6 +135,7 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
 HIDDEN = {"schedule.secret.day": 0, "schedule.secret.public": 0}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("fields", "changes", "expected"),
     [
@@ -157,6 +161,7 @@ def test_an_answer_says_what_russia_knows_and_how_the_partners_vote(fields, chan
     assert [note for note in notes if note in (KNOWN_RELIABILITY, HIDDEN_CHANGE, IN_STEP)] == expected
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("key", "note"),
     [("signature_day", SIGNATURE_TRANSLATION), ("us_signature_day", US_SIGNATURE_TRANSLATION)],

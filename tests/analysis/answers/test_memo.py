@@ -46,6 +46,7 @@ def test_a_users_text_stays_text(stored_sweep, tmp_path):
     assert Document(str(path)).paragraphs[0].text == "<w:p> & $5 Київ?"
 
 
+@pytest.mark.slow
 def test_long_labels_leave_room_for_the_plot():
     figure, text = Figure((WIDTH, 4.4), layout="constrained"), "a long label that costs $5 or $6 " * 4
     case = Case(text, Estimate(0.5, 0.2, 0.9), beside=["1.0% (0.1 to 2.0)"])
@@ -74,6 +75,7 @@ def test_a_bad_path_is_refused_before_anything_is_written(words, message, stored
     assert not [*tmp_path.iterdir()]
 
 
+@pytest.mark.slow
 def test_a_memo_is_a_current_document_in_british_english(tmp_path):
     def plot(axes):
         add_heading(axes, "aid of $5bn", [])

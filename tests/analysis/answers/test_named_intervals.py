@@ -28,6 +28,7 @@ def flat(texts):
     return " ".join(" ".join(texts).split())
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("design", "count"), [({"parameters": {"reliability": [0.2, 0.8]}}, 1), (GRID, 2)])
 def test_a_widened_interval_is_named_in_tables_and_files(design, count):
     about = toy_results(design, additive).about("cost")
@@ -42,6 +43,7 @@ def test_a_widened_interval_is_named_in_tables_and_files(design, count):
     assert set(rows["comparisons"][~is_change]) == {1}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("count", [2, 3])
 def test_the_lead_among_several_frameworks_has_a_simultaneous_interval(count):
     cases = [(0, 0, 0.004), (200, 0, 0.004), (0, 400, 0.004)]
@@ -58,6 +60,7 @@ def test_a_chart_names_its_widened_intervals(paired):
     assert SIMULTANEOUS in flat(text.get_text() for text in figure.findobj(Text))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("calibrated", "name", "columns"),
     [(True, "90% intervals", ["p05", "p95"]), (False, "95% Monte Carlo intervals", ["low", "high"])],
@@ -70,12 +73,14 @@ def test_a_heat_map_prints_the_kind_of_interval_that_its_key_names(calibrated, n
     assert np.allclose(np.array(cells, float), about.tidy()[columns], rtol=0, atol=0.051)
 
 
+@pytest.mark.slow
 def test_parameter_sets_qualify_the_runs_and_not_the_monte_carlo_interval():
     results = toy_results({"frameworks": FRAMEWORKS[:2]}, lambda _: 10, runs=80, calibrated=True)
     notes = results.about("major_attacks_change", "Ukraine alone").answer().notes
     assert "Levels: 95% Monte Carlo intervals (80 runs over calibrated parameter sets, seed 1)." in notes
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("baseline", ["", "Ukraine alone"])
 def test_an_undecided_factor_is_not_said_to_have_no_effect(baseline):
     design = {"parameters": {"framework": FRAMEWORKS[:2]} | ({} if baseline else {"reliability": [0.2, 0.8]})}
@@ -103,6 +108,7 @@ def test_a_switch_that_changes_no_run_may_still_remove_three_events():
     assert ends(effect.before) == (0, 3 / 60)
 
 
+@pytest.mark.slow
 def test_files_have_no_90_per_cent_interval_where_no_run_had_an_event():
     results = toy_results(GRID, lambda case: 0 if case["reliability"] < 0.5 else 10, runs=80, calibrated=True)
     about = results.about("incursions")

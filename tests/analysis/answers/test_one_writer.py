@@ -145,6 +145,7 @@ def test_a_what_if_follows_the_same_rules(changes, warning, tmp_path, unrendered
     assert what_if.answer().sentences == what_if.about("survival").answer().sentences
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", sorted(FACTORS))
 def test_the_usual_answer_is_the_answer_about_survival(key):
     results = with_outcomes(
@@ -171,6 +172,7 @@ def test_a_flag_and_not_the_number_of_runs_lifts_the_rule_of_three():
     assert not rare.is_clear and rare.monte_carlo.times(-1).is_clear and rare.monte_carlo.runs == 400
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("after", "to_explain"),
     [
@@ -208,6 +210,7 @@ def test_a_ranking_says_when_the_outcomes_of_its_leader_disagree():
     assert answer.to_explain == "survival" and "violence during the cease-fire" in answer.sentences[1]
 
 
+@pytest.mark.slow
 def test_a_value_without_effect_is_the_reference_and_is_called_what_it_means():
     key = "state.USA.withdrawal_day"
     results = with_outcomes({"parameters": {key: [90, 180, 400]}}, lambda x: (0.6 + x[key] / 2000, 1, 0.05))
@@ -224,6 +227,7 @@ def test_a_value_without_effect_is_the_reference_and_is_called_what_it_means():
     assert results.about("survival").main_effects().loc[0, ["start", "end"]].tolist() == [90, 400]
 
 
+@pytest.mark.slow
 def test_changes_are_listed_from_the_plan_as_reported():
     results = with_outcomes(
         {"parameters": {"arrival_hours": [6, 18, 72]}}, lambda x: (0.7, x["arrival_hours"] / 20, 0.05)
@@ -239,6 +243,7 @@ def test_changes_are_listed_from_the_plan_as_reported():
     )
 
 
+@pytest.mark.slow
 def test_a_risk_that_peaks_within_a_scale_is_not_called_a_steady_rise():
     design = {"parameters": {"reliability": [0.1, 0.5, 0.9]}}
     answer = invented(design, (0, 0, 0.001), (200, 0, 0.005), (400, 0, 0.003)).answer()

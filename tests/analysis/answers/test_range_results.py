@@ -40,6 +40,7 @@ def small():
     return results_in_memory(configured(comparison((), settings), runs=4, days=5))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("own", "shared", "clear", "leader"),
     [(0.3, 0.1, True, "reliability"), (0.2, -0.2, True, None), (0, 0, False, None)],

@@ -14,6 +14,7 @@ from tests.support.invented_results import ranked
 from tests.support.toy_designs import toy_results
 
 
+@pytest.mark.slow
 def test_the_cheapest_change_must_be_clear_and_gain_five_points():
     cases = {"small": (16, 0, 1.0), "dear": (80, 0, 50.0), "noisy": (150, 126, 2.0), "cheap": (40, 0, 35.0)}
     results = ranked("gains", cases)
@@ -36,6 +37,7 @@ def test_an_answer_mentions_neither_an_absent_asterisk_nor_the_cheapest_of_one()
     assert "asterisk" in " ".join(ranked("gains", clear | {"noisy": (150, 126, 2.0)}).answer().notes)
 
 
+@pytest.mark.slow
 def test_a_loss_that_is_clear_alone_is_noise_among_many_cases():
     loss = {"Netherlands": (38, 62, 30.0)}  # 2.4 standard errors
     assert ranked("losses", loss).summary().loc["Netherlands", "clear"]
@@ -100,6 +102,7 @@ def counted_cases(order, counts=COUNTS, **options):
     return toy_results(design, lambda values: counts[values["option"]], **options)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("order", "leader", "rank", "rows"),
     [

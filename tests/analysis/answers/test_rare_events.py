@@ -64,6 +64,7 @@ def test_an_undecided_change_claims_nothing_and_has_no_flag():
     assert "no detectable change" in text and "had any" not in text
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("cases", [1, 2])
 @pytest.mark.parametrize("baseline", ["", "Ukraine alone"])
 def test_a_difference_from_a_baseline_has_the_flag(cases, baseline):
@@ -120,6 +121,7 @@ MORE_ATTACKS = {ATTACKS: around(3), INCURSIONS: around(10), STRIKES: around(20)}
 RISE = "local incursions rise from 10 to 11 a year"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("quantity", ["major_attacks", "survival", ["cost", "major_attacks"]])
 def test_a_rise_in_incursions_is_stated_beside_a_fall_in_attacks(quantity):
     answer = counted(MORE_ATTACKS, FEWER_ATTACKS).about(quantity).answer()
@@ -129,6 +131,7 @@ def test_a_rise_in_incursions_is_stated_beside_a_fall_in_attacks(quantity):
     assert changes["change in the number of Russia's local incursions"] == pytest.approx(1)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("cases", [1, 2])
 @pytest.mark.parametrize("quantity", ["major_attacks", "major_attacks_change", "spared"])
 def test_a_rise_in_incursions_is_stated_against_a_baseline(cases, quantity):
@@ -142,6 +145,7 @@ def test_incursions_are_named_if_violence_rises_too():
     assert RISE in answer.paragraph and "violence during the cease-fire" in answer.footnotes()[0]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "after", [FEWER_ATTACKS | {INCURSIONS: around(10)[::-1]}, FEWER_ATTACKS | {ATTACKS: around(4)}]
 )

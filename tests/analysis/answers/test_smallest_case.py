@@ -1,5 +1,7 @@
 """Where cases differ in their runs or periods, an answer uses the extreme that its statement needs."""
 
+import pytest
+
 from analysis.estimation.estimate_table import FIRST_CASE
 from analysis.estimation.reported import Estimate, FewRuns
 from analysis.results import Results
@@ -18,6 +20,7 @@ def shortened(results, point, runs):
     return Results.from_runs(results.study, frame[~is_dropped], results.without_partners)
 
 
+@pytest.mark.slow
 def test_the_note_on_intervals_counts_the_sets_of_the_smallest_case():
     note = shortened(fixed_sweep(2000), point=1, runs=100).wording.basis_note()
     assert "over 25 calibrated parameter sets" in note and "Their ends are rough" in note

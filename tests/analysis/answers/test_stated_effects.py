@@ -109,6 +109,7 @@ def test_a_relative_change_has_one_panel_of_monte_carlo_bands_and_says_why():
     assert WHY_WITHHELD in " ".join(about.answer().notes) and WHY_WITHHELD in about.caption()
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("name", "ended", "warns"), [("cost", 40, True), ("cost", 0, False), ("missed", 40, False)]
 )
@@ -130,6 +131,7 @@ def test_a_sweep_of_one_factor_says_how_large_an_undetected_change_could_be():
     assert size == pytest.approx(100 * max(-effect.low, effect.high), abs=0.5)
 
 
+@pytest.mark.slow
 def test_a_risk_that_the_paragraph_omits_is_in_the_table():
     about = toy_results(GRID, interacting, runs=80, survival=0.6).about("survival")
     answer = type(about)(about._experiment._replace(settings="Poland stays out"), "survival").answer()

@@ -78,6 +78,7 @@ def test_the_values_span_the_range_and_are_whole_if_the_setting_is():
     assert values_to_try("state.France.strength", (26, 29)) == [26, 27, 28, 29]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("setting", "arguments", "field", "words"),
     [
@@ -131,6 +132,7 @@ def swept():
     return simulated(parameters={"bad_faith": [1, 0, 0.5]}, runs=80, days=30)
 
 
+@pytest.mark.slow
 def test_the_sentence_the_tables_and_the_chart_have_the_same_crossing(swept):
     results = with_target(swept, survival=0.75)
     row, levels = results.summary().iloc[0], swept.summary()["survival"]

@@ -37,6 +37,7 @@ def test_plain_names_give_the_same_scenario_and_study(key, plain, stored):
     assert override(study, "test", settings={key: "calibrated"}).settings == {}
 
 
+@pytest.mark.slow
 def test_bad_names_get_one_message(grid):
     with pytest.raises(BadInput, match=r"incentive: got 'hihg'.*low, medium, high, calibrated.*'high'"):
         run(incentive="hihg")
@@ -46,12 +47,14 @@ def test_bad_names_get_one_message(grid):
         grid.tidy("war risk")
 
 
+@pytest.mark.slow
 def test_a_single_run_names_its_settings():
     assert describe_settings({"violator": "strongly"}) in " ".join(
         str(run("plan", incentive="high", days=2)).split()
     )
 
 
+@pytest.mark.slow
 def test_the_tidy_table_is_complete_has_the_printed_numbers_and_survives_csv(grid):
     table = grid.tidy()
     assert [*table] == ["framework", "incentive", "quantity", "estimate", "p05", "p95", "mc_error"]

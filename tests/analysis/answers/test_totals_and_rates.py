@@ -40,6 +40,7 @@ def texts(results, outcome):
     return [" ".join(text.split()) for text in every]
 
 
+@pytest.mark.slow
 def test_a_total_that_rises_is_shown_with_the_rate_that_falls(results):
     rate = results.estimate("incursions", 1)
     assert results.effects("violations_4")["effect"][1] < -0.2 and rate.value == pytest.approx(8)
@@ -49,6 +50,7 @@ def test_a_total_that_rises_is_shown_with_the_rate_that_falls(results):
         )
 
 
+@pytest.mark.slow
 def test_a_baseline_of_zero_is_not_blamed_on_the_runs(results):
     assert results.effects("responder_cost")["effect"].isna().all()
     assert not any("too few" in text for text in texts(results, "responder_cost"))

@@ -50,6 +50,7 @@ def test_a_risk_that_is_zero_by_assumption_has_no_interval():
     assert [line.split()[-1] for line in lines if line.startswith(("20%  ", "90%  "))] == ["0.0%", "0.0%"]
 
 
+@pytest.mark.slow
 def test_equal_frameworks_have_no_leader():
     results = simulated(frameworks=["plan", "snapback"], settings={"reliability": 0}, runs=8, days=30)
     assert ranking_of(results).best is None

@@ -106,6 +106,7 @@ def test_a_change_without_an_interval_is_undecided_even_if_no_run_differs():
     assert TOO_FEW in results.answer().sentences
 
 
+@pytest.mark.slow
 def test_no_command_is_offered_if_no_practical_size_would_decide():
     # The error is sqrt(8000) / 10,000 = 0.9 points, so twice the runs still give a margin of over one point.
     [advice] = advice_of(invented(SCALE, UNCHANGED, (4000, 4000, 0.004), runs=10_000))
@@ -132,6 +133,7 @@ def test_runs_without_an_interval_forecast_nothing():
     assert advice.startswith("It is not clear how many runs") and advice.command
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("years", "is_advised"), [([5, 50], False), ([1.1, 50], False), ([0.2, 0.5], True)])
 def test_more_runs_are_not_advised_for_a_period_that_is_too_short(years, is_advised):
     results = invented({"parameters": {"guarantee_years": years}}, UNCHANGED, (6, 2, 0.004), runs=40)
@@ -210,6 +212,7 @@ def test_rates_have_two_significant_digits(lasting_longer):
     assert "from 0.06 to 0.12 a year" in rising.answer().paragraph
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("factor", "is_stated"), [(1.02, False), (1.2, True)])
 def test_a_small_change_takes_no_sentence_and_disagrees_with_nothing_but_keeps_its_rows(
     lasting_longer, factor, is_stated

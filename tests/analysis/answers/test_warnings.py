@@ -133,6 +133,7 @@ def test_explain_prints_the_warnings_of_its_settings(query, expected):
     assert [warning for warning in warnings if has(warning, text)] == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("settings", "warning"), TRAPS.values(), ids=[*TRAPS])
 def test_a_single_run_warns(settings, warning):
     assert has(warning, ceasefire.run(settings=settings, days=40))

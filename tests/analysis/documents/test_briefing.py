@@ -101,6 +101,7 @@ def printed_lead(briefing: Briefing) -> list[str]:
     return with_numbers(briefing.lead, briefing.measured.numbers)
 
 
+@pytest.mark.slow
 def test_a_page_needs_no_pdf_and_shows_one_kind_of_run(monkeypatch):
     text = page_of(Assessment(None, ["Wait for a quiet day."]), monkeypatch)
     assert "over 100 calibrated parameter sets" in text and "90% (60 to 99)" in text
@@ -203,6 +204,7 @@ def test_an_assessment_reads_back():
     assert np.array_equal(again.draws.values[HOLDS], [0.5, math.nan], equal_nan=True)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
 @pytest.mark.parametrize(
     ("ends", "interval"),
@@ -217,6 +219,7 @@ def test_an_answer_begins_with_its_estimate_and_interval(question, ends, interva
     assert re.search(rf" (70%|70\.0%|0\.70?) [a-z ]+ \({interval}\)\.?$", answer.split(". ")[0]), answer
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("key", "quantity", "ends", "start"),
     [
@@ -353,6 +356,7 @@ def test_forces_that_may_not_fight_have_no_risk_of_war(tmp_path):
     assert ["risk of direct war per year", "0", "0", "0"] in made.table().rows
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("framework", "settings", "expected"),
     [
@@ -494,6 +498,7 @@ def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[
     return printed["texts"][0], cells
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("framework", "version", "has_note"),
     [("multi-tier", 12, True), ("ad-hoc", 12, False), ("multi-tier", 13, False)],
@@ -513,6 +518,7 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash():
     assert cells["without tier 3"][0] == cells["without sanctions"][0] == "-"
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("held", "war", "expected"),
     [
@@ -583,7 +589,7 @@ def test_errors_of_shares_are_clustered_by_block():
     assert math.isnan(few.low)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", frameworks.shipped())
 def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     again = f"`python -m analysis.documents.briefing.shipped {name}` simulates it again"

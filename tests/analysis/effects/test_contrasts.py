@@ -171,6 +171,7 @@ def test_simultaneous_intervals_have_familywise_coverage(monkeypatch):
     assert held_at_once / trials >= 0.90 > alone / trials, (held_at_once, alone)
 
 
+@pytest.mark.slow
 def test_corrections_are_those_of_statsmodels():
     random = np.random.default_rng(6)
     noise = random.standard_normal((200, 4))
@@ -297,6 +298,7 @@ def test_a_point_beats_those_that_are_no_better_in_effect_or_risk_and_worse_in_o
     assert np.argwhere(found).tolist() == [[0, 2], [0, 3], [1, 2], [1, 3]]
 
 
+@pytest.mark.slow
 def test_front_probabilities_are_certain_for_distant_points_and_uncertain_for_similar_ones():
     random = np.random.default_rng(16)
     control = random.gamma(2.0, 1.0, 500)

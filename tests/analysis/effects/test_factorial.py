@@ -17,6 +17,7 @@ def additive(values):
     return 20 + 2 * values["reliability"] - 5 * values["bad_faith"]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("baseline", ["", "Ukraine alone"])
 def test_main_effects_have_the_true_size_and_the_paired_error(baseline):
     about = toy_results(SQUARE, additive, runs=1600).about("incursions", baseline)
@@ -42,6 +43,7 @@ def test_the_intervals_of_all_effects_hold_at_once():
     assert 0.9 <= np.mean(covered) < 1 and np.mean(interactions) <= 0.1
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("corner", "is_proportional"), [(60, True), (80, False), (32, False)])
 def test_an_interaction_is_told_from_a_proportional_change(corner, is_proportional):
     means = {(0, 0): 10, (1, 0): 30, (0, 1): 20, (1, 1): corner}
@@ -58,6 +60,7 @@ def test_an_interaction_allows_for_every_pair_of_factors():
     assert results.about("incursions").factorial.interaction.difference.comparisons == 3
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("middle", "turn"), [(25, 1), (15, 1), (21, None), (22.02, None)])
 def test_a_turn_must_be_clearly_beyond_both_ends(middle, turn):
     means = {1.0: 22, 0.0: 20, 0.5: middle}

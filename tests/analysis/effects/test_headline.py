@@ -66,6 +66,7 @@ def test_a_single_run_has_the_measures_of_an_ensemble_of_one():
     assert single_run_values(row.iloc[0].to_dict(), 365.0) == pytest.approx(many)
 
 
+@pytest.mark.slow
 def test_the_interval_of_a_rate_has_nominal_coverage():
     random, held = np.random.default_rng(3), 0
     for _ in range(400):

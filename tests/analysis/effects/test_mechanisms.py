@@ -58,6 +58,7 @@ def attributed(shares, noise, seed, runs=400, effect=-1.0):
     return attribute(MEASURE, switched, is_relative=False)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("effect", [-1, 1])
 @pytest.mark.parametrize(
     ("shares", "named"),
@@ -77,6 +78,7 @@ def test_the_most_specific_mechanism_that_the_effect_rests_on_is_named(shares, n
     assert {key: found.changes[key].share.value for key in shares} == pytest.approx(shares, abs=0.12)
 
 
+@pytest.mark.slow
 def test_weak_evidence_names_nothing_and_the_stated_runs_usually_decide():
     shares = {"other": 0.0, "cause": 0.6}
     weak = [x for seed in range(20) if (x := attributed(shares, 3.5, seed)).needed in (2, 4, 8, 16)]

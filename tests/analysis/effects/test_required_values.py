@@ -49,6 +49,7 @@ def test_the_threshold_is_the_last_interpolated_crossing():
     assert crossing(VALUES, np.array([[0.6] * 5 + [0.4]]), 0.5)[0] == math.inf
 
 
+@pytest.mark.slow
 def test_a_large_population_gives_the_known_answer():
     found = find_target_value(population(100_000, 1), 0.5)
     assert found.status == REACHED and found.rising

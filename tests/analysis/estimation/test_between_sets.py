@@ -56,7 +56,7 @@ def prevented(random: Random) -> tuple[np.ndarray, tuple[float, float]]:
     return truth, interval(share_prevented("violence", arm(violence=after), arm(violence=before)))
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("study", [survival, rare_risk, small_effect, prevented])
 def test_the_interval_always_exists_and_covers_about_90_percent_of_sets(
     study: Callable[[Random], tuple[np.ndarray, tuple[float, float]]],

@@ -91,6 +91,7 @@ def test_the_error_over_unequal_blocks_is_the_cluster_robust_error_of_statsmodel
     assert mean.by_block(None) is mean
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("key", LEVELS)
 def test_repeating_runs_within_blocks_does_not_narrow_a_level_or_a_change(key: str) -> None:
     quantity, runs, others = QUANTITIES[key], independent_runs(100), independent_runs(100, hazard=0.9)
@@ -158,6 +159,7 @@ def comparisons(runs: pd.DataFrame) -> dict[str, pd.DataFrame]:
     }
 
 
+@pytest.mark.slow
 def test_repeating_runs_within_blocks_changes_no_comparison() -> None:
     runs = study_runs(60)
     once, copies = comparisons(runs), comparisons(repeated(runs))
@@ -198,6 +200,7 @@ def two_year_runs(size: int, hazard: float) -> pd.DataFrame:
     )  # fmt: skip
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("size", "hazard"), [(400, 0.4), (40, 0.01), (2000, 0.9)])
 def test_survival_curves_pass_through_the_estimates(size: int, hazard: float) -> None:
     runs = two_year_runs(size, hazard)
@@ -240,6 +243,7 @@ def test_repeating_runs_within_blocks_does_not_narrow_survival() -> None:
         assert widths[1] == pytest.approx(widths[0], rel=0.15), name
 
 
+@pytest.mark.slow
 def test_the_sandwich_error_of_the_weibull_shape_is_its_spread_over_samples() -> None:
     random, found = np.random.default_rng(3), []
     for _ in range(40):
@@ -250,6 +254,7 @@ def test_the_sandwich_error_of_the_weibull_shape_is_its_spread_over_samples() ->
     assert np.mean([each.error for each in found]) == pytest.approx(spread, rel=0.25)
 
 
+@pytest.mark.slow
 def test_hazard_ratios_and_their_test_of_proportionality_are_clustered_by_block() -> None:
     runs = pd.concat(
         [independent_runs(150, OBSERVE_ONLY, hazard=0.9), independent_runs(150)], ignore_index=True

@@ -50,6 +50,7 @@ def test_a_quantity_declares_the_columns_that_it_reads(key):
     assert {*runs} - in_every_table == {*QUANTITIES[key].columns} - in_every_table
 
 
+@pytest.mark.slow
 def test_a_folder_gives_the_same_estimates_as_all_columns_in_memory(folders):
     results = Results(folders[9])
     everything = results._stored.without_partners(
@@ -62,6 +63,7 @@ def test_a_folder_gives_the_same_estimates_as_all_columns_in_memory(folders):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", [3, 8, 9])
 def test_every_quantity_has_a_row_or_an_error_with_the_reason(folders, version):
     results = Results(folders[version])
@@ -82,6 +84,7 @@ def test_every_quantity_has_a_row_or_an_error_with_the_reason(folders, version):
                 results.estimate(key, point, baseline)
 
 
+@pytest.mark.slow
 def test_a_quantity_that_an_older_folder_lacks_names_the_column_and_the_model_version(folders):
     results = Results(folders[8])
     with pytest.raises(BadInput, match=r"no column attacks_grown\. Made by model version 8"):
@@ -92,6 +95,7 @@ def test_a_quantity_that_an_older_folder_lacks_names_the_column_and_the_model_ve
     assert not results.table.get("grown", 0).is_known
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -108,6 +112,7 @@ def test_a_request_that_has_no_estimate_is_explained(folders, arguments, message
         Results(folders[9]).estimate(*arguments)
 
 
+@pytest.mark.slow
 def test_requests_to_partners_count_only_the_tiers_that_ask_them(folders):
     results = Results(folders[9])
     point = max(results.table.points)
@@ -126,6 +131,7 @@ def test_tiers_come_from_the_provenance_or_from_the_same_model_version():
     assert tiers_of_partners(study, {"semantics": SEMANTICS}, 0) == [2, 3]
 
 
+@pytest.mark.slow
 def test_the_answer_reads_no_further_columns_and_a_complete_table_needs_no_folder(
     folders, tmp_path, monkeypatch
 ):
@@ -143,6 +149,7 @@ def test_the_answer_reads_no_further_columns_and_a_complete_table_needs_no_folde
     assert pickle.loads(pickle.dumps(results.table)).row("missed", 0).is_known
 
 
+@pytest.mark.slow
 def test_further_columns_come_from_the_same_runs_wherever_the_program_has_moved(
     folders, tmp_path, monkeypatch
 ):
@@ -156,6 +163,7 @@ def test_further_columns_come_from_the_same_runs_wherever_the_program_has_moved(
         second.row("missed", 0)
 
 
+@pytest.mark.slow
 def test_results_in_memory_keep_their_main_estimates_when_the_folder_is_removed(folders, tmp_path, capsys):
     results, whole = Results(shutil.copytree(folders[9], tmp_path / "copy")), Results(folders[9])
     repr(results)
@@ -167,10 +175,12 @@ def test_results_in_memory_keep_their_main_estimates_when_the_folder_is_removed(
         results.estimate("missed")
 
 
+@pytest.mark.slow
 def test_the_partners_effect_on_any_outcome_is_read_from_the_folder(folders):
     assert Results(folders[9]).effects("violations_ordered")["partners"].notna().all()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "noted"), [(8, True), (SEMANTICS, False)])
 def test_text_and_html_have_the_same_notes(folders, version, noted):
     results = Results(folders[version])

@@ -33,6 +33,7 @@ def attacked(rate: float, fatal: float, seed: int, runs: int = 4000) -> Arm:
     return Arm(columns | {"replication": np.arange(runs), "violations_5": np.minimum(planned, first_fatal)})
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("rate", "fatal"), [(1.0, 0.3), (2.0, 0.1), (1.0, 0.1)])
 def test_the_split_recovers_fewer_attacks_as_deterrence_and_failed_ones_as_halting(
     rate: float, fatal: float
@@ -44,6 +45,7 @@ def test_the_split_recovers_fewer_attacks_as_deterrence_and_failed_ones_as_halti
     assert split.deterred_share.value == pytest.approx((between - neither) / (both - neither), abs=0.04)
 
 
+@pytest.mark.slow
 def test_the_error_of_the_split_is_its_spread_over_seeds() -> None:
     rows = [
         split_gain(attacked(1.0, 0.1, k, 1000), attacked(2.0, 0.3, 500 + k, 1000)).halted for k in range(100)
@@ -62,6 +64,7 @@ def plan() -> Results:
     return results_in_memory(as_study({"frameworks": ["multi-tier"], "runs": 60}))
 
 
+@pytest.mark.slow
 def test_most_lasting_cease_fires_are_quiet_and_shares_and_parts_add_up(plan: Results) -> None:
     rows = plan.estimates.query("framework == 'multi-tier'").set_index(["baseline", "quantity"])["estimate"]
     levels, gains = rows[""], rows[UKRAINE_ALONE]
@@ -71,6 +74,7 @@ def test_most_lasting_cease_fires_are_quiet_and_shares_and_parts_add_up(plan: Re
     assert gains["deterred"] + gains["halted"] == pytest.approx(gains["holds"])
 
 
+@pytest.mark.slow
 def test_runs_without_the_choices_omit_their_table(plan: Results) -> None:
     added = [*plan.runs.filter(regex="^(choices|us)_|^attacks_(grown|called)")]
     results = Results.from_runs(

@@ -68,6 +68,7 @@ def test_a_change_that_depends_on_nothing_names_an_assumption_in_at_most_one_tri
     assert sum(varied.occurs(-1) for varied in trials) <= 6
 
 
+@pytest.mark.slow
 def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_noisy_means():
     """The truth is -8 to +28 points, and 75% gains. The estimate leans towards the commoner sign, as the docs say."""
     varied = trial(sloping(-0.1, 0.3), seed=1)

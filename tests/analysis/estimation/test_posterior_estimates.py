@@ -67,6 +67,7 @@ def test_shared_noise_cancels_in_differences_and_ratios():
     assert (after / before).interval.low < 1.04 < (after / before).interval.high
 
 
+@pytest.mark.slow
 def test_arms_that_scenarios_share_are_simulated_once():
     heard = []
     simulator = Simulator(2, 2, progress=lambda done, of: heard.append((done, of)))
@@ -78,6 +79,7 @@ def test_arms_that_scenarios_share_are_simulated_once():
     assert len(heard) == 8 and absent.best(ADDED) == 0 and absent.range(ADDED) == (0, 0)
 
 
+@pytest.mark.slow
 def test_the_released_simulator_gives_the_estimates_of_compare():
     from ceasefire.api.in_memory import results_in_memory
     from ceasefire.api.studies import as_study
@@ -91,6 +93,7 @@ def test_the_released_simulator_gives_the_estimates_of_compare():
     assert found.best(ADDED) > 0.005 and likely.stale() == []
 
 
+@pytest.mark.slow
 def test_the_released_summary_and_guesser_still_print_an_answer():
     from analysis.documents.printed_answer import Summary
 
@@ -112,6 +115,7 @@ def test_the_first_draws_span_the_incentive_to_attack_of_the_whole_posterior():
     )
 
 
+@pytest.mark.slow
 def test_no_fitted_parameter_changes_the_delivery_of_tiers():
     usual = resolve()
     for draw in ordered_draws()[:3]:

@@ -137,7 +137,7 @@ def test_adjusted_outcomes_subtract_their_residual_columns():
     ]
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "violence", "attacks"), [({"opportunities.opening": 0.0}, 10.0, 3.0), ({}, 5.0, 1.5)]
 )

@@ -35,6 +35,7 @@ def test_every_quantity_has_a_name_in_one_style_that_selects_what_its_key_does()
             assert Measure.named(name).unit == "%"
 
 
+@pytest.mark.slow
 def test_no_name_hides_a_stored_column_or_an_outcome_of_a_users_agent(results):
     names = {*NAMES.values()} - {*NAMES, "war_risk"}
     assert not names & {*results.runs}
@@ -46,6 +47,7 @@ def test_tables_keep_the_name_that_was_typed_or_else_the_released_one(results):
     assert chosen_quantity(results.study.model_copy(update={"outcomes": ("violations_3",)})) == "strikes"
 
 
+@pytest.mark.slow
 def test_a_contrast_is_the_difference_between_the_estimates_of_two_points(results):
     table, last, compared = results.table, max(results.table.points), 0
     for measure in map(Measure.named, NAMES.values()):

@@ -68,6 +68,7 @@ def test_every_prediction_is_runnable_and_has_a_reason_and_source():
             assert before.digest() != after.digest() or sign.name.startswith("longer-line"), sign.name
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("engine", "expected", "verdict"),
     [
@@ -171,6 +172,7 @@ expected = "none"
 """
 
 
+@pytest.mark.slow
 def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path):
     plan = (FILE.parents[2] / "environment/data/frameworks/multi-tier.toml").read_text("utf-8")
     (tmp_path / "own.toml").write_text(plan.replace('name = "multi-tier"', 'name = "own"'), "utf-8")
@@ -190,6 +192,7 @@ def test_the_built_in_predictions_are_the_default(monkeypatch):
     assert {row["name"] for row in json.loads(done.stdout)["signs"]} == {signs()[0].name}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("old", "new", "words"),
     [(OWN, "", "no prediction"), ("[mine]", "", "a table [NAME]"), ("[mine]", "[[mine]]", "a table [NAME]"),

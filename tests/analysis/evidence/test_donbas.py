@@ -39,6 +39,7 @@ def test_violence_fell_further_after_minsk_and_in_2020_but_only_minsk_followed_o
     assert all(truces[name]["events_before"] > 10 * later for name in donbas.MINSK)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", donbas.MINSK)
 def test_the_command_reports_the_miss_that_the_page_states(name, tmp_path):
     start, _ = donbas.TRUCES[name]

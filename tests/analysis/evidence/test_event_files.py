@@ -33,6 +33,7 @@ def read(tmp_path):
     return read
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("cells", "counts", "note"),
     [
@@ -119,6 +120,7 @@ def test_sheets_for_different_periods_are_joined(read):
     assert (found.violations, found.notes) == (300, ["read the sheets 'June' and 'July'"])
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("rows", "reason"),
     [
@@ -183,6 +185,7 @@ def test_pages_saved_as_nested_lists_are_all_read(read):
     assert read(json.dumps([*events(0, 2), events(2, 5)])).violations == 5
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("pages", "note"),
     [
@@ -202,6 +205,7 @@ def test_missing_pages_are_named(pages, note, read):
     assert note in read(saved(*pages)).notes[0]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "pages",
     [
@@ -216,6 +220,7 @@ def test_complete_replies_get_no_note(pages, read):
     assert read(saved(*pages)).notes == []
 
 
+@pytest.mark.slow
 def test_a_table_of_whole_acled_pages_gets_a_note(read):
     frame = pd.DataFrame(events(0, 5000))
     assert "more may follow" in read(frame.to_csv()).notes[0]
@@ -271,6 +276,7 @@ def test_labelled_counts_are_read_by_code(name, read):
     assert found.violations == 8 and "0 = 'no violations'" in found.notes[0]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("code", "label"),
     [(99, "not observed"), (0, "not observed"), (0, "немає даних"), (999, "monitors withdrawn"), (2, "6-10")],

@@ -162,6 +162,7 @@ def ged(first: date, last: date, violence: int = 1, precision: int = 1) -> list[
     return row
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("header", [True, False])
 def test_ucdp_events_count_only_if_their_day_is_known(header, tmp_path):
     names = {
@@ -201,6 +202,7 @@ def test_daily_counts_are_added_up(tmp_path):
 DAYS = pd.date_range("2025-05-23", periods=40)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "text", ["1 200", "1\u202f200", "1\xa0200,00", "1\u2019200", "1.200", "1,200.0", "1200.000", "1,2E+03"]
 )
@@ -230,6 +232,7 @@ def test_the_only_column_of_numbers_holds_the_counts(more, tmp_path):
     assert found.notes == ["took the column 'breaches seen' as the number of violations"]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("columns", "notes"),
     [
@@ -244,6 +247,7 @@ def test_a_second_column_of_counts_is_noted_unless_one_is_named_count(columns, n
     assert (found.violations, found.notes) == (120, notes)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("text", ["12 shots", "~12", "about 1 200", "12+", "10-15"])
 def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text):
     frame = pd.DataFrame({"date": DAYS[::2].repeat(2), "place": ["a", "b"] * 20, "breaches": text})
@@ -292,6 +296,7 @@ def test_missing_days_get_a_note_and_weekly_or_monthly_counts_are_detected():
         given(pd.Series(3, pd.date_range("2025-01-01", periods=9, freq="MS")))
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("version", "encoding"), [(114, "cp1251"), (117, "cp1251"), (118, None)])
 def test_stata_files_keep_cyrillic_letters(version, encoding, tmp_path):
     file, name = io.BytesIO(), "Нові Млини"
@@ -320,6 +325,7 @@ def test_dates_without_a_year_get_the_year_nearest_the_start(tmp_path):
 TWO = pd.concat([EXPORT.assign(country="Ostrel", event_id_cnty=range(len(EXPORT))), EXPORT])
 
 
+@pytest.mark.slow
 def test_countries_are_chosen():
     with pytest.raises(BadInput, match=r"Ostrel 2.*Varnia 2.*--country"):
         given(TWO)
@@ -329,6 +335,7 @@ def test_countries_are_chosen():
     assert given(TWO.replace({"country": {"Varnia": "Ukraine"}})).country == "Ukraine"
 
 
+@pytest.mark.slow
 def test_a_country_matches_without_the_former_name_that_ucdp_adds():
     events = TWO.replace({"country": {"Varnia": "Russia (Soviet Union)"}})
     for names in (["Russia"], ["russia", "Russia (Soviet Union)"]):
@@ -463,6 +470,7 @@ def test_errors_of_the_library_name_the_argument(name, value):
         compare_events(EXPORT, **{"start": START, name: value})
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")
 def test_text_and_figure_name_the_one_measure_that_lies_outside():
     rng = np.random.default_rng(3)
@@ -498,12 +506,14 @@ def incomparable():
     }
 
 
+@pytest.mark.slow
 def test_weekly_counts_late_beginnings_and_too_few_runs_give_no_verdict():
     for found in incomparable().values():
         assert found.summary().empty and not found.answer().rows
         assert set(found.table["verdict"]) == {NO}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("words", "named"),
     [

@@ -143,6 +143,7 @@ def _responses(scenario, runs):
     return record_set(("responses", [(scenario, 1, i) for i in range(runs)]))
 
 
+@pytest.mark.slow
 def test_the_speed_and_force_of_partners_are_read_from_a_scripted_attack():
     def measured(**settings):
         return estimate_patterns(

@@ -72,6 +72,7 @@ def test_recorded_predictions_are_unchanged(path, checksum):
     assert hashlib.sha256(path.read_text("utf-8").encode()).hexdigest().startswith(checksum)
 
 
+@pytest.mark.slow
 def test_each_recorded_prediction_judges_events_by_its_own_ranges(tmp_path):
     highs = {
         version: case_of(stored(path), "observe-only", "taken hold", 90, 300)["ranges"]["level"][2]
@@ -119,6 +120,7 @@ def test_a_war_that_winds_down_misses_only_the_earlier_predictions(tmp_path):
     assert len(earlier) == 3 and all("matches none" in each for each in earlier)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("daily", [[30] * 34, [30] * 14 + [2] * 100])
 def test_data_that_cannot_test_the_latest_prediction_are_compared_with_an_earlier_one(tmp_path, daily):
     printed = compared(tmp_path, daily).stdout
@@ -165,6 +167,7 @@ def row(printed, measure):
     return re.split(r"\s{2,}", line)[1:]
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("version", "last"), [(10, 14), (13, 28)])
 def test_a_typical_rise_matches_and_a_tenfold_rise_does_not(tmp_path, version, last):
     words = ("--prediction", str(version))

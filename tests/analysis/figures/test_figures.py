@@ -245,6 +245,7 @@ def test_each_row_has_its_own_mark_where_points_differ_in_what_ukraine_achieves(
     assert [*reference(figure)[0].get_xdata()] == pytest.approx([20, 40])
 
 
+@pytest.mark.slow
 def test_ukraine_alone_is_a_line_on_a_numeric_axis_if_it_was_run(drawn):
     figure, _ = drawn(with_acts("delay", ["9", "5"], [0.2, 0.4]))
     assert [*reference(figure)[0].get_ydata()] == pytest.approx([40, 20])

@@ -321,6 +321,7 @@ RELIABLE, COMMITTED = {"reliability.coalition": 0.9}, {"us.initial_stance": "com
 CONCLUSIVE = {"verification.success": 1.0}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("events", "needed", "words"),
     [
@@ -415,6 +416,7 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     )
 
 
+@pytest.mark.slow
 def test_a_long_horizon_skips_the_survival_estimate():
     ended = collapsed()
     found = explain_ending(ended, saving())
@@ -431,6 +433,7 @@ def test_plain_python_skips_pairs_of_changes_and_the_survival_estimate(monkeypat
     )
 
 
+@pytest.mark.slow
 def test_the_page_names_both_changes_of_a_pair():
     request = CeasefireRequest.parse({"settings": COMMITTED | RELIABLE})
     assert "90% reliable and the United States had been committed" in playback(request)["changed"]

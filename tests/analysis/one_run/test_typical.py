@@ -32,6 +32,7 @@ def test_it_has_the_commonest_ending_and_its_median_duration(results):
     assert "signed only to gain a pause" in failure.story and "forces had been deployed" not in failure.story
 
 
+@pytest.mark.slow
 def test_every_chart_says_once_that_it_is_not_a_forecast(results):
     for plot in (results.plot, results.plot_survival, results.typical("failure").plot):
         words = " ".join(text.get_text() for text in plot(Figure().subplots()).texts).split()
@@ -57,6 +58,7 @@ def test_a_slow_inquiry_into_an_earlier_breach_is_not_said_to_concern_the_attack
     assert "182 hours to verify the earlier breach" in reason
 
 
+@pytest.mark.slow
 def test_it_says_so_if_nothing_failed():
     lasting = results_in_memory(ceasefire.Study(frameworks=["plan"], runs=4, days=1))
     with pytest.raises(CeasefireError, match="no failure"):

@@ -34,6 +34,7 @@ def test_every_parameter_with_a_range_varies_and_the_calibrated_ones_follow_the_
     assert all(point in posterior for point in points[[*priors.keys()]].to_dict("records"))
 
 
+@pytest.mark.slow
 def test_a_parameter_that_is_set_does_not_vary_and_a_grid_is_refused() -> None:
     study = override(
         parse_study(SMALL, "test"), "--set", settings={"reliability": 0.9, "violator": "strongly"}
@@ -104,7 +105,7 @@ def test_the_chart_counts_failed_runs(monkeypatch) -> None:
     assert b"leave out 2 failed runs" in found.figure_files(["svg"]).popitem()[1]
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(("sets", "each"), [(5, 4), (30, 1)])
 def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) -> None:
     found, _ = synthetic(0.1, sets, each)

@@ -65,6 +65,7 @@ def ranked(values):
     return rank_parameters(values, Sample(method="sobol", size=len(values) // 5, keys=KEYS), ())
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("function", "rows", "own", "runs", "status"),
     [

@@ -110,6 +110,7 @@ def test_intervals_have_nominal_coverage():
     assert (found >= 0.93).all() and (found <= 0.97).all(), found
 
 
+@pytest.mark.slow
 def test_ranks_and_interactions_have_intervals():
     rng = np.random.default_rng(9)
     found = sobol_indices(noisy(ishigami(random_rows(4096, rng)), 4, rng), KEYS, resamples=500)

@@ -185,6 +185,7 @@ def test_no_reversal_is_reported_where_attribution_always_helps(attributed):
     assert "Holm" in "".join(lines)
 
 
+@pytest.mark.slow
 def test_clustered_intervals_have_nominal_coverage():
     """300 samples of 25 draws with 8 runs each: coverage is 91 to 98% with clustering and far lower without."""
     held = plain = 0
@@ -201,6 +202,7 @@ def test_clustered_intervals_have_nominal_coverage():
     assert plain / 300 < 0.7
 
 
+@pytest.mark.slow
 def test_the_spread_over_draws_excludes_monte_carlo_error():
     rng = np.random.default_rng(4)
     truth = rng.normal(0.5, 0.1, 4000)

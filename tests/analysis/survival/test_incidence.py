@@ -59,6 +59,7 @@ def test_the_wilson_interval_of_an_empty_sample_is_nan():
     assert all(np.isnan(each).all() for each in wilson_interval(np.zeros(3, np.int64), 0))
 
 
+@pytest.mark.slow
 def test_pointwise_intervals_have_nominal_coverage():
     """Exponential time to one ending with rate 1/60: at day 50 the share is 1 - exp(-50/60)."""
     draws, truth, held, trials = np.random.default_rng(4), 1 - math.exp(-50 / 60), 0, 400

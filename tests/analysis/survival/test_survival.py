@@ -97,6 +97,7 @@ def test_shares_of_many_runs_are_the_closed_form():
     assert sum(found.values()) + survival(how, days).share[-1] == pytest.approx(1, abs=1e-3)
 
 
+@pytest.mark.slow
 def test_the_interval_of_median_survival_has_nominal_coverage():
     random, inside = np.random.default_rng(7), 0
     for _ in range(200):
@@ -259,6 +260,7 @@ def test_the_weibull_fit_equals_scipy_exactly(shape, size, horizon):
     assert fit_weibull(ended, alive) == (found[0], found[2])
 
 
+@pytest.mark.slow
 def test_a_long_sample_gives_the_shape_to_two_per_cent():
     days = 300 * np.random.default_rng(15).weibull(0.5, 20_000)
     found = weibull_shape(np.where(days < HORIZON, "collapse", "survived"), np.minimum(days, HORIZON))

@@ -135,6 +135,7 @@ def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed
     assert found["answer"][2].startswith(start) and found["acceptance_on_same_terms"] is None
 
 
+@pytest.mark.slow
 def test_the_command_prints_the_answer_before_the_rounds():
     lines = talks("--seed", "1", "--rounds").stdout.splitlines()
     found = json.loads(talks("--seed", "1", "--format", "json").stdout)
@@ -189,6 +190,7 @@ def test_small_numbers_are_not_rounded_to_zero():
     assert [*map(_table_share, (0.0, 1e-4, 0.9999, 1.0))] == ["0.0%", "<0.1%", ">99.9%", "100.0%"]
 
 
+@pytest.mark.slow
 def test_the_last_lines_give_the_ending_of_each_attempt():
     lines = talks("--seed", "1", "--rounds", "--set", "talks.breakdown_per_year=50").stdout
     attempts = lines.count("the talks end after")

@@ -109,6 +109,7 @@ def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_
     )
 
 
+@pytest.mark.slow
 def test_the_intervals_of_terms_allow_for_every_pair_of_cases():
     def comparisons(*cases):
         return max(row.estimate.comparisons for row in about_line(*cases).numbers())

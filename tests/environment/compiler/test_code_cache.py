@@ -109,6 +109,7 @@ print(PLAIN, "CEASEFIRE_PLAIN" in os.environ)
 """
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "begin",
     [

@@ -71,6 +71,7 @@ def test_vectorised_fire_counts_match_the_poisson_rule_or_fall_back_to_it():
         assert not together(state)
 
 
+@pytest.mark.slow
 def test_negative_index_wraparound_is_disabled_only_in_inner_functions():
     assert patch_inner_compiler(), "see what has become of the names in environment/engine/compiler/inner.py"
 
@@ -91,6 +92,7 @@ def test_an_inner_function_compiles_if_numba_renames_the_pass_that_adds_deletion
     assert numba.njit(lambda number: successor(number))(1) == 2
 
 
+@pytest.mark.slow
 def test_an_inner_function_releases_the_arrays_that_it_refers_to():
     @compiled
     def total(table, count):

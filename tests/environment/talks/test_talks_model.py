@@ -269,6 +269,7 @@ class Sloped(Undelayed):
         return self.start[:, side] + self.slope[:, side] * area
 
 
+@pytest.mark.slow
 def test_pruning_packages_does_not_change_acceptance_probabilities():
     rng, size = np.random.default_rng(3), 2500
     start, slope = rng.normal(-1.0, 1.0, (size, 2)), rng.normal(0.0, 2e-4, (size, 2))
@@ -309,7 +310,7 @@ def test_a_mediator_that_learns_comes_to_an_agreement():
     assert len(rounds) >= 8 and np.mean(rounds) > 1
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["mediated", "alternating"])
 @pytest.mark.parametrize("strategy", sorted(STRATEGIES))
 def test_every_pair_of_strategies_terminates_reproducibly(protocol, strategy):

@@ -26,6 +26,7 @@ def differing_keys(stages, point):
     return {key for key in before.keys() | after.keys() if before.get(key) != after.get(key)}
 
 
+@pytest.mark.slow
 def test_the_sets_draw_what_all_assumptions_does_and_the_weight_of_the_army():
     stages = what_if({"army": "600k"})
     sets = set_studies(stages).before
@@ -35,7 +36,7 @@ def test_the_sets_draw_what_all_assumptions_does_and_the_weight_of_the_army():
     assert sets.seed != end_studies(stages, sets.sample.keys).before.seed
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "options"),
     [

@@ -94,6 +94,7 @@ def test_levels_of_the_ladder_keep_their_order():
             assert len(values) > 3 and values == sorted(values)
 
 
+@pytest.mark.slow
 def test_the_prior_has_every_uncertain_number_over_its_whole_range():
     points = prior_draws(200, 1)
     assert set(points[0]) == set(uncertain())

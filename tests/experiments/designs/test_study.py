@@ -71,6 +71,7 @@ def refused(raw: dict[str, Any]) -> BadInput:
     return caught.value
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", shipped_studies())
 def test_a_built_in_study_round_trips_through_toml(name):
     study = load_study(name)

@@ -55,6 +55,7 @@ def test_a_partly_copied_shard_with_failures_has_the_same_bytes_and_repeats_no_r
     assert len(simulated) == len(set(simulated)) == max(shown) == 310 + copied.failed
 
 
+@pytest.mark.slow
 def test_each_draw_of_a_range_is_prepared_by_one_worker():
     scenario = pickle.dumps(resolve_with_ranges(settings={"reliability": "0.2..0.6"}, days=10))
     task = replace(task_of(2000, ENGINES["compiled"]), scenario=scenario, calibrated=True)

@@ -147,7 +147,7 @@ def alone():
     return run(Scenario(), workers=1)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("workers", [2, 3, 7])
 def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(alone, workers):
     for order, engine in (
@@ -186,7 +186,7 @@ def test_a_run_that_raises_or_crashes_fails_alone_with_any_engine(how, said):
             assert bad["error"] == said and "Traceback" in bad["trace"] and "_misbehave" in bad["trace"]
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @ENGINES
 def test_a_run_that_hangs_times_out_alone(engine):
     began = time.monotonic()
@@ -195,6 +195,7 @@ def test_a_run_that_hangs_times_out_alone(engine):
     assert time.monotonic() - began < 40
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.skipif(sys.platform != "linux", reason="memory is limited where the system can")
 @ENGINES
 def test_a_run_that_exceeds_the_memory_limit_fails_alone(engine):
@@ -216,12 +217,14 @@ def behave_badly(scenario: Scenario, seed: int, replications: range) -> dict[str
     return {"violence": [seed] * len(replications)}
 
 
+@pytest.mark.slow
 @ENGINES
 def test_a_worker_killed_from_outside_loses_no_runs(tmp_path, alone, engine):
     assert run(Scenario("killed once", str(tmp_path)), engine) == alone
     assert (tmp_path / "mark").exists()
 
 
+@pytest.mark.slow
 def test_an_outcome_that_cannot_be_stored_fails_its_run():
     rows = flat(run(Scenario(), return_rubbish))
     assert {row["error"] for row in rows} == {
@@ -229,6 +232,7 @@ def test_an_outcome_that_cannot_be_stored_fails_its_run():
     }
 
 
+@pytest.mark.slow
 def test_a_text_that_cannot_be_stored_fails_its_run():
     rows = flat(run(Scenario(), return_half_a_character))
     assert [row["status"] for row in rows].count("failed") == 9
@@ -256,6 +260,7 @@ def test_a_column_that_cannot_be_stored_is_refused(column, said):
     assert error_line(caught.value) == said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "said"),
     [("raise OSError('no such library')", "no such library"), ("os._exit(7)", "exit code 7")],

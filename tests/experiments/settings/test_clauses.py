@@ -46,6 +46,7 @@ def check_sweep(key, framework="plan"):
     assert len(distinct) == len(values) or key in unused_factors(design.study), key
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "key",
     [
@@ -132,6 +133,7 @@ OVERRIDDEN = [
 EAGER = {"ladder.expanded_attack.loss": 2.0}
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(("key", "values", "settings"), OVERRIDDEN)
 def test_a_factor_that_is_called_unused_changes_no_run(key, values, settings):
     from experiments import compiled
@@ -163,6 +165,7 @@ def test_a_change_is_unused_only_if_it_also_replaces_nothing():
     assert not unused_change(compare_study(["plan"], {"state.USA.withdrawal_day": 50}), late)
 
 
+@pytest.mark.slow
 @pytest.mark.slow_cases(0)
 @pytest.mark.parametrize("step", [40, pytest.param(5, marks=pytest.mark.slow)])
 def test_a_suggested_key_works_as_typed(step):

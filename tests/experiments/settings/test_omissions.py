@@ -23,6 +23,7 @@ def test_docstring_examples_run():
     assert attempted and not failed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "limit", "nearest"),
     [
@@ -47,6 +48,7 @@ def test_explain_states_the_limit_first(query, limit, nearest):
     assert limit in first and nearest in first
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "call",
     [
@@ -84,6 +86,7 @@ def test_no_setting_is_taken_for_an_omission():
     assert [key for key in all_meanings() if omissions_in(key)] == []
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("omission", OMISSIONS, ids=lambda omission: omission.words[:12])
 def test_the_nearest_question_can_be_asked(omission):
     assert {*omission.keys} <= {*all_meanings(), *vocabulary(), "framework"}

@@ -85,6 +85,7 @@ def test_an_answer_with_bad_faith_does_not_claim_good_faith():
     assert notes and GOOD_FAITH.brief not in " ".join(notes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("word", "key"),
     [

@@ -39,6 +39,7 @@ def test_every_word_must_match_and_a_number_as_a_whole():
     assert ranked("24h", made) == ["a.one"]
 
 
+@pytest.mark.slow
 @pytest.mark.slow_cases(0)
 @pytest.mark.parametrize("step", [25, pytest.param(1, marks=pytest.mark.long)])
 def test_a_key_finds_its_setting_first_without_its_dots(index, step):
@@ -66,6 +67,7 @@ def test_the_term_is_the_first_setting_of_a_guarantee():
     assert explained("guarantee")[0] == TERM
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     "call",
     [
@@ -82,6 +84,7 @@ def test_a_refusal_suggests_a_setting_by_its_meaning(call):
     assert refusal.value.nearest == TERM
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("typed", "meant"),
     [
@@ -101,6 +104,7 @@ def test_a_misspelling_is_corrected_and_an_unrelated_name_gets_no_suggestion(typ
     assert nearest_key(typed) == meant
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "queries"),
     [
@@ -122,16 +126,19 @@ def test_the_use_of_force_finds_the_choice_to_send_combat_forces(index, query):
     assert {"response.fights", "response.fights_usa"} <= set(ranked(query, index)[:4])
 
 
+@pytest.mark.slow
 def test_explain_also_finds_frameworks():
     assert "\nmulti-tier-europe " in printed("run", "--explain", "Europe")
     assert "\nobserve-only " in printed("run", "--explain", "Minsk agreements")
 
 
+@pytest.mark.slow
 def test_explain_falls_back_on_the_words_that_it_knows():
     remark, settings, *_ = printed("run", "--explain", "slashed army").split("\n\n")
     assert remark.endswith("These match “army”.") and settings.startswith("army ")
 
 
+@pytest.mark.slow
 def test_docstring_examples_run():
     failed, attempted = doctest.testmod(search)
     assert attempted and not failed

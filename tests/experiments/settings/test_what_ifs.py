@@ -143,22 +143,26 @@ def test_explain_describes_one_key_or_all_forms():
     assert "schedule.NAME.us.stance" in explain("schedule")
 
 
+@pytest.mark.slow
 def test_settings_that_repeat_the_defaults_change_nothing():
     same = {"state.DEU.reliability": 0.7, "state.DEU.strength": 25, "state.DEU.takes_part": 1}
     assert events(BUSY | same | {"state.USA.withdrawal_day": 40}) == events(BUSY)
 
 
+@pytest.mark.slow
 def test_setting_every_state_equals_setting_the_group():
     each = {f"state.{code}.reliability": 0.3 for code in COALITION}
     assert events(BUSY | each) == events(BUSY | {"reliability.coalition": 0.3})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("field", "less", "more"), [("reliability", 0.05, 0.95), ("strength", 5, 60)])
 def test_a_more_reliable_or_stronger_state_makes_delivery_likelier(field, less, more):
     low, high = (delivery({f"state.FRA.{field}": value})[1] for value in (less, more))
     assert low < delivery({})[1] < high
 
 
+@pytest.mark.slow
 def test_a_state_sends_the_strength_that_is_set():
     def first_arrival(points: int) -> float:
         settings = BUSY | {"state.FRA.reliability": 1.0, "state.FRA.strength": points} | SCRIPTED
@@ -399,6 +403,7 @@ class Labelled(CeasefireModel):
         self.elapsed = self.time / 24
 
 
+@pytest.mark.slow
 def test_ordinary_use_of_a_model_gives_no_warning():
     with warnings.catch_warnings(action="error", category=UserWarning):
         model = Labelled()

@@ -168,6 +168,7 @@ def test_cloned_parts_with_system_files_are_joined(tmp_path, capsys):
     assert digests(clone / "runs") == digests(toy_sweep(tmp_path / "whole", bare=True) / "runs")
 
 
+@pytest.mark.slow
 def test_a_folder_grows_although_system_files_lie_among_the_runs_set_aside(tmp_path):
     folder = toy_sweep(tmp_path / "out", bare=True)
     for group in json.loads((folder / "provenance.json").read_bytes())["scenarios"]:
@@ -204,7 +205,7 @@ def test_files_can_be_stored_after_the_empty_temporary_folder_was_dropped(tmp_pa
     printed("verify", str(folder))
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["effect.csv", "headline.csv", "likely.json"])
 @pytest.mark.parametrize("change", [save_in_a_spreadsheet, Path.unlink])
 def test_a_changed_derived_file_is_reported_but_does_not_block_the_runs(tmp_path, name, change, capsys):
@@ -249,6 +250,7 @@ def test_a_changed_table_of_a_sampled_sweep_is_not_reported_or_confirmed(tmp_pat
     assert number not in json.loads((folder / "report" / "numbers.json").read_bytes())
 
 
+@pytest.mark.slow
 def test_a_stray_file_among_the_runs_is_reported_but_not_read(tmp_path):
     folder = released(OLD, tmp_path)
     shutil.copy(last_shard(folder), folder / "runs" / "conflicted copy.parquet")
@@ -311,6 +313,7 @@ def test_the_advice_reports_an_unfinished_folder_of_an_older_version(tmp_path):
     assert not inspect_folder(folder).faults
 
 
+@pytest.mark.slow
 def test_resuming_is_not_advised_where_it_would_be_refused(tmp_path, monkeypatch):
     with pytest.raises(BadInput) as refused:
         check_folder(released(OLD, tmp_path))

@@ -89,7 +89,7 @@ GROWN = {
 }
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(("small", "large"), GROWN.values(), ids=GROWN)
 def test_an_extended_sweep_equals_one_that_was_run_at_once(small, large, tmp_path):
     whole = run(tmp_path / "whole", large)
@@ -145,6 +145,7 @@ def test_growing_can_be_killed_between_any_two_changes_of_the_folder(tmp_path, m
         assert bytes_of(folder) == whole, last
 
 
+@pytest.mark.slow
 def test_a_damaged_run_that_was_set_aside_is_simulated_again(tmp_path, in_this_process):
     whole = bytes_of(run(tmp_path / "whole", study(12)))
     folder = run(tmp_path / "grown", study(10))

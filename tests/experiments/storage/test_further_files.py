@@ -70,6 +70,7 @@ def later(whole, tmp_path, monkeypatch):
     return add_further_files(Path(shutil.copytree(whole, tmp_path / "later")))
 
 
+@pytest.mark.slow
 def test_verify_checks_the_listed_files_and_names_the_others(later, whole, capsys):
     report, plain = inspect_folder(later), inspect_folder(whole)
     assert (report.files, report.rows) == (plain.files + len(LISTED), plain.rows)

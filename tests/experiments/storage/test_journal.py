@@ -98,6 +98,7 @@ def test_stopped_answers_of_the_page_resume_and_are_the_same(tmp_path, monkeypat
     assert again == [[], [], []] and written[0] == written[1]
 
 
+@pytest.mark.slow
 def test_ceasefires_without_a_response_are_simulated_once_for_all_reliabilities(tmp_path, monkeypatch):
     monkeypatch.setattr(run_cache, "folder", lambda: tmp_path)
     monkeypatch.setattr(run_cache, "_MEMORY", {})
@@ -110,7 +111,7 @@ def test_ceasefires_without_a_response_are_simulated_once_for_all_reliabilities(
         assert len(done) == times
 
 
-@pytest.mark.quick_cases(2)
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("name", "file", "code", "again"),
     [("term", "effect.csv", 0, False), ("term", "effect.csv", -9, True), ("term", "effect.csv", 1, True),

@@ -64,6 +64,7 @@ def test_a_changed_rule_is_refused_and_changes_nothing(tmp_path, source):
     assert files(tmp_path, "**/*") == before
 
 
+@pytest.mark.slow
 def test_recheck_compares_every_run(tmp_path, monkeypatch):
     monkeypatch.setattr("experiments.storage.changed_source.RUNS_COMPARED", 1)
     simulated.clear()

@@ -41,6 +41,7 @@ def simulated(pool, *arguments, **options):
     return pool.runs.total()
 
 
+@pytest.mark.slow
 def test_a_default_folder_copies_identical_runs_and_is_complete_by_itself(pool, capsys):
     first, changed = sweep(), override(SMALL, "test", settings=SLOWER, runs=RUNS + 1)
     pool.runs.clear()

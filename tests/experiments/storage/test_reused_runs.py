@@ -111,6 +111,7 @@ def test_damaged_runs_and_those_of_other_source_code_are_not_reused(pool, tmp_pa
     assert pool.arms("changed")["full"] == RUNS
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("group", [0, 1, 2, 11, 45])  # in the last two, the framework also binds Ukraine
 def test_ukraine_alone_has_the_same_runs_with_the_usual_responses_of_partners(group):
     usual = without_partners(scenario_of(configuration(MEMBERS * group)))

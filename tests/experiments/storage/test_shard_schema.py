@@ -50,6 +50,7 @@ def schemas(folder: Path) -> set[pa.Schema]:
     return {pq.read_schema(path).remove_metadata() for path in folder.glob("runs/*")}
 
 
+@pytest.mark.slow
 def test_pandas_reads_every_column_of_the_runs_folder(tmp_path):
     folder = sweep(tmp_path / "new")
     assert len(schemas(folder)) == 1
@@ -79,7 +80,7 @@ def test_the_declared_outcomes_cover_four_tiers_against_both_sides():
     assert (declared["remembered_kept_4_ukraine"], declared["ending"]) == (float, str)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "stored"), [(2**63 - 1, pa.int64()), (2**63, pa.uint64())])
 def test_the_seed_is_stored_signed_where_it_fits(tmp_path, seed, stored):
     folder = sweep(tmp_path / "new", seed=seed)

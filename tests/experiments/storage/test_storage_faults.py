@@ -265,6 +265,7 @@ def test_resume_rejects_another_library_version(copy, name):
         sweep(copy, resume=True)
 
 
+@pytest.mark.slow
 def test_resume_rejects_another_compiled_loop(copy, monkeypatch):
     said = json.loads((copy / "provenance.json").read_text("utf-8"))
     assert said["loop"] is None
@@ -338,6 +339,7 @@ def test_resume_restores_an_empty_provenance(copy, whole, text):
     assert_resumed(copy, whole, workers=1)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("room", [".tmp", "runs", "baselines", "failures", "quarantine", "figures"])
 @pytest.mark.parametrize("what", ["a link", "a file"])
 def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy, room, what):

@@ -48,6 +48,7 @@ def folder(tmp_path_factory):
     return sweep(tmp_path_factory.mktemp("sweep") / "out", workers=2)
 
 
+@pytest.mark.slow
 def test_a_results_folder_has_the_documented_files(folder):
     assert {path.name for path in folder.iterdir()} == {
         *("study.toml", "provenance.json", "ledger", "runs", "baselines", ".tmp", "failures")
@@ -69,6 +70,7 @@ def test_runs_and_effects_are_the_same_bytes_for_any_number_of_workers(folder, t
     assert stored(one) == stored(three) and digests(one / "runs") == digests(folder / "runs")
 
 
+@pytest.mark.slow
 def test_another_seed_gives_other_bytes(folder, tmp_path):
     assert digests(sweep(tmp_path / "other", seed=4) / "runs") != digests(folder / "runs")
 
@@ -275,6 +277,7 @@ def test_frameworks_are_compared_side_by_side(tmp_path):
     assert set(table["parameter"]) == {"framework"}
 
 
+@pytest.mark.slow
 def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
     folder = sweep(tmp_path / "out", simulate=broken, runs=4, workers=1)
     with pytest.raises(

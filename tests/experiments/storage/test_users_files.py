@@ -106,6 +106,7 @@ def test_a_resumed_explanation_keeps_files_in_every_subfolder():
     assert added - contents(folder) == set()
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("runs", [4, 8])
 def test_resuming_or_extending_moves_only_the_files_in_the_temporary_folder(runs):
     toy_sweep()
@@ -129,6 +130,7 @@ def test_merging_parts_keeps_added_and_edited_files_and_says_where(capsys):
     assert f"{part / 'notes.txt'} was added or changed; moved to {target}" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_extending_keeps_the_edited_files_that_it_replaces():
     toy_sweep()
     study = (OUT / "study.toml").read_bytes().replace(b"runs = 4", b"runs = 8  # was 4")

@@ -19,6 +19,7 @@ def test_the_runs_that_value_a_package_use_every_parameter_set_once():
     assert sorted(sets) == [*range(len(ordered_draws()))]
 
 
+@pytest.mark.slow
 def test_threads_do_not_change_the_runs():
     one, two = (simulate_runs(resolve(days=60), 1, range(30), threads, calibrated=True) for threads in (1, 2))
     assert np.array_equal(one, two)

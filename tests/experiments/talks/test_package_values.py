@@ -150,6 +150,7 @@ class Reliable:
         return np.array([np.full(8, YEARS), np.zeros(8), violence, 0 * violence, 0 * violence, 0 * violence])
 
 
+@pytest.mark.slow
 def test_values_are_interpolated_between_trust_levels():
     worth = PackageValues(setting_of(reliability=0.8, worth__trust_step=0.25), Reliable())
     low, high, full = worth.table(0.5), worth.table(0.75), worth.table(1.0)
@@ -205,7 +206,7 @@ def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
     assert sure.trust_of(MONITORS, 0.0) == 1.0
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_a_known_us_stance_does_not_change_trust(stance):
     """Without observations, trust is 1 under any initial stance."""
@@ -382,6 +383,7 @@ DAMAGES = {
 }
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("damage", list(DAMAGES))
 def test_a_damaged_file_is_simulated_again(damage, counted, own_cache):
     first = fetched()

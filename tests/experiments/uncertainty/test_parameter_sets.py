@@ -61,6 +61,7 @@ def test_a_scenario_file_that_states_a_default_value_keeps_it() -> None:
     assert fixed_keys(scenario) == fixed_keys(without_partners(scenario)) == [RESTRAINT]
 
 
+@pytest.mark.slow
 def test_compare_and_the_main_study_have_the_same_baselines() -> None:
     def baselines(study: object) -> dict[str, list[str]]:
         groups = design_of(study).groups

@@ -57,6 +57,7 @@ def test_the_probe_has_every_ending_and_talks_that_agree_and_fail(outcomes):
     assert {scenario["agreed"][0] for scenario in outcomes if "agreed" in scenario} == {0.0, 1.0}
 
 
+@pytest.mark.slow
 def test_the_probe_ignores_last_digits_and_new_outcomes_but_not_a_small_change(outcomes):
     first, *others = outcomes
 

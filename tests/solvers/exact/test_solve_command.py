@@ -65,6 +65,7 @@ def test_solve_rejects_settings_in_which_no_violation_pays():
     assert "none does, even under observe-only" in done.output
 
 
+@pytest.mark.slow
 def test_all_frameworks_are_validated_before_any_is_solved(tmp_path):
     text = (DATA / "frameworks" / "article-5.toml").read_text("utf-8").replace('"article-5"', '"mine"', 1)
     files = [tmp_path / "one.toml", tmp_path / "two.toml"]

@@ -118,6 +118,7 @@ def test_russias_best_response_has_the_value_that_its_agent_computes(framework, 
     assert openings(case, odds, stakes) == pytest.approx([said[i] for i in (0, 4, 5)], abs=1e-9)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5"])
 def test_the_game_agrees_with_the_ladder_where_some_partners_do_not_fight(framework):
     choices = {"response.fights": 0.8, "response.fights_no_troops": 0.0, "response.fights_usa": 0.6}
@@ -135,6 +136,7 @@ def test_the_game_agrees_with_the_ladder_where_some_partners_do_not_fight(framew
     assert case.punishment[-1] < case_parameters(scenario(framework)).punishment[-1]
 
 
+@pytest.mark.slow
 def test_a_two_percent_error_in_any_game_parameter_is_detected():
     found = scenario(war__per_exchange=0.0, rules__russia="rational", planning__last_review_hours=72.0)
     case = case_parameters(found, sector=3, reviews=True)
@@ -239,7 +241,7 @@ def test_an_honoured_ad_hoc_response_can_arrive_too_late():
     assert case_parameters(scenario()).arrives == (1.0, 1.0, 1.0)
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "forward-tripwire"])
 def test_the_best_announced_strategy_beats_the_promise_and_beats_having_no_commitment(framework):
     found = solved(framework)
@@ -249,6 +251,7 @@ def test_the_best_announced_strategy_beats_the_promise_and_beats_having_no_commi
     assert best >= max(kept, without) - 1e-6
 
 
+@pytest.mark.slow
 def test_commitment_deters_the_attack_that_discretion_does_not():
     found = solved()
     assert found["without_commitment"]["opening"] == "expanded attack"

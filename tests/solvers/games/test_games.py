@@ -168,6 +168,7 @@ def test_nature_is_averaged_and_certain_draws_leave_no_node():
     assert nature("sure", {"yes": (1.0, LEAF), "no": (0.0, end(9, 9))}) is LEAF
 
 
+@pytest.mark.slow
 def test_shared_subtrees_are_solved_only_once():
     node: Node = end(0.0)
     for t in range(5000):
@@ -195,6 +196,7 @@ def test_known_numbers_of_equilibria():
     assert equilibria(flat, flat).degenerate and len(equilibria(flat, flat).equilibria) == 4
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(6))
 def test_both_stackelberg_solvers_agree_and_beat_every_nash_equilibrium(seed):
     rng = np.random.default_rng(seed)
@@ -214,7 +216,7 @@ def test_bagwell_s_leader_commits_to_s_and_gains_more_by_mixing():
     assert mixed.row == pytest.approx([0.5, 0.5]) and mixed.payoffs == pytest.approx((5.5, 2.5))
 
 
-@pytest.mark.quick_cases(1)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_no_other_commitment_beats_the_optimal_one(seed):
     """In trees with chance and several information sets, against random announced strategies and its equilibria."""
@@ -232,6 +234,7 @@ def test_noisy_commitment_has_the_same_payoffs_in_extensive_and_normal_form():
     assert form.a == pytest.approx(seen.leader) and form.b == pytest.approx(seen.follower)
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(3))
 def test_logit_play_starts_uniform_and_approaches_a_nash_equilibrium(seed):
     flat = random_game(seed)

@@ -43,6 +43,7 @@ def test_the_search_starts_at_the_built_in_agent():
     assert [name for name in differing if not name.endswith("_residual")] == []
 
 
+@pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("name", Policy._fields)
 def test_every_number_of_a_policy_changes_decisions_and_leaves_the_scenario_unchanged(name):
     before = packed(PLAN).leaders.tobytes()
