@@ -68,6 +68,7 @@ def test_r12_an_ended_violation_counts_only_for_a_tier_that_a_breach_triggers():
     assert is_severe_enough(PERSIST, 3, 3, 3) and not is_severe_enough(PERSIST, 3, 2, 4)
 
 
+@pytest.mark.slow_cases(6)
 @pytest.mark.slow
 @pytest.mark.parametrize(("trigger", "lowest"), EVERY_RULE)
 def test_russia_expects_a_tier_exactly_where_the_engine_calls_it(trigger, lowest):

@@ -159,6 +159,7 @@ def test_a_precision_gives_the_baselines_as_many_runs_as_the_framework(tmp_path:
     assert len([*(tmp_path / "baselines").iterdir()]) == 2, "one shard for each round"
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("method", ["latin-hypercube", "morris", "posterior"])

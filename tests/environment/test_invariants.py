@@ -530,6 +530,7 @@ def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     assert responses[0] == responses[1]
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [1, 2, 3, 4, 6, 8, 9, 10, 12, 13, 15]

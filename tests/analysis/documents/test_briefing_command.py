@@ -215,6 +215,7 @@ def test_bad_input_fails_with_one_sentence_before_anything_runs(words, expected,
     assert done.exit_code == 2 and expected in done.output and "Simulating" not in done.output
 
 
+@pytest.mark.slow_cases(3)
 @pytest.mark.parametrize("name", [name for name in shipped() if partner_tiers(load(name))])
 def test_annexes_of_every_framework_can_be_simulated(name):
     studies = annex_studies(name, {"reliability": 0.6}, 100, 1)

@@ -32,6 +32,7 @@ def gap(case: ClosedForm, point: Point, **moved: float) -> float:
     return float(np.abs(solved - closed).max()) if solved.shape == closed.shape else math.inf
 
 
+@pytest.mark.slow_cases(23)
 @pytest.mark.slow
 @pytest.mark.parametrize(("case", "point"), POINTS)
 def test_a_solver_finds_the_closed_form(case, point):
