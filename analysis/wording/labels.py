@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from analysis.wording.setting_words import setting_label, value_words
 from environment.frameworks.names import PLAN
 from environment.support.formatting import fixed
-from experiments.settings.what_ifs import is_what_if
+from experiments.settings.what_ifs import is_reliability as is_reliability
 
 if TYPE_CHECKING:
     from environment.frameworks.framework import Framework
@@ -145,12 +145,6 @@ def incentive_level(violator: str, drawn: bool) -> str:
 
 
 RELIABILITY = "reliability"
-
-
-def is_reliability(key: str) -> bool:
-    """Return whether a parameter is the reliability of some or all partners, which is shown in per cent."""
-    parts = key.split(".")
-    return parts[0] == RELIABILITY or (is_what_if(key) and RELIABILITY in parts[2:])
 
 
 def varies_reliability(study: Study) -> bool:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from types import SimpleNamespace
 
 import pytest
@@ -11,16 +10,20 @@ from analysis.one_run.shortfall import share_below
 from ceasefire.page.article import texts
 from ceasefire.solvers.design.wording import gains
 from tests.support.invented_results import exact_sweep
-from tests.support.stated_numbers import percentages
 
 
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
-    ("exact", "shown"), [([96, 98], [96, 98]), ([97.4, 97.6], [97.4, 97.6]), ([97.12, 97.08], [97])]
+    ("exact", "ending"),
+    [
+        ([96, 98], "96% at 0% reliability and 98% at 100%."),
+        ([97.4, 97.6], "it stays at 97 to 98%."),
+        ([97.12, 97.08], "it stays at 97%."),
+    ],
 )
-def test_a_sweep_shows_survival_with_the_decimals_that_its_verdict_needs(exact, shown):
+def test_a_sweep_gives_two_levels_of_survival_only_for_a_change(exact, ending):
     results = exact_sweep(*(percent / 100 for percent in exact))
-    assert percentages(re.sub(r"at \d+%", "", results.answer().sentences[0])) == shown
+    assert results.answer().sentences[0].endswith(ending)
 
 
 def test_a_shortfall_reads_as_less_than_what_is_required():
