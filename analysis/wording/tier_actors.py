@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
-from analysis.wording.setting_words import value_words
 from experiments.settings.labels import part_words
 
 if TYPE_CHECKING:
@@ -26,6 +25,8 @@ NAMES = {
 
 def tier_actors(frameworks: Iterable[Framework]) -> dict[str, str]:
     """Return who acts in each tier, by a name such as "tier 3". A tier on which the frameworks differ is left out."""
+    from analysis.wording.setting_words import value_words  # it loads NumPy, which the web app starts without
+
     candidates: dict[str, set[str]] = {}
     for framework in frameworks:
         for number, tier in enumerate(framework.tiers, 1):

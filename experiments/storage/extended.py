@@ -1,6 +1,7 @@
 """Recover the shards of a sweep from its folder after it was extended with more runs or design points.
 
-Extending rewrites shards: they gain rows, and their design points are numbered again.
+Extending rewrites shards: they gain rows, and their design points are numbered again. A result that was
+opened earlier therefore rebuilds its shards, which must then match the checksums from when it was opened.
 """
 
 from __future__ import annotations

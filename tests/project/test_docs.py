@@ -23,7 +23,6 @@ from docs._site.examples import (
     store_output,
 )
 from docs._site.listings import parameter_pages
-from docs._site.quotes import QUOTE
 from docs.lists import outdated_pages
 from environment.engine.agenda import EventKind
 from environment.engine.compiler.kernel import ROOT, RULES, rule_sources
@@ -183,7 +182,7 @@ def test_every_guide_has_output_and_every_page_of_the_gallery_a_picture() -> Non
 def test_the_manual_has_fewer_than_52_000_words() -> None:
     names = [*DOCUMENTS, "benchmarks/README.md", "paper/README.md", ".github/ISSUE_TEMPLATE/bug_report.md"]
     pages = (name for name in names if not name.startswith(("ODD.md", "docs/reference/generated/")))
-    assert sum(len(QUOTE.sub("", text(name)).split()) for name in pages) < 52_000  # without quoted source
+    assert sum(len(text(name).split()) for name in pages) < 52_000
 
 
 def anchors(name: str) -> set[str]:
