@@ -36,7 +36,7 @@ export function currentSettings(known, question) {
     const step = steps[tierOf(spec.key) - 1];
     const shown = {
       ...spec,
-      label: step ? spec.label.replace(/tier \d/, `$& (${step})`) : spec.label,
+      label: step ? spec.label.replace(/\w+-tier response/, `$& (${step})`) : spec.label,
       typedIn: spec.display_unit,
       scale: spec.display_unit.startsWith("%") ? 100 : 1,
       ranges: true,
