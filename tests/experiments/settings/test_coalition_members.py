@@ -86,7 +86,7 @@ def test_a_warning_gives_the_members_strength_and_who_never_fights():
     stronger = resolve(settings={KEY: "UK", "state.UK.strength": 103})  # the others have 206
     fighting = resolve(settings=northern | {"response.fights_no_troops": 0.4})
     warning = scenario_warnings(stronger, fighting)[0]
-    assert warning == "The chosen members have 11% to 33% of the whole coalition's strength."
+    assert warning == "These members have 11% to 33% of the whole coalition's strength."
 
 
 def test_the_united_states_is_said_to_take_part_only_if_it_does():
