@@ -6,7 +6,7 @@ from agents.reasoning.belief_view import expected_answer
 from environment.rules.draws import DAY
 from experiments.compiled import live_run
 from experiments.compose import compose
-from tests.relations.designs import FIXED_STANCE, scenario
+from tests.relations.designs import FIXED_STANCE, TIRELESS, scenario
 from tests.relations.test_same_runs import RUNS, SEED, differing_runs
 from tests.support.dice import Dice
 
@@ -62,7 +62,8 @@ def test_more_spillover_never_raises_trust_after_refusals_alone(designs):
         dice = dice_of(design)
         settings = design.settings | STEADY_US | {"beliefs.credibility": 0.5 + dice.share() / 2}
         tiers = partner_tiers(scenario(settings))
-        refusals = [dice.pick(tiers) for _ in range(dice.whole(1, 20))]
+        refusals = [dice.pick(tiers) for _ in range(dice.whole(0, 20))]
+        refusals.append(tiers[-1])  # an earlier tier may be too weak for any substantial force to be due
         beliefs = []
         for spillover in (0, 0.3, 1.5, 100):
             russia = compose(scenario(settings | {"beliefs.spillover": spillover}), 1, 0).parties.leaderships[
@@ -99,8 +100,9 @@ def mean_belief_after_a_year(settings):
 
 
 def test_the_belief_moves_towards_what_is_delivered(designs):
+    """Fatigue is off, because reliable partners who tire can deliver fewer substantial forces than were due."""
     for design in designs:
-        settings = design.settings | STEADY_US | {"beliefs.spillover": 1}
+        settings = design.settings | STEADY_US | TIRELESS | {"beliefs.spillover": 1}
         overrated = settings | {"believed_reliability": 0.7, "reliability": 0.05}
         underrated = settings | {"believed_reliability": 0.2, "reliability": 1.0}
         assert mean_belief_after_a_year(overrated) < first_beliefs(overrated).mean(), design.number
