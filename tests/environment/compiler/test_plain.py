@@ -75,6 +75,7 @@ COVERING = (
     1204,
     1368,
     3640,
+    5551,  # a reputation that an announcement revises
 )
 """Configurations that together call every other compiled function. Add one if a new function is not reached."""
 
