@@ -92,6 +92,7 @@ def test_a_change_and_a_draw_can_be_applied_in_either_order():
     assert first == replication_scenario(with_settings(resolve(), change), 1, 7)
 
 
+@pytest.mark.slow
 def test_a_run_prints_tabulates_and_plots_its_ending(collapsed):
     day, table = int(collapsed.outcomes["days_survived"]), collapsed.summary()
     assert f"collapsed on day {day}" in repr(collapsed) and "Nobody was bound" in collapsed._repr_html_()

@@ -37,6 +37,7 @@ def test_every_bound_default_and_choice_of_every_key_occurs(drawn):
     assert [wanted for wanted in wanted_values() if wanted not in seen] == []
 
 
+@pytest.mark.slow
 def test_every_built_in_framework_scenario_and_profile_occurs(drawn):
     assert {c.framework for c in drawn if c.clauses is None} == set(frameworks.shipped()) - {
         "ukraine-acts",

@@ -55,6 +55,7 @@ def test_the_stored_stakes_allow_the_deals_that_the_manual_describes(stored):
     assert not any(seeds.MIDDLE in zone for zone in zones)
 
 
+@pytest.mark.slow
 def test_a_new_player_cannot_sign_the_draft_of_all_middle_options(stored):
     talks = TalksGame(precomputed.stakes()[0])
     assert not any(talks.propose(*MIDDLE).agreed for _ in range(talks.rounds_left))

@@ -132,6 +132,7 @@ def test_the_suffix_of_another_format_is_refused_unless_the_file_is_a_saved_game
     assert type(played).load(path).record() == played.record()
 
 
+@pytest.mark.slow
 def test_a_record_that_cannot_be_replayed_still_tells_the_replies_and_the_endings():
     talks = agreed_talks()
     assert talks.record()["ending"] is None

@@ -115,6 +115,7 @@ def test_clear_sign_is_zero_for_an_insignificant_gain():
     assert [grid.clear_sign(arm(held), arm(100), 2) for held in (109, 103, 100, 91)] == [1, 0, 0, -1]
 
 
+@pytest.mark.slow
 def test_the_html_contains_the_numbers_and_squares(positions):
     page, said = served_page(), headline(positions[USUAL])
     title = re.sub("<.*?>", "", re.search(r'id="answer-title".*?>(.*?)</h2>', page)[1])

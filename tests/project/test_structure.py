@@ -189,6 +189,7 @@ def test_commands_import_no_engine_and_no_estimator() -> None:
     assert {name: modules for name, modules in files.items() if modules} == {}
 
 
+@pytest.mark.slow
 def test_only_readers_and_writers_of_released_files_import_the_means_per_parameter_set() -> None:
     importers = {
         name

@@ -16,6 +16,7 @@ def test_importing_after_an_upgrade_says_to_restart_the_session(monkeypatch):
         runpy.run_path(ceasefire.__file__)
 
 
+@pytest.mark.slow
 def test_a_record_left_by_an_untidy_upgrade_is_harmless(tmp_path, monkeypatch):
     def record(version):
         (folder := tmp_path / f"numpy-{version}.dist-info").mkdir()

@@ -232,9 +232,13 @@ def test_keys_of_a_study_still_exist_with_their_choices(version: str) -> None:
     assert [*without(released(version)["study_keys"], today.study_keys())] == []
 
 
-@pytest.mark.parametrize(
-    ("version", "name"), [(version, name) for version in RELEASES for name in files(version)]
-)
+def distinct_files() -> list[tuple[str, str]]:
+    """Return the release and name of each built-in file. One that several releases shipped unchanged comes once."""
+    latest = {(name, text): version for version in RELEASES for name, text in files(version).items()}
+    return [(version, name) for (name, _), version in latest.items()]
+
+
+@pytest.mark.parametrize(("version", "name"), distinct_files())
 def test_built_in_files_of_each_release_still_load(version: str, name: str, tmp_path: Path) -> None:
     """Users copy shipped files and change them."""
     text, (kind, _, file) = files(version)[name], name.partition("/")
@@ -585,6 +589,7 @@ EFFECTS = {
 """Effects on violence at reliability 0, .5 and 1, as the version that made each folder printed them."""
 
 
+@pytest.mark.quick_cases(2)
 def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path) -> None:
     results = Results(stored)
     assert len(results.runs) == 200

@@ -190,6 +190,7 @@ def test_without_any_partner_nothing_is_expected_and_nobody_is_asked():
     assert {e["actor"] for e in found if e["event"] == "response_decided"} == {"Ukraine"}
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize("name", CHANGES)
 def test_r39_the_log_before_a_change_equals_that_without_it(name):
     usual, changed = events(BUSY), events(BUSY | CHANGES[name][0])
@@ -199,6 +200,7 @@ def test_r39_the_log_before_a_change_equals_that_without_it(name):
     assert changed[len(before)]["event"] in ("state_withdraws", "stance_fixed", "reliability_changes")
 
 
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize("name", CHANGES)
 def test_r39_expectations_after_a_change_equal_those_with_it_from_the_start(name):
     scheduled, from_start, usual = map(quiet_model, (*CHANGES[name], {}))
