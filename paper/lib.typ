@@ -43,8 +43,10 @@
 #let points(name) = in-points(number(name).whole)
 #let less-points(name) = in-points(number(name).less_whole)
 #let signed-points(name) = in-points(number(name).signed_whole)
+#let signed-whole(name) = number(name).signed_whole
 // Print only the interval of a plain number, of a share or of a difference.
 #let ends(name) = number(name).plain_range
+#let between(name) = [#number(name).percent_low to #number(name).percent_high]
 #let span(name) = [#number(name).percent_low to #number(name).percent_high%]
 #let spanpts(name) = [#number(name).percent_low to #number(name).percent_high points]
 // `hundred` prints a percentage without "%". The "guess" forms print a posterior mean with its 90% interval, and `interval` only that interval.
@@ -88,6 +90,7 @@
     signed: signed, change: change, more: more, ends: ends, span: span, spanpts: spanpts, hundred: hundred, guess: guess, guesspct: guesspct,
     guesspts: guesspts, interval: interval, runs-from: runs-from,
     shift: shift, signed-pct: signed-pct, points: points, less-points: less-points, signed-points: signed-points,
+    signed-whole: signed-whole, between: between,
     p: p, ppct: ppct, prange: prange, sourced: sourced, fw: fw, hours: hours, what: what,
   )
   let body = eval(it.say, mode: "markup", scope: scope)

@@ -52,8 +52,8 @@
 #include "sections/literature.typ"
 #include "sections/model.typ"
 #include "sections/findings.typ"
-#include "sections/validation.typ"
 #include "sections/robustness.typ"
+#include "sections/validation.typ"
 #include "sections/discussion.typ"
 
 #[
@@ -62,4 +62,5 @@
   #bibliography("references.bib", style: "american-psychological-association", title: "References")
 ]
 
+#include "sections/parameters.typ"
 #include "sections/clauses.typ"

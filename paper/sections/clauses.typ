@@ -1,7 +1,7 @@
 #import "../lib.typ": *
 
 #show: block.with(above: 1.7em)
-#heading(numbering: none)[Appendix: the plan, clause by clause]
+#heading(numbering: none)[Appendix B: the plan, clause by clause]
 
 The table shows how the model represents the plan. Each value is _stated_ in a source, _inferred_ from one, or _assumed_, and the assumed ones are named below each clause. Reports differ on some clauses, for instance on whether the
 clock starts with the breach or with its verification; the model can switch between these readings.

@@ -4,7 +4,7 @@
 
 The model is an agent-based, discrete-event simulation built on the Python library Mesa @terhoeven2025. It covers a front line of #count("line")~km in #count("sectors") sectors, for #p("scenario.days")
 unless stated otherwise. @fig-model shows its structure. The repository has a full description that follows the ODD+D protocol
-@grimm2020 @mueller2013, and the source and range of every parameter. @tab-parameters lists those that matter most. Most values are assumed. A language model chose them, and no expert has checked them.
+@grimm2020 @mueller2013, and the source and range of every parameter. Appendix A lists those that matter most. Most values are assumed: a language model chose them and their ranges, and no expert has checked them. We therefore treat the defaults as one point from which to vary, and not as estimates.
 
 #include "diagram.typ"
 
@@ -12,7 +12,7 @@ unless stated otherwise. @fig-model shows its structure. The repository has a fu
 
 With _monitoring only_, violations are recorded but nobody is committed to respond. Ukraine returns fire and may retaliate. With _Ukraine alone_, its forces also
 try to halt a confirmed breach. _The plan_ adds the coalition and the United States, whose forces build up over the first
-months; the appendix lists its clauses. Ukraine might halt violations without any plan, so we define the _partners' contribution_ as the difference between
+months; Appendix B lists its clauses. Ukraine might halt violations without any plan, so we define the _partners' contribution_ as the difference between
 the plan and Ukraine alone. All three use the same procedure to identify the perpetrator of a violation.
 
 == Violations and responses
@@ -29,7 +29,7 @@ its severity, on darkness and on jamming. A commission then tries to identify th
 #ppct("verification.success") of attempts are conclusive. This time counts towards the plan's deadlines. An inquiry into an incursion continues until it identifies the attacker. A major attack is attributed
 within #p("verification.attack_hours"), and Ukraine defends itself against it without waiting for the result.
 
-*A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Partners who send combat forces may exchange fire with Russian forces, but coalition forces are assumed to do so only in a major attack or an open war.
+*A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Each of its measures, such as sanctions or strikes, has a _punishment_ and a _denial_ rate (@tab-parameters). A violation is halted at the sum of the denial rates and that of Ukraine's return fire, divided by its resistance. Partners who send combat forces may exchange fire with Russian forces, but coalition forces are assumed to do so only in a major attack or an open war.
 The base probability that an exchange becomes direct war is #ppct("war.per_exchange"), the historical rate for uses of force between states
 @gibler2016. We multiply it by assumed factors for the type of response, its strength and the severity of the breach. Ukraine's local action has only
 #ppct("halting.local_in_attack") of its usual effect against a major attack, because Ukraine would resist such an attack even without a plan.
@@ -46,25 +46,22 @@ backward induction. Let $m$ be the value of the opportunity, $g_ell$ and $k_ell$
 severity $ell$, $eta$ the rate at which the violator expects to be halted, and $T$ the length of the stage. The value of continuing is
 $ V_j (ell) = (m g_ell - k_ell) (1 - e^(-eta T)) / eta + (1 - e^(-eta T)) thin S
   + e^(-eta T) EE [ p thin (W_(j+1)^+ - C_(j+1)) + (1 - p) thin W_(j+1) ], $ <eq-value>
-where $S$ is the value of a violation that has ended but may still draw a response. The violator expects the next tier to arrive with probability $p$, at a cost $C$
-that includes the risk of direct war. $W$ is the value of its best next option (stop, continue or escalate), and $W^+$ is that value after the tier has arrived. Governments
+where $S$ is the value of a violation that has ended but may still draw a response. The violator expects the next tier to arrive with probability $p$, at a cost $C$:
+the punishments of its measures, plus the probability of direct war times that war's cost. $W$ is the value of its best next option (stop, continue or escalate), and $W^+$ is that value after the tier has arrived. Governments
 make mistakes, so choices follow a quantal response @mckelvey1995 @signorino1999: better options are more likely, but none is certain.
 
 Monitoring restrains a violator because being identified has a cost. Severe violations also reduce the value of the peace, and Russia expects
 Ukraine to retaliate.
 
-The evidence says little about Russia's incentive to attack. We scale payoffs so that an hour of major attack gains one unit at a typical opportunity. Its cost is calibrated,
-with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. Attacks can still pay, because some opportunities are much better than the typical one.
-They seldom pay at a cost of #data.violators.hardly (_low incentive_) and often pay at #data.violators.strongly (_high incentive_). The other calibrated
-parameters then keep their values. No finding relies on the low incentive. Within a parameter set, the incentive is the same in every cease-fire, a simplification that favours the plan.
+We scale payoffs so that an hour of major attack gains one unit at a typical opportunity. Its cost is calibrated,
+with a median of #data.violators.marginally units, so attacks pay only at unusually good opportunities. Within a parameter set, this incentive is the same in every cease-fire, a simplification that favours the plan and that we relax in @sec-robustness.
 
 == Whether to renounce
 
 At each review, Russia compares a new war with the peace. It renounces the cease-fire with probability $Q_t$, where
 $ "logit" Q_t = lambda [ (1 - delta) thin w thin rho_t - (D_t - F_t) - Omega_t ], quad D_t = sum_n b_(n t) thin K_n . $ <eq-renounce>
 The value of war $w$ is a hidden trait, drawn uniformly in each run from an assumed range (#prange("abrogation.war_value")). The army's readiness $rho_t$ falls with fighting and recovers with rest. Ukraine's strength denies Russia the
-share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, including
-the risk of direct war. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations, and grows as the cease-fire consolidates. The precision $lambda$ is assumed.
+share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, made up like $C$. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations. It starts at a calibrated share of its full value, and the gap halves every #p("payoff.peace_half_life_days") as the cease-fire consolidates. The precision $lambda$ is assumed.
 $F_t$ is a _closing window_ @powell2006, the cost that Russia avoids by going to war before the protection is complete:
 $ F_t = h / (h + d) dot e^(-(h + d) tau) / (1 + (h + d) \/ gamma) dot (D^* - D_t). $ <eq-window>
 Here $h$ is the rate at which Russia expects an unenforced peace to end, $d$ is its discount rate, $tau$ is the time until the guarantee is signed, $gamma$ is the rate at which the force builds up, and $D^*$ is the deterrent of the full force.
@@ -85,10 +82,11 @@ circumstances can raise its probability but not lower it.
 A coalition state that responds sends combat forces with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
 probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody sends them unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
 #cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who did what their treaty required, and these partners have pledged a response
-whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, of which one in seven was. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
-conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
+whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones. In that study's data, one in seven of the later defence pacts was honoured, and #sourced("later-alliances") of later alliances of all kinds. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. 
 
-A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This is optimistic: past enforcers often took days to fire (@sec-validation), and NATO's response to Russian drones over Poland @devdiscourse2025 suggests #sourced("precedent") in all.
+The stance of the United States is public, and follows a Markov chain. It starts _conditional_, and leaves that state at a rate of #p("us.changes_per_year"), to become _committed_ with a probability of #ppct("us.lean") and otherwise _disengaged_. It returns at a rate of #p("us.returns_per_year"). A disengaged United States blocks the third tier. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
+
+A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This time runs from the partners' decision, not from the breach. It is optimistic: past enforcers often took days to fire (@sec-validation), and NATO's response to Russian drones over Poland @devdiscourse2025 suggests #sourced("precedent") in all.
 
 == What Russia believes <sec-beliefs>
 
@@ -96,17 +94,16 @@ Russia's initial belief in a response does not come from the plan's text. By def
 The shorter wait is the time from the third tier's call to a collapse, and we use it for the second tier too.
 Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives.
 
-By default, Russia judges each tier separately. It multiplies its forecast by $(N + a) \/ (N + e)$, where $a$ counts that tier's responses, $e$ those that it expected, and $N$ is #p("beliefs.strength"). Both counts fade with a half-life of #p("beliefs.half_life_days"). The third tier supplies most of the deterrent but is seldom called, so refusals at the second hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
+By default, Russia _learns by tier_. It multiplies its forecast by $(N + a) \/ (N + e)$, where $a$ counts that tier's responses, $e$ those that it expected, and $N$ is #p("beliefs.strength"). Both counts fade with a half-life of #p("beliefs.half_life_days"). The third tier supplies most of the deterrent but is seldom called, so refusals at the second hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
 Two optional rules depart from it. Russia may start with a mistaken belief about $r$. And it may _learn a reputation_, as #cite(<weisiger2015>, form: "prose") would expect, which multiplies its initial forecast for every tier and for an open war:
 $ R_t = (1 + s thin A_t) / (1 + s thin E_t). $ <eq-reputation>
 Here $A_t$ counts the responses that have arrived at any of the partners' tiers, and $E_t$ those that Russia's initial forecasts implied. The _spillover_ $s$ is zero by default. If responses are Poisson events, $R_t$ is the posterior mean of a factor with a Gamma prior of mean one and variance $s$.
 
-== Outcomes and uncertainty
+== Design of the experiments <sec-design>
 
-Unless stated otherwise, Russia does not sign in bad faith. We report _one-year survival_ (the share of cease-fires still in force after a year), major attacks per year
-in force, and the risk of direct war per year. _Violence during the cease-fire_ is the mean intensity of fighting while it is in force, as a share of full-scale war. Unlike a count of violations, it reflects their severity and duration.
+We report _one-year survival_ (the share of cease-fires still in force after a year), violations per year in force, and the yearly risk of direct war. Unless stated otherwise, Russia signs in good faith.
+All comparisons are paired: the plan and its baselines get the same parameters and random numbers @salmon2011. Each experiment removes or changes one part of the partners' commitment, and we examine its result at three levels.
 
-Unless a section says that its parameters are fixed, runs are spread over _calibrated parameter sets_: posterior draws of the calibrated parameters, including Russia's
-incentive. Each block of four runs uses one set, and an estimate is the mean over all runs. All comparisons are paired: each framework gets the same
-parameter sets and random numbers @salmon2011. Round brackets give the _#(data.interval)_ over the sets, after removing Monte Carlo noise. Square brackets in tables give the
-#data.confidence _Monte Carlo interval_, which shows only how precisely the runs determine the mean. It is a point or two for survival, and the text omits it. Differences are taken before rounding.
+First, runs are spread over _calibrated parameter sets_, which are posterior draws of the #count("fitted") calibrated parameters, with four runs of each set. This gives the sizes in @sec-findings. Round brackets give their _#(data.interval)_ over the sets, from which we remove the variance that is due to the noise of the runs. Where four runs are too few for that, square brackets give the
+#data.confidence _Monte Carlo interval_, which shows only how precisely the runs determine the mean. It is a point or two for survival. Differences are taken before rounding.
+Second, we repeat each main experiment in _variants_ of the model that change its baseline or one of its rules, on two seeds. Third, we repeat it with nearly all numerical assumptions drawn from their ranges at once. We call a direction _robust_ only if it holds at all three levels (@sec-robustness).

@@ -3,7 +3,7 @@
 = Introduction
 
 The Minsk agreements provided for monitors but not for a response to breaches. They were violated within days, and Russia's full-scale
-invasion ended them. For a future cease-fire, Ukraine's partners have pledged guarantees @paris2026. According to the _Financial Times_, they have agreed the consequences of a breach with Ukraine in advance @unn2026. We call this
+invasion ended them. For a future cease-fire, Ukraine's partners have pledged guarantees @paris2026. According to the _Financial Times_, as relayed by #cite(<unn2026>, form: "prose"), they have agreed the consequences of a breach with Ukraine in advance. We call this
 agreement _the plan_. It has three steps, or _tiers_. First, a breach brings a warning and local action by Ukraine within
 #hours("tier_1", "deadline"). Second, if fighting continues, a coalition (#count("states") states in our model) is asked to send forces. Third, if the breach becomes a
 _major attack_ (the plan says "expanded attack"), a joint military response with the United States follows #hours("tier_3", "opens") after the breach began.
@@ -13,9 +13,12 @@ offensive that nobody halts. Or a government can _renounce_ it and return to ope
 the prospect of _help in an open war_, which is a guarantee in the usual sense. We ask which part prevents which failure, and how much of either depends on what the partners do rather than on what Russia expects of them.
 
 Historical data cannot answer this directly. We know of no cease-fire with such a plan, and similar arrangements were not
-assigned at random, since peacekeepers are sent where peace is hard to keep @fortna2004. We therefore use a simulation, in which we can remove one part and hold everything else constant.
-It cannot establish what Russia would do. It can show what follows from explicit assumptions, and on which of them a policy argument depends. That map is our contribution: we give each size together with the assumption that decides it.
+assigned at random, since peacekeepers are sent where peace is hard to keep @fortna2004. We therefore use a simulation to build theory. It joins mechanisms that the literature treats separately, and lets us remove one while holding the others constant.
+Most of its inputs cannot be measured, so it cannot estimate the plan's effect. Our claims are instead about mechanisms and directions, and we make them only where they survive wide variation of those inputs. Every size is an illustration for a stated case.
 
-Three results emerge. #strong(claim("helps-message")) #strong(claim("violence-message")) #strong(claim("belief-message")) To establish the last, we separate the partners' conduct from Russia's belief about it, and show how the value of keeping a promise depends on an unsettled question: whether reputations carry over from small tests to large ones.
+Three results emerge. #strong(claim("helps-message")) They do so by two routes that hardly substitute for each other: the timely response prevents collapses, and expected help in a war prevents renunciations.
+#strong(claim("violence-message")) Part of what they deter returns as smaller incursions.
+*Belief and conduct prevent different failures:* what Russia expects deters attacks and renunciations, whereas what the partners do chiefly prevents collapses. #claim("belief-message") That holds with the default assumptions, but is less general: conduct matters as much where attacks are cheap, and it shapes belief if reputations carry over from small tests to large ones.
 
-@sec-findings gives these results, divides the gain between the two parts of the commitment, and values the terms of the treaty. @sec-validation compares the model with the evidence, @sec-robustness varies its assumptions, and @sec-discussion discusses implications and limits.
+That a believed threat deters is an assumption of the model, and not a finding. What the rules leave open is how the mechanisms combine: whether an ending that is prevented returns as another, whether violence falls or only changes form, and whether a promise outlives the refusals that expose it.
+The answers yield three hypotheses that data on other cease-fires could refute (@sec-discussion). @sec-findings gives the mechanisms, @sec-robustness tests their directions under other assumptions, and @sec-validation describes the calibration and where the model fails.

@@ -378,8 +378,11 @@ def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
 def test_every_study_of_the_paper_has_the_runs_of_the_headline():
     headline = comparison((), {})
     exceptions = {"large-sample": (10 * headline.runs, headline.seed), "treaty-five-years": (1000, 2)}
-    exceptions |= dict.fromkeys(("signal", "lesser-calls", "bluff-learning"), (1000, headline.seed))
-    exceptions |= dict.fromkeys(("belief-second-seed", "bluff-learning-second-seed"), (1000, 2))
+    exceptions |= dict.fromkeys(
+        ("signal", "lesser-calls", "bluff-learning", "spillover"), (1000, headline.seed)
+    )
+    repeated = ("belief", "bluff-learning", "cases", "variants", "factorial")
+    exceptions |= {f"{name}-second-seed": (1000, 2) for name in repeated}
     for name, each in load_plan().studies.items():
         study = load_study(ROOT / each.source if each.study.endswith(".toml") else each.study)
         runs, seed = exceptions.get(name, (headline.runs, headline.seed))

@@ -101,6 +101,7 @@ OTHER_RESULTS = {
     ),
     "all-assumptions": "quantity,mean,low,high,median,p05,p95,sets,runs\n"
     "contribution,0.1,0.08,0.12,0.03,-0.04,0.53,400,40\ngain,0.2,0.17,0.23,0.14,-0.03,0.75,400,40\n"
+    "holds-monitoring-only,0.5,0.45,0.55,0.5,0.1,0.9,400,40\n"
     "war,0.011,0.009,0.013,0.005,0,0.041,400,40\nharm,0.025,0.01,0.04,,,,400,40\nhelp,0.4,0.35,0.45,,,,400,40\n",
     "drivers": "outcome,at,parameter,first,first_low,first_high,total,total_low,total_high,rank,variance,noise\n"
     "fall,,b.two,0.9,0.8,1,0.9,0.8,1,1,50,160\n"
@@ -149,7 +150,7 @@ def home(tmp_path_factory):
     for name, text in OTHER_RESULTS.items():
         (folder / name).mkdir()
         (folder / name / plan.other_results[name].file).write_text(text, encoding="utf-8")
-    for name in (*VARIED_ASSUMPTIONS, "pressure", *PRESSURE_CHECKS):
+    for name in filter(plan.questions_of, (*VARIED_ASSUMPTIONS, "pressure", *PRESSURE_CHECKS)):
         shutil.copy(SOURCES.parent / "docs/findings" / answers_file(name), folder / name)
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
     shutil.copy(SOURCES.parent / "docs/findings/enforcers.csv", folder / "validation")
@@ -274,7 +275,8 @@ def test_every_released_name_of_a_posterior_mean_has_a_number(built, results):
 def test_the_first_table_compares_the_plan_with_its_baselines():
     order = re.findall(r'#include "([^"]+)"', TEXTS["paper.typ"])
     text = "".join(TEXTS[name] for name in order)
-    assert text[re.search(r"#tab|table\(", text).start() :].startswith('#tabled("who-earns"')
+    assert text[re.search(r"#tab|table\(", text).start() :].startswith('#tabled("finding-cases"')
+    assert len([label for label in PAGE["supplement"]["cases"]["rows"] if "survival" in label]) == 3
 
 
 @pytest.mark.parametrize("name", ["deterrence", "parts", "arming", "assumptions"])

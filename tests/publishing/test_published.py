@@ -113,7 +113,7 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
     row, number = rows.loc["calibrated", "multi-tier", "survival"], paper.numbers[name]
     assert name in cited_numbers(paper)
     assert (row["estimate"], row["p05"], row["p95"]) == pytest.approx((number.value, number.low, number.high))
-    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 1_800_000
+    assert sum(path.stat().st_size for path in committed.FOLDER.rglob("*.[cj]s*")) < 2_300_000
 
 
 @pytest.mark.slow
@@ -173,7 +173,15 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("belief-attacks-only", "belief-second-seed.lasts-added.honest.attacks-only.0.3", -0.06),
         ("belief-brief", "belief.contribution.empty.any-breach.1", 0.02),
         ("abstract-risk", "all-assumptions.range.war", 0.01),
-        ("abstract-varied", "all-assumptions.attacks-change", -0.05),
+        ("abstract-robust", "variants-second-seed.least.contribution.slow", -0.1),
+        ("abstract-robust", "joint-empty.mean.contribution", -0.06),
+        ("robust-violence", "variants.most.lesser-relative.plan", 0.05),
+        ("robust-endings", "variants.least.renounced-added.timely", -0.03),
+        ("factorial", "factorial-second-seed.contribution.empty.frozen-timely", 0.03),
+        ("factorial-endings", "variants.collapsed-added.default.underrated", 0.03),
+        ("spillover", "spillover.lasts-added.empty.0.1", 0.1),
+        ("fragile-belief", "variants.contribution.fragile.empty", 0.03),
+        ("fragile-speed", "variants.contribution.long-limits.slow", -0.03),
         ("violations-displaced", "violations.incursions-added.defaults", -0.3),
         ("treaty-line", "treaty.line-in-place-only", 0.03),
         ("belief-calls", "lesser-calls.versus.lasts.neither.attacks-only", 0.03),
@@ -185,7 +193,7 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("allies", "validation.fire_lesser", 0.05),
         ("allies", "validation.fire_major", 0.3),
         ("enforcers-verdict", "validation.enforcers.fired", 0.5),
-        ("abstract-history", "history.contribution.both.as-assumed", 0.03),
+        ("cases", "cases.contribution.typical", 0.04),
         ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
         ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
         ("deterrence-varied", "fast-partners.attacks-change", 0.15),

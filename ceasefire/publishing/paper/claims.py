@@ -71,6 +71,8 @@ FORMS: Mapping[str, str] = {
     "points": "{whole_points}",
     "less-points": "{less_whole_points}",
     "signed-points": "{signed_whole_points}",
+    "signed-whole": "{signed_whole}",
+    "between": "{percent_low} to {percent_high}",
     "span": "{percent_low} to {percent_high}%",
     "spanpts": "{percent_low} to {percent_high} points",
     "ends": "{plain_range}",

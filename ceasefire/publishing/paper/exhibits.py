@@ -19,6 +19,7 @@ from analysis.formats.table_files import JOIN, cell
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
 from analysis.wording.setting_words import setting_label
+from ceasefire.publishing.paper.calibration_table import calibration_table
 from ceasefire.publishing.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
 from ceasefire.publishing.paper.earlier_results import compare_findings
 from ceasefire.publishing.paper.finding_tables import finding_tables
@@ -95,6 +96,7 @@ def paper_tables(
         "headline": text_table(("violator", "framework", *reported), "lllll", headline),
         "contrasts": text_table(("contrast", "what it is", "value"), "lpl", contrasts),
         "earlier": text_table(("earlier finding", "then", "now", ""), "plll", findings),
+        "calibration": calibration_table(),
         "likely": guesses_table(numbers),
         ALL_ASSUMPTIONS: all_assumptions_table(numbers),
         UNITED_STATES: united_states_table(numbers),

@@ -54,6 +54,14 @@ ASSUMPTION_MARKERS: Mapping[str, _Marker] = {
     "": _Marker("another decision rule", BLACK, "D", shift=0.0),
 }
 """The marker of an assumption in the sensitivity figure, by its name's suffix."""
+PROMISE_MARKERS: Mapping[str, _Marker] = {
+    "honest": _Marker("honest promise", Colour.PLAN, "o"),
+    "empty": _Marker("empty promise", PURPLE, "s"),
+    "underrated": _Marker("underrated promise", GREEN, "^"),
+}
+"""The marker of each promise in the figure of the study "spillover"."""
+HORIZONS: Mapping[str, str] = {"contribution": "after one year", "lasts-added": "after five years"}
+"""The title of each panel in that figure, by its estimate."""
 PARTS: Mapping[str, tuple[str, str]] = {
     "both (the plan)": ("on time", "as assumed"),
     "only the timely\nresponse": ("on time", "almost none"),
@@ -273,6 +281,28 @@ def _arming(panels: Sequence[Axes], stored: Results) -> Seen:
     label_ends(axes, ends)
 
 
+def _spillover(panels: Sequence[Axes], stored: Results) -> Seen:
+    """Plot the survival that each promise adds after one year and after five, against the spillover of reputation."""
+    spillovers = [*map(float, stored.study.parameters["beliefs.spillover"])]
+    places = range(len(spillovers))
+    for axes, (key, title) in zip(panels, HORIZONS.items(), strict=True):
+        for promise, marker in PROMISE_MARKERS.items():
+            cases = ({"promise": promise, "beliefs.spillover": each} for each in spillovers)
+            rows = [SELECTIONS[key].row(stored.table, point_at(stored, case, "figure")) for case in cases]
+            values, lows, highs = np.array([(row.value, row.low, row.high) for row in rows]).T
+            axes.fill_between(places, lows, highs, color=marker.colour, alpha=0.15, lw=0)
+            axes.plot(
+                places, values, color=marker.colour, marker=marker.symbol, ms=4, lw=1.5, label=marker.label
+            )
+            first, last = format_points(values[0]), format_points(values[-1])
+            yield f"{title}, {marker.label}: {first} points without spillover, {last} at {spillovers[-1]:g}"
+        axes.axhline(0, color=GREY, lw=0.8)
+        axes.set_xticks(places, [f"{each:g}" for each in spillovers])
+        axes.set_title(title)
+        in_percent(axes.yaxis, symbol="")
+    panels[0].set_ylabel(f"points of survival added\nto {UKRAINE_ALONE}")
+
+
 def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
     """Plot the partners' contribution at both ends of each assumption's range, with the widest spread first."""
     (axes,), names = panels, [cell(row["assumption"]) for row in stored.study.rows()]
@@ -372,6 +402,16 @@ FIGURES = (
         2.6,
         same_y=True,
         one_legend=False,
+    ),
+    PaperFigure(
+        "spillover",
+        "spillover",
+        "Three promises by the spillover of reputation",
+        _spillover,
+        len(HORIZONS),
+        2.5,
+        below="spillover of reputation (unequal steps; 0 is the default)",
+        same_y=True,
     ),
     PaperFigure(
         "arming", "arming", "One-year survival with a stronger Ukraine", _arming, 1, 2.4, one_legend=False

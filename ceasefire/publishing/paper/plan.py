@@ -36,7 +36,11 @@ PRESSURE_CHECKS = ("pressure-second-seed", "pressure-halved")
 VARIED_TERMS = {case: f"varied-{case}" for case in ("more-troops", "line", "army", "few", "us-late")}
 """For each main case of the study "treaty", the step that repeats it under other assumptions."""
 CONTRIBUTION_DRIVERS = "contribution-drivers"
-VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-motives")
+JOINT_CASES = tuple(
+    f"joint-{case}" for case in ("plan", "slow", "timely", "in-war", "empty", "underrated", "exposed")
+)
+"""The steps that repeat the cases of the study "variants" with all other assumptions varied."""
+VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-motives", *JOINT_CASES)
 """The studies that vary all assumptions, or all but one or two."""
 OTHERS = (
     VALIDATION,
@@ -85,6 +89,9 @@ class PaperQuestion(_Strict):
     across
         A factor that `where` leaves open. The question then has an answer for each quantity and level, and for the
         change from the first level.
+    screen
+        For a study that varies all assumptions, a range of one-year survival with monitoring only. Only the
+        parameter sets in that range count.
     """
 
     quantity: str | list[str]
@@ -97,6 +104,7 @@ class PaperQuestion(_Strict):
     same_days: bool = False
     where: dict[str, Any] | None = None
     across: str = ""
+    screen: tuple[float, float] | None = None
 
     @property
     def arguments(self) -> str:

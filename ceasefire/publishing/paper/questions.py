@@ -6,7 +6,7 @@ Many of them replay runs. The documents read the table, so that they need no eng
 from __future__ import annotations
 
 import io
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 import pandas as pd
 
@@ -14,12 +14,16 @@ from analysis.answers.asking.question import Asked
 from analysis.answers.experiment_results import ExperimentResults
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.result import Result
+from analysis.estimation.estimate_table import OWN
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import difference
 from analysis.estimation.event_counts import count
 from analysis.formats.named_numbers import NamedEstimate, name_of, number
 from analysis.formats.table_files import csv_text
 from analysis.opening import open_result
+from analysis.sensitivity.sampled_results import SampledResults
 from ceasefire.publishing.paper.plan import PaperQuestion, PaperResults
+from ceasefire.publishing.paper.screening import screened_arms
 from experiments.storage.folder import store_file
 
 CHANGE = "change"
@@ -50,12 +54,22 @@ def answers_csv(results: PaperResults, step: str, workers: int | None = 1) -> by
     assert isinstance(swept, ExperimentResults)
     rows = []
     for name, question in results.plan.questions_of(step).items():
-        options = question.model_dump(include={"baseline", "by", "same_days", "where"})
-        answer = swept.about(_quantity(question), workers=workers, **options)
-        for part, estimate in _parts(question, answer):
+        for part, estimate in _estimates(swept, question, workers):
             place = {"question": name, "part": part}
             rows.append(place | estimate.as_row() | {"arguments": question.arguments})
     return csv_text(pd.DataFrame(rows)).encode()
+
+
+def _estimates(
+    swept: ExperimentResults, question: PaperQuestion, workers: int | None
+) -> Iterable[tuple[object, Estimate]]:
+    """Answer a question, and return each estimate with the part of its name that follows the question's."""
+    if question.screen:
+        assert isinstance(swept, SampledResults) and swept.pooled and isinstance(question.quantity, str)
+        arms = screened_arms(swept.pooled.table.points[0].arms, *question.screen)
+        return [("", difference(question.quantity, arms[OWN], arms[question.baseline]))]
+    options = question.model_dump(include={"baseline", "by", "same_days", "where"})
+    return _parts(question, swept.about(_quantity(question), workers=workers, **options))
 
 
 def _parts(question: PaperQuestion, answer: Result) -> Iterator[tuple[object, Estimate]]:
