@@ -211,7 +211,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     assert 7 <= len(shown) <= 14, "shorter is better"
     assert len(set(shown)) == len(shown), "no page is empty twice"
     figures = {name for name in built.files if name.startswith("figures/")}
-    assert len(figures) == 6 * 3
+    assert len(figures) == 7 * 3
     assert {name.rpartition(".")[2] for name in figures} == {"svg", "png", "pdf"}
     for table in ("validation", "validation.others", "signs", "commitment", "drivers", "earlier"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 1
