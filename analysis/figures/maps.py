@@ -45,9 +45,8 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
     from analysis.closed_forms import ClosedForms
+    from analysis.estimation.estimates import Floats
     from experiments.designs.study import Study
-
-    type Floats = NDArray[np.float64]
 
 COLOURS = "cividis"
 """A colour map that works for colour-blind readers and in greyscale (Nunez, Anderton and Renslow 2018)."""

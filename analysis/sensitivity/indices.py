@@ -27,17 +27,11 @@ import warnings
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import combinations
-from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
 
-from analysis.estimation.estimates import CONFIDENCE, Estimate
-
-if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
-    type Floats = NDArray[np.float64]
+from analysis.estimation.estimates import CONFIDENCE, Estimate, Floats
 
 RESAMPLES = 2000
 LEAST_ROWS = 2

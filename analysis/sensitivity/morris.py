@@ -18,9 +18,7 @@ import pandas as pd
 from analysis.sensitivity.indices import RESAMPLES, interval_columns, ranked_table, ranks
 
 if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
-    type Floats = NDArray[np.float64]
+    from analysis.estimation.estimates import Floats
 
 
 HALF_NORMAL_MEAN = math.sqrt(2 / math.pi)

@@ -20,6 +20,7 @@ from analysis.estimation.estimates import (
     CONFIDENCE,
     NOTHING,
     Estimate,
+    Floats,
     Paired,
     mean_estimate,
     shrunk_quantiles,
@@ -33,7 +34,6 @@ from experiments.designs.design import OBSERVE_ONLY
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-    type Floats = NDArray[np.float64]
 
 MOSTLY_NOISE = 0.95
 """Share of variance due to Monte Carlo noise above which the spread between draws is reported as unknown."""

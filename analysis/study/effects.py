@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 import pandas as pd
 
@@ -26,9 +25,6 @@ from analysis.study.runs import StudyRuns
 from analysis.wording.labels import effect_label
 from environment.errors import BadInput, nearest
 from environment.support.plain_values import plain_arguments
-
-if TYPE_CHECKING:
-    pass
 
 
 class EffectAnalyses(StudyRuns):

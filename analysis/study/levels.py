@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
 
 import pandas as pd
 
@@ -19,9 +18,6 @@ from analysis.formats.point_columns import with_parameters
 from analysis.storage.likely import Gain, gains_in, gains_view, posterior_table, stored_difference
 from analysis.study.runs import StudyRuns
 from experiments.storage.layout import LIKELY
-
-if TYPE_CHECKING:
-    pass
 
 
 class LevelTables(StudyRuns):

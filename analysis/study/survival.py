@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 import pandas as pd
 
@@ -27,9 +26,6 @@ from environment.support.formatting import listed
 from environment.support.plain_values import whole_number
 from experiments.designs.study import as_run
 from experiments.sweep import scenario_at
-
-if TYPE_CHECKING:
-    pass
 
 
 class SurvivalAnalyses(StudyRuns):

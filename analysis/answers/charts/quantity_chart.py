@@ -3,28 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from analysis.answers.charts.years_axis import in_years
 from analysis.answers.quantity_subject import QuantitySubject
 from analysis.answers.range_results import RangeResults
 from analysis.answers.words.factor_tables import have_set_intervals
-from analysis.effects.factorial import MOST_CASES, Factor, Place
+from analysis.effects.factorial import MOST_CASES, ONLY_PLACE, Factor, Place
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.figures.change_rows import ChangeRow
 from analysis.figures.factor_chart import FactorChart
 
-if TYPE_CHECKING:
-    pass
-
-
 type ChartKind = Literal["auto", "heatmap"]
 
 CURVE_POINTS = 5
 """The fewest values of a factor for which survival is plotted as a curve, with the gain beside it."""
-ONLY_PLACE: Place = ()
-"""The place of the one estimate of a design without factors."""
 
 
 class _Content(NamedTuple):

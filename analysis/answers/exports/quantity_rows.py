@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pandas as pd
 
@@ -14,10 +14,6 @@ from analysis.answers.words.other_outcomes import WHOLE_RISK
 from analysis.effects.factorial import Effect, Factor, Factorial
 from analysis.estimation.reported import Estimate
 from experiments.settings.ranges import ends_of
-
-if TYPE_CHECKING:
-    pass
-
 
 EFFECT_COLUMNS = (
     "factor", "where", "start", "end", "at_start", "at_end", "change", "low", "high", "mc_error", "p05", "p95", "clear",
