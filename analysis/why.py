@@ -181,9 +181,7 @@ def _original(results: Results | ChangeResults) -> Results:
 
 def _parts(results: Results | ChangeResults) -> list[Results]:
     """Return the studies behind some results: a comparison or a sweep, and then the changes of any what-if."""
-    if isinstance(results, ChangeResults):
-        return [results.results, results._changed_results]
-    return [results]
+    return list(results.stages) if isinstance(results, ChangeResults) else [results]
 
 
 def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[CaseArm, Group]:
@@ -195,16 +193,11 @@ def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[Cas
             design = designs[case_arm.table]
             groups[case_arm] = groups_of(design, case_arm.point, case_arm.arm)[0]
     for group in groups.values():
-        if group.recipe.classes or _uses_rule_file(group):
+        if group.recipe.classes or any(map(rule_file, group.scenario.values.values())):
             raise CeasefireError("why cannot explain your own agents, because they may ignore its switches")
     if len({group.scenario.model_version for group in groups.values()}) > 1:
         raise CeasefireError("why cannot explain a difference between model versions")
     return groups
-
-
-def _uses_rule_file(group: Group) -> bool:
-    settings = group.scenario.values
-    return any(rule_file(value) for value in settings.values())
 
 
 def _settings_of(group: Group) -> dict[str, Any]:

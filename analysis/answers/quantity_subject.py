@@ -38,18 +38,11 @@ class QuantitySubject:
         self.measure = self.factorial.measure
         if not self.factorial.known:
             raise BadInput("quantity", quantity, f"a quantity that these runs allow; {self.why_undefined}")
-        self.framework = self._only_framework()
+        self.framework = "" if self.measure.selection.arm else self.facts.only_subject
         framework_phrase = f"under {self.framework}" if self.framework else ""
         self.scope = " ".join(filter(None, [framework_phrase, experiment.scope]))
         self.words = words_for(self.factorial, self.scope)
         self.tables = FactorTables(self.factorial, self.words, self.case_name)
-
-    def _only_framework(self) -> str:
-        frameworks = {self.facts.subject(point) for point in self.facts.table.points}
-        framework, *other_frameworks = frameworks
-        if other_frameworks or self.measure.selection.arm:
-            return ""
-        return framework
 
     @property
     def case_name(self) -> str:

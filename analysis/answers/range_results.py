@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 from typing import TYPE_CHECKING
@@ -204,18 +204,9 @@ class RangeResults(Result):
         """
         rows = []
         for effect in self.effects:
-            ends = ends_of(self.ranges[effect.key]) or ()
-            change_with_interval = effect.change.columns("change").values()
-            rows.append(
-                (
-                    *ends,
-                    effect.at_low,
-                    effect.at_high,
-                    *change_with_interval,
-                    effect.change.error,
-                    effect.is_clear,
-                )
-            )
+            levels = effect.at_low, effect.at_high
+            change = effect.change.columns("change").values()
+            rows.append((*self.end_values(effect), *levels, *change, effect.change.error, effect.is_clear))
         index = pd.Index([effect.key for effect in self.effects], name="setting")
         return pd.DataFrame(rows, index=index, columns=list(COLUMNS))
 
@@ -259,9 +250,7 @@ class RangeResults(Result):
     def estimate_rows(self) -> Iterator[EstimateRow]:
         """Yield the quantity at both ends of each range, and its change. Only the change has an error."""
         for effect in self.effects:
-            ends = ends_of(self.ranges[effect.key])
-            assert ends is not None
-            low_end, high_end = ends
+            low_end, high_end = self.end_values(effect)
             range_columns = {"setting": effect.key, "low_end": low_end, "high_end": high_end}
             estimates = {
                 "at_low": Estimate(effect.at_low),
@@ -349,10 +338,6 @@ class RangeResults(Result):
             if key not in self.ranges or key.startswith("schedule.")
         }
         return describe_setup(fixed, study.scenario)
-
-    @property
-    def _runs(self) -> int:
-        return len(self.facts.table.points[self.point].arms[OWN])
 
     @property
     def _noun(self) -> str:
@@ -480,9 +465,10 @@ class RangeResults(Result):
     def method_notes(self) -> list[Note]:
         """Return the notes on the values and on their intervals."""
         values = self.measure.axis if self.measure.kind == "amount" else self._noun
+        runs = len(self.facts.table.points[self.point].arms[OWN])
         return definitions(
             [
-                f"Values: {values}, fitted to {self._runs:,} runs (seed {self.facts.study.seed}) and averaged over "
+                f"Values: {values}, fitted to {runs:,} runs (seed {self.facts.study.seed}) and averaged over "
                 "all else that is uncertain.",
                 "Brackets: simultaneous 95% Monte Carlo intervals.",
             ]
@@ -492,10 +478,13 @@ class RangeResults(Result):
         """Return the setting of a range in words."""
         return setting_label(effect.key)
 
+    def end_values(self, effect: RangeEffect) -> Sequence[float]:
+        """Return both ends of a range."""
+        return ends_of(self.ranges[effect.key]) or ()
+
     def ends(self, effect: RangeEffect) -> list[str]:
         """Return both ends of a range with their unit."""
-        ends = ends_of(self.ranges[effect.key]) or ()
-        return [value_words(effect.key, end) for end in ends]
+        return [value_words(effect.key, end) for end in self.end_values(effect)]
 
     def levels(self, effect: RangeEffect) -> tuple[str, str]:
         """Return the quantity at both ends of a range as text."""
@@ -518,12 +507,6 @@ def ranged_points(facts: StudyNotes) -> Mapping[int, dict[str, str]]:
     return {point: ranges for point, ranges in facts.ranges.items() if point in facts.table.points}
 
 
-def _estimated_quantities(facts: StudyNotes, point: int) -> list[str]:
-    """Return the names of the main quantities that have an estimate at a design point."""
-    by_name = selections(MAIN, facts.table.survival)
-    return [name for name, selection in by_name.items() if selection.estimate(facts.table, point).is_known]
-
-
 def main_ranking(facts: StudyNotes) -> RangeResults | None:
     """Return the ranking for survival that a study shows, or None if it has no ranges or they cannot be ranked."""
     if not ranged_points(facts):
@@ -543,7 +526,9 @@ def ranges_table(facts: StudyNotes) -> pd.DataFrame:
     rows = []
     for point in ranged_points(facts):
         factor_columns = {_factor_column(key): value for key, value in factors_by_point[point].items()}
-        for quantity in _estimated_quantities(facts, point):
+        for quantity, selection in selections(MAIN, facts.table.survival).items():
+            if not selection.estimate(facts.table, point).is_known:
+                continue
             summary = RangeResults(facts, quantity, point).summary()
             case_columns = {"point": point, **factor_columns, "quantity": quantity}
             records = summary.reset_index().to_dict("records")

@@ -81,11 +81,9 @@ class Reproduction:
         return cls({**version_provenance(model_version), "versions": {"ceasefire": VERSION}})
 
     @classmethod
-    def of_folder(
-        cls, stored: ResultsFolder, change: Mapping[str, Any] | None = None, options: Sequence[str] = ()
-    ) -> Reproduction:
-        """Return the reproduction of a results folder; a what-if adds its `change`, or further `options`."""
-        return cls.of_study(stored.study, stored.provenance, change, options)
+    def of_folder(cls, stored: ResultsFolder) -> Reproduction:
+        """Return the reproduction of a results folder."""
+        return cls.of_study(stored.study, stored.provenance)
 
     @classmethod
     def of_study(
@@ -95,7 +93,7 @@ class Reproduction:
         change: Mapping[str, Any] | None = None,
         options: Sequence[str] = (),
     ) -> Reproduction:
-        """Return the reproduction of a study that was run by the versions in `provenance`; see `of_folder`."""
+        """Return the reproduction of a study that the versions in `provenance` ran, with a what-if's `change`."""
         change = change or {}
         reproduction = cls(provenance, assumed=_main_assumptions(study, provenance, change))
         study = reproduction._shared_study(study)

@@ -14,6 +14,7 @@ from analysis.answers.answer import USUAL_LIMITS, Answer
 from analysis.figures.axes import RESIZABLE, ChartAxes, title_of
 from environment.support.formatting import significant
 from environment.support.plain_values import plain
+from environment.support.user_files import write_file, write_new_file
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -162,9 +163,11 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).memo("plan.docx").name
         'plan.docx'
         """
-        from analysis.answers.exports.memo import write_memo
+        from analysis.answers.exports.memo import memo_path
 
-        return write_memo(path, self._memo_answer(), self.plot, self._reproduction(), self.limits)
+        if path is None:
+            return write_new_file("memo.docx", self.memo_content())
+        return write_file(memo_path(path), self.memo_content())
 
     def memo_content(self) -> bytes:
         """Return the Word file that `memo` writes."""

@@ -75,18 +75,18 @@ class StudyNotes(StudyFacts):
         """The name of the interval that levels have."""
         return OVER_SETS if self.shows_sets else MONTE_CARLO
 
-    def brackets(self, row: Estimate, digits: int = 0, named: bool = False, is_change: bool = False) -> str:
+    def brackets(self, row: Estimate, digits: int = 0, named: bool = False) -> str:
         """Return any `interval` in brackets, in percentage points.
 
         Among 90% intervals, a Monte Carlo interval has square brackets unless it is `named`.
         """
-        low, high = self.interval(row, is_change)
+        low, high = self.interval(row)
         if math.isnan(low) or low == high:
             return ""
         ends = between(low, high, digits, BARE, format_points)
         if named:
-            return f" ({self.name_of_interval(row, is_change)} {ends})"
-        if self.shows_sets and not self.is_over_sets(row, is_change):
+            return f" ({self.name_of_interval(row)} {ends})"
+        if self.shows_sets and not self.is_over_sets(row):
             return f" {between(low, high, digits, style=format_points)}"
         return f" ({ends})"
 
@@ -127,9 +127,9 @@ class StudyNotes(StudyFacts):
         """The settings of a what-if with a single change; otherwise none."""
         return self.changes[0] if len(self.changes) == 1 else {}
 
-    def _settings_of_row(self, row: Mapping[str, Any]) -> dict[str, Any]:
-        _, settings = self.study.settings_at(row)
-        return settings
+    @cached_property
+    def _point_settings(self) -> list[dict[str, Any]]:
+        return [self.study.settings_at(row)[1] for row in self._grid]
 
     @cached_property
     def caveats(self) -> list[str]:
@@ -152,8 +152,7 @@ class StudyNotes(StudyFacts):
         """Return a note on the first design point that ends before a side can renounce the cease-fire, if any does."""
         defaults = self.defaults or {}
         for number, point in self.table.points.items():
-            settings = self._settings_of_row(self._grid[number])
-            values = {**defaults, **expanded(settings)}
+            values = {**defaults, **expanded(self._point_settings[number])}
             if notes := early_period_notes(point.days, values):
                 return notes
         return []
@@ -173,9 +172,7 @@ class StudyNotes(StudyFacts):
     @property
     def unit_definitions(self) -> list[Note]:
         """The notes that explain the scales of the varied and the given settings."""
-        keys: set[str] = set()
-        for row in self._grid:
-            keys.update(self._settings_of_row(row).keys())
+        keys = {key for settings in self._point_settings for key in settings}
         settings = self.study.settings
         values = {key: [settings[key]] for key in self.compared(settings)} | self.placed_values
         exact_values = definitions(exact_value_note(key, each) for key, each in values.items())
@@ -223,9 +220,7 @@ class StudyNotes(StudyFacts):
         The incentive can then have a reversed effect on renunciations.
         """
         defaults = self.defaults or {}
-        sets_incentive = any(
-            "violator" in without_calibrated(self._settings_of_row(row)) for row in self._grid
-        )
+        sets_incentive = any("violator" in without_calibrated(settings) for settings in self._point_settings)
         is_war_value_unset = defaults.get("abrogation.war_value") == -1
         return sets_incentive and self.calibrated and is_war_value_unset and not defaults.get(KEEP_OTHERS)
 
@@ -234,10 +229,7 @@ class StudyNotes(StudyFacts):
         """The chance of bad faith, or its range, at each design point and after a change."""
         defaults = self.defaults or {}
         default_chance = defaults.get(UNMEANT, 0)
-        chances = []
-        for row in self._grid:
-            settings = expanded(self._settings_of_row(row))
-            chances.append(settings.get(UNMEANT, default_chance))
+        chances = [expanded(settings).get(UNMEANT, default_chance) for settings in self._point_settings]
         chance_after_change = expanded(self._change).get(UNMEANT, chances[0])
         return [*chances, chance_after_change]
 

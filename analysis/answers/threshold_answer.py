@@ -417,7 +417,7 @@ class ThresholdAnswer(MainTable):
             share = format_percent(survival.value) + self.brackets(survival)
             return f"At the threshold, {self.survival_name} is {share}."
         risk = self.risk_words(self.interpolated(self.risk_key), point=0)
-        clause = f"At the threshold, {self.risk_name} is {risk}"
+        clause = f"At the threshold, the risk of direct war{self.risk_period} is {risk}"
         if self.rival is None:
             return f"{clause}."
         rival_risk = self.risk_words(self.table.get(self.risk_key, self.rival), self.rival)

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
 
 from analysis.answers.study_facts import TableLine
-from analysis.answers.words.main_table import MainTable
+from analysis.answers.words.main_table import MainTable, QuantityColumn
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET
 from analysis.estimation.run_amounts import QUIET_BELOW
@@ -16,14 +15,6 @@ from analysis.sensitivity.uncertainty import Uncertainty
 from environment.support.formatting import between, filled, fixed, format_percent, format_points
 
 MOST_MARKERS = 8
-
-
-class Column(NamedTuple):
-    """A table column: its heading, the quantity shown, and the baseline subtracted (empty for none)."""
-
-    heading: str
-    quantity: str
-    baseline: str = ""
 
 
 def detail_tables(answer: MainTable) -> Iterator[str]:
@@ -36,11 +27,11 @@ def detail_tables(answer: MainTable) -> Iterator[str]:
         f"Cease-fires that last {answer.period}, and how the others end",
         f"Quiet: violence averages less than {QUIET_BELOW:.0%} of open war, which still allows months of strikes.",
         [
-            Column("lasts", survival),
-            Column("lasts without\na major attack", NO_ATTACK),
-            Column("lasts and is quiet", QUIET),
-            Column("collapses", "collapsed"),
-            Column("is renounced", "renounced"),
+            QuantityColumn("lasts", survival),
+            QuantityColumn("lasts without\na major attack", NO_ATTACK),
+            QuantityColumn("lasts and is quiet", QUIET),
+            QuantityColumn("collapses", "collapsed"),
+            QuantityColumn("is renounced", "renounced"),
         ],
     )
     heads = [f"{who}:\n{option}" for who in ("all partners", "United States") for option in OPTIONS]
@@ -48,7 +39,7 @@ def detail_tables(answer: MainTable) -> Iterator[str]:
         answer,
         "What partners choose when they are asked to respond to a Russian breach",
         "Shares of all choices. Support is without combat.",
-        [Column(head, key) for head, key in zip(heads, CHOICES, strict=True)],
+        [QuantityColumn(head, key) for head, key in zip(heads, CHOICES, strict=True)],
     )
     yield from _table(
         answer,
@@ -56,10 +47,10 @@ def detail_tables(answer: MainTable) -> Iterator[str]:
         "Halting: an attack ends the cease-fire less often than with Ukraine alone. Deterrence: the rest, which is "
         "fewer attacks, net of direct war and renunciation.",
         [
-            Column("attacks that grew from\na lesser breach", "grown"),
-            Column("attacks that\nRussia calls off", "called-off"),
-            Column("deterrence,\npercentage points", "deterred", UKRAINE_ALONE),
-            Column("halting,\npercentage points", "halted", UKRAINE_ALONE),
+            QuantityColumn("attacks that grew from\na lesser breach", "grown"),
+            QuantityColumn("attacks that\nRussia calls off", "called-off"),
+            QuantityColumn("deterrence,\npercentage points", "deterred", UKRAINE_ALONE),
+            QuantityColumn("halting,\npercentage points", "halted", UKRAINE_ALONE),
         ],
     )
 
@@ -96,21 +87,21 @@ def harm_tables(uncertainty: Uncertainty) -> Iterator[str]:
         yield f"The parameters that differ most in the harmful sets\n\n{text_table(heads, 'lr', rows).text()}"
 
 
-def _table(answer: MainTable, title: str, note: str, columns: Sequence[Column]) -> Iterator[str]:
-    def has_estimate(line: TableLine, column: Column) -> bool:
-        return answer.row(line, column.quantity, column.baseline).is_known
+def _table(answer: MainTable, title: str, note: str, columns: Sequence[QuantityColumn]) -> Iterator[str]:
+    def has_estimate(line: TableLine, column: QuantityColumn) -> bool:
+        return answer.estimate(line, column).is_known
 
     shown = [column for column in columns if any(has_estimate(line, column) for line in answer.lines)]
     lines = [line for line in answer.lines if any(has_estimate(line, column) for column in shown)]
     if lines:
         rows = [[answer.title(line), *(_cell(answer, line, column) for column in shown)] for line in lines]
-        table = text_table([answer.first_heading, *(column.heading for column in shown)], "l", rows)
+        table = text_table([answer.first_heading, *(column.head for column in shown)], "l", rows)
         note = filled(f"{note} Brackets: 95% Monte Carlo intervals.")
         yield "\n".join([title, note, "", table.text()])
 
 
-def _cell(answer: MainTable, line: TableLine, column: Column) -> str:
-    row = answer.row(line, column.quantity, column.baseline)
+def _cell(answer: MainTable, line: TableLine, column: QuantityColumn) -> str:
+    row = answer.estimate(line, column)
     digits = 1 if column.baseline else 0
     if not row.is_known:
         return "-"

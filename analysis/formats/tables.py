@@ -242,6 +242,12 @@ def latex_text(text: object) -> str:
     )  # a row that begins with [ or * is an option of \\
 
 
+def caption_text(sentences: Iterable[str], latex: bool) -> str:
+    """Join the sentences of a caption, as plain text or for LaTeX."""
+    text = " ".join(filter(None, sentences))
+    return latex_text(text) if latex else text
+
+
 def _stacked(lines: Sequence[str], side: str, anchor: str) -> str:
     """Return a LaTeX cell of some lines, aligned at its top ("t") or bottom ("b")."""
     content = r"\\ ".join(map(latex_text, lines))

@@ -20,7 +20,7 @@ from analysis.effects.factorial import Factor
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.vocabulary import Measure
 from analysis.figures.factor_chart import FactorChart
-from analysis.formats.tables import Table, latex_text, text_table
+from analysis.formats.tables import Table, caption_text, text_table
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
 from analysis.sensitivity.drivers import IMPOSSIBLE, WIDEST_INTERVAL
 from analysis.storage.results_folder import ResultsFolder
@@ -135,7 +135,7 @@ class SensitivityResults(Result):
             table.heads,
             table.body,
             self._notes("Brackets"),
-            describe_study(as_simulated(self._study)),
+            self._settings,
             numbers=self._numbers,
         )
 
@@ -171,11 +171,7 @@ class SensitivityResults(Result):
 
         if plain:
             return plot_chart(self._chart, ax)
-        notes = [
-            *assuming_briefly(describe_study(as_simulated(self._study))),
-            *self._notes("Bars"),
-            *self._chart.notes(),
-        ]
+        notes = [*assuming_briefly(self._settings), *self._notes("Bars"), *self._chart.notes()]
         return plot_chart(self._chart, ax, self._finding(0), notes)
 
     def caption(self, *, paired: bool = False, latex: bool = False) -> str:
@@ -193,15 +189,9 @@ class SensitivityResults(Result):
         str
             The finding, the assumptions, the meaning of the indices, the number of runs and the seed.
         """
-        notes = [
-            *assuming(describe_study(as_simulated(self._study))),
-            *self._notes("Bars"),
-            *self._chart.notes(),
-        ]
-        text = " ".join(
-            [f"Simulated sensitivity of {self._measure.noun}.", f"{capital(self._finding(0))}.", *notes]
-        )
-        return latex_text(text) if latex else text
+        opening = [f"Simulated sensitivity of {self._measure.noun}.", f"{capital(self._finding(0))}."]
+        notes = [*assuming(self._settings), *self._notes("Bars"), *self._chart.notes()]
+        return caption_text(opening + notes, latex)
 
     def paper_table(self) -> Table:
         """Return the indices of every parameter, with a column for each factor of the grid."""
@@ -328,6 +318,10 @@ class SensitivityResults(Result):
             over_sets=False,
             is_difference=True,
         )
+
+    @property
+    def _settings(self) -> str:
+        return describe_study(as_simulated(self._study))
 
     def _notes(self, marks: str) -> list[str]:
         sample, study = self._sample, self._study

@@ -133,7 +133,8 @@ class PackageResults(Result):
         -------
         Answer
         """
-        survival = self._with_interval(self.survival, 0, f"{self._interval_name} ")
+        interval_name = OVER_SETS if self._is_over_sets else MONTE_CARLO
+        survival = self._with_interval(self.survival, 0, f"{interval_name} ")
         risk = self._with_interval(self.war_risk, 1)
         sentences = [
             f"{self._finding}, according to the model.",
@@ -156,8 +157,8 @@ class PackageResults(Result):
         package = f"The package: {package_sentence(self.package)}. {self._defaults()}"
         method = [
             f"The verdicts use each side's most likely stakes and {self.package_values} package values. "
-            "The chance of signing is the share of "
-            f"{self._draws} draws from their ranges, which are assumed (± is the 95% Monte Carlo margin)."
+            f"The chance of signing is the share of {self.acceptance['Russia'].runs} draws "
+            "from their ranges, which are assumed (± is the 95% Monte Carlo margin)."
         ]
         if FLEXIBLE_RUSSIA in self.verdicts:
             method.append("Russia is assumed to be firm; a flexible Russia crosses its red lines at a price.")
@@ -186,10 +187,6 @@ class PackageResults(Result):
         yield EstimateRow({"case": "if signed"}, "survival", self.survival)
         yield EstimateRow({"case": "if signed"}, "war_risk", self.war_risk)
 
-    @property
-    def _draws(self) -> int:
-        return self.acceptance["Russia"].runs
-
     def _defaults(self) -> str:
         """Return a sentence on the options that `package_sentence` leaves out."""
         first = {
@@ -208,10 +205,6 @@ class PackageResults(Result):
     def _is_over_sets(self) -> bool:
         """Whether the runs give 90% intervals over parameter sets. If not, any Monte Carlo intervals are shown."""
         return self.survival.p05 < self.survival.p95
-
-    @property
-    def _interval_name(self) -> str:
-        return OVER_SETS if self._is_over_sets else MONTE_CARLO
 
     def _with_interval(self, estimate: Estimate, digits: int, name: str = "") -> str:
         share = format_percent(estimate.value, digits)

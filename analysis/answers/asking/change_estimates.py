@@ -61,14 +61,10 @@ class ChangeEstimates:
 
     def move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
         """Estimate how a change moves the level of one arm, or the difference between two."""
-        added, subtracted = self.terms(change, arms)
-        return linear_combination(key, added, subtracted)
-
-    def terms(self, change: int, arms: Sequence[tuple[int, str]]) -> tuple[list[Arm], list[Arm]]:
-        """Return the runs that `move` adds, and those that it subtracts."""
         before = [self.facts.table.points[point].arms[arm] for point, arm in arms]
         after = [self.after.points[self.changed(point, change)].arms[arm] for point, arm in arms]
-        return _terms_of_change(before, after)
+        added, subtracted = _terms_of_change(before, after)
+        return linear_combination(key, added, subtracted)
 
     def lead_after(self, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
         """Estimate survival in one arm minus that in another after a change, as one of all the changes."""

@@ -72,20 +72,12 @@ def with_parts(
                 observed_codes.update(tally.index.unique("code"))
         codes = sorted(observed_codes | _possible_codes(by, counts.values(), arms))
         factor, spans = _field_factor(by, codes)
-    parts = {}
+    part_tables = {}
     for table, cases in arms.items():
-        for case, arm in cases.items():
-            parts[table, case] = _parts(
-                arm, tally=tallies[table][case], by=by, spans=spans, undivided=undivided
-            )
-    tables_by_level = []
-    for level in factor.levels:
-        tables = {}
-        for table, cases in arms.items():
-            arms_of_part = {case: parts[table, case][level] for case in cases}
-            tables[table] = table.with_arms(arms_of_part, defined)
-        tables_by_level.append(tables)
-    layout = _divided_layout(experiment.layout, factor, tables_by_level)
+        parts = {case: _parts(arm, tallies[table][case], by, spans, undivided) for case, arm in cases.items()}
+        for level in factor.levels:
+            part_tables[table, level] = table.with_arms({case: parts[case][level] for case in cases}, defined)
+    layout = _divided_layout(experiment.layout, factor, part_tables)
     return experiment._replace(layout=layout, condition="")
 
 
@@ -95,16 +87,16 @@ def _shared_fields(counts: Collection[Count]) -> list[str]:
 
 
 def _divided_layout(
-    layout: Layout, factor: Factor, tables_by_level: Sequence[dict[EstimateTable, EstimateTable]]
+    layout: Layout, factor: Factor, part_tables: dict[tuple[EstimateTable, int], EstimateTable]
 ) -> Layout:
-    """Return a layout with one more factor. For each level, `tables_by_level` maps a whole table to its part."""
+    """Return a layout with one more factor. `part_tables` has the part of each whole table at each level."""
     is_swept = any(factor.key in cell.columns for cell in layout.cells.values())
     column = f"{factor.key}_of_event" if is_swept else factor.key
     cells: dict[Place, DesignCell] = {}
-    for level, tables in zip(factor.levels, tables_by_level, strict=True):
+    for level in factor.levels:
         for place, cell in layout.cells.items():
             cells[*place, level] = DesignCell(
-                table=tables[cell.table],
+                table=part_tables[cell.table, level],
                 point=cell.point,
                 columns={**cell.columns, column: factor.values[level]},
                 labels=[*cell.labels, factor.labels[level]],

@@ -127,20 +127,16 @@ def events_behind(experiment: Experiment, asked: Sequence[str | OwnQuantity]) ->
 
 def _counted_terms(experiment: Experiment, quantity: str | OwnQuantity) -> list[Term]:
     """Return the counts of events that a quantity consists of; empty if it needs anything else."""
-    terms = _terms_of(experiment, quantity)
+    if isinstance(quantity, OwnQuantity):
+        terms = quantity.terms
+    else:
+        measure = experiment.factorial(quantity).measure
+        if measure.selection.key in SPLIT:  # a part of a split effect cannot be counted in one arm
+            return []
+        # The duration of a run is known without counting events.
+        terms = [name for name in measure.quantity.columns if name != "days_survived"]
     are_all_counts = all(isinstance(term, Count) or term in COUNTED_COLUMNS for term in terms)
     return terms if are_all_counts else []
-
-
-def _terms_of(experiment: Experiment, quantity: str | OwnQuantity) -> list[Term]:
-    """Return the counts and columns from which a quantity is computed."""
-    if isinstance(quantity, OwnQuantity):
-        return quantity.terms
-    measure = experiment.factorial(quantity).measure
-    if measure.selection.key in SPLIT:  # a part of a split effect cannot be counted in one arm
-        return []
-    # The duration of a run is known without counting events.
-    return [name for name in measure.quantity.columns if name != "days_survived"]
 
 
 def offering_same_days(experiment: Experiment, asked: Sequence[str | OwnQuantity]) -> Experiment:

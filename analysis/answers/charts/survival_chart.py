@@ -109,7 +109,7 @@ def plot_curves(ax: Axes | None, curves: Sequence[LabelledCurve], finding: str, 
     width = frame.width / axes.figure.dpi
     has_legend = not finding or width < NARROW
 
-    horizon = max(_last_day(curve.answer) for curve in curves)
+    horizon = max(curve.answer.last_day for curve in curves)
     in_years = horizon >= 2 * YEAR
     unit = "Years" if in_years else "Days"
     days_per_unit = YEAR if in_years else 1.0
@@ -237,10 +237,6 @@ def _legend_entry(curve: LabelledCurve, with_risk: bool) -> str:
 
 def _survival(curve: LabelledCurve) -> Estimate:
     return curve.answer.row(curve.line, curve.answer.table.survival)
-
-
-def _last_day(answer: MainTable) -> float:
-    return max(point.days for point in answer.table.points.values())
 
 
 def _label(curve: LabelledCurve) -> str:

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from itertools import product
 from typing import Any, NamedTuple
 
 from analysis.effects.factorial import Effect, Factor, Factorial, Layout
@@ -126,14 +125,8 @@ def _released_label(factor: Factor, level: int) -> str:
 
 def _end_case(layout: Layout, effect: Effect) -> dict[str, Any]:
     """Return the columns that identify where an effect ends, without the factors over which it is averaged."""
-    fixed_levels = {**effect.within, effect.factor: effect.end}
-    levels_by_factor: list[Sequence[int]] = []
-    for index, factor in enumerate(layout.factors):
-        if index in fixed_levels:
-            levels_by_factor.append([fixed_levels[index]])
-        else:
-            levels_by_factor.append(factor.levels)
-    places = [place for place in product(*levels_by_factor) if place in layout.cells]
+    fixed_levels = {**effect.within, effect.factor: effect.end}.items()
+    places = [place for place in layout.cells if all(place[index] == level for index, level in fixed_levels)]
     first_case, *other_cases = [layout.cells[place].columns for place in places]
     common_columns: dict[str, Any] = {}
     for key, value in first_case.items():

@@ -13,7 +13,6 @@ from analysis.answers.quantity_subject import QuantitySubject
 from analysis.answers.words.other_outcomes import WHOLE_RISK
 from analysis.effects.factorial import Effect, Factor, Factorial
 from analysis.estimation.reported import Estimate
-from experiments.settings.ranges import ends_of
 
 EFFECT_COLUMNS = (
     "factor", "where", "start", "end", "at_start", "at_end", "change", "low", "high", "mc_error", "p05", "p95", "clear",
@@ -79,9 +78,8 @@ def _range_records(subject: QuantitySubject) -> Iterator[list[Any]]:
         return
     for effect in ranking.effects:
         where = subject.facts.at(ranking.point)
-        ends = ends_of(ranking.ranges[effect.key]) or ()
         means = effect.at_low, effect.at_high
-        yield [effect.key, where, *ends, *means, *_change_cells(effect.change)]
+        yield [effect.key, where, *ranking.end_values(effect), *means, *_change_cells(effect.change)]
 
 
 def _change_cells(change: Estimate) -> list[float | bool]:

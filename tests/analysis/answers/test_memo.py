@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 from dataclasses import replace
 
 import pytest
@@ -9,8 +10,9 @@ from docx import Document
 from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer
-from analysis.answers.exports.memo import ANNEX, AUTHORS, TITLE, write_memo
+from analysis.answers.exports.memo import ANNEX, AUTHORS, TITLE, memo_content
 from analysis.answers.reproduction import Reproduction
+from analysis.answers.result import Result
 from analysis.estimation.estimates import Estimate
 from analysis.figures.case_chart import plot_cases
 from analysis.figures.case_rows import Case
@@ -39,11 +41,11 @@ def test_a_memo_has_the_printed_answer_and_the_citation(stored_sweep, tmp_path):
 
 
 @pytest.mark.slow
-def test_a_users_text_stays_text(stored_sweep, tmp_path):
+def test_a_users_text_stays_text(stored_sweep):
     results = Results(stored_sweep)
     answer = replace(results.answer(), question="<w:p> & $5\x07 Київ?", rows=())
-    path = write_memo(tmp_path / "memo.docx", answer, results.plot, Reproduction.of_folder(results.source))
-    assert Document(str(path)).paragraphs[0].text == "<w:p> & $5 Київ?"
+    content = memo_content(answer, results.plot, Reproduction.of_folder(results.source), results.limits)
+    assert Document(io.BytesIO(content)).paragraphs[0].text == "<w:p> & $5 Київ?"
 
 
 @pytest.mark.slow
@@ -76,22 +78,29 @@ def test_a_bad_path_is_refused_before_anything_is_written(words, message, stored
 
 
 @pytest.mark.slow
-def test_a_memo_is_a_current_document_in_british_english(tmp_path):
+def test_a_memo_is_a_current_document_in_british_english():
     def plot(axes):
         add_heading(axes, "aid of $5bn", [])
 
     answer = Answer("Question?", ["Answer."], ["case", "value"], [["eFP model", "1"]])
-    memo = Document(str(write_memo(tmp_path / "memo.docx", answer, plot, Reproduction.of_new_runs())))
+    memo = Document(io.BytesIO(memo_content(answer, plot, Reproduction.of_new_runs(), limits="")))
     assert memo.settings.element.xpath(".//*[@w:name='compatibilityMode']/@w:val") == ["15"]
     assert {*memo.styles.element.xpath(".//w:lang/@w:val")} == {"en-GB"}
     assert memo.inline_shapes[0]._inline.docPr.get("descr") == "Aid of $5bn"
     assert memo.tables[0].cell(1, 0).text == "eFP model"
 
 
+class WithoutTable(Result):
+    estimate_rows = plot = print
+
+    def answer(self):
+        return Answer("Question?", ["Answer."])
+
+
 def test_a_memo_without_a_name_replaces_no_file(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "memo.docx").write_bytes(b"edited")
-    path = write_memo(None, Answer("Question?", ["Answer."]), print, Reproduction.of_new_runs())
+    path = WithoutTable().memo()
     assert path.name == "memo-2.docx" and (tmp_path / "memo.docx").read_bytes() == b"edited"
 
 

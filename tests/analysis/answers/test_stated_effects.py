@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import random
 import re
 from itertools import chain
@@ -13,7 +14,7 @@ from matplotlib.collections import PolyCollection
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.answers.exports.memo import write_memo
+from analysis.answers.exports.memo import memo_content
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Verdict
@@ -80,7 +81,7 @@ def interacting(point):
 
 
 @pytest.mark.slow
-def test_the_title_the_tables_and_the_chart_cover_the_exported_cases(tmp_path):
+def test_the_title_the_tables_and_the_chart_cover_the_exported_cases():
     about = toy_results(GRID, interacting, runs=200).about("cost")
     effects, (_, *rows) = about.main_effects(by_case=True), about.answer().effects
     assert "falls by 22 to 44%" in about.finding()
@@ -88,8 +89,8 @@ def test_the_title_the_tables_and_the_chart_cover_the_exported_cases(tmp_path):
     assert [float(row[2].split()[0]) for row in rows] == pytest.approx(effects["change"].tolist(), abs=0.05)
     _, forest = about.plot(Figure(layout="constrained").subplots()).figure.axes
     assert [line.get_xdata()[0] for line in forest.lines] == effects["change"].tolist()
-    memo = write_memo(tmp_path / "memo.docx", about.answer(), about.plot, Reproduction({}))
-    assert len(Document(str(memo)).tables[1].rows) == 5
+    memo = memo_content(about.answer(), about.plot, Reproduction({}), about.limits)
+    assert len(Document(io.BytesIO(memo)).tables[1].rows) == 5
 
 
 def test_no_effect_is_averaged_across_either_of_two_interactions():
