@@ -15,7 +15,8 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
 
 PATIENCE = 400_000  # ms; some pages simulate for over a processor minute, beside other tests
-NAMES = ("chromium", "chromium-browser", "google-chrome")
+NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+"""In order of preference. The shell builds no browser window, which takes a processor second for each profile."""
 WORDS = (
     "--no-sandbox",
     "--disable-gpu",
