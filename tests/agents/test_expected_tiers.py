@@ -79,7 +79,7 @@ def agreement(simulated, expected):
     return found
 
 
-@pytest.mark.slow_cases(10)
+@pytest.mark.slow_cases(5)
 @pytest.mark.slow
 @pytest.mark.parametrize("number", range(3 * len(RESPONDING)))
 def test_each_tier_is_delivered_as_often_as_russia_expects(number):

@@ -158,6 +158,7 @@ def test_a_result_ignores_the_runs_that_resuming_adds(made):
     assert read(made.kind, result) == made.right
 
 
+@pytest.mark.long
 def test_a_result_ignores_values_that_resuming_puts_before_its_own():
     first = sweep({"reliability": [0.2, 0.8], "bad_faith": [0.1]}, out="out")
     right = read("sweep", ceasefire.load("out"))

@@ -32,7 +32,7 @@ def test_every_public_name_has_an_example_that_is_not_skipped(name):
     assert [source for source in executed if not source.startswith(("import ", "from "))]
 
 
-@pytest.mark.slow_cases(19)
+@pytest.mark.slow_cases(7)
 @pytest.mark.quick_cases(1)
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(

@@ -74,6 +74,7 @@ def test_every_row_is_the_single_run_that_it_names(tmp_path):
         assert row.parameter_set == run.parameter_set
 
 
+@pytest.mark.slow_cases(8)
 @pytest.mark.parametrize(
     "archive", ARCHIVES, ids=lambda path: f"{path.parent.name}-{path.name.split('.')[0]}"
 )

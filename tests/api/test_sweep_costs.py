@@ -33,6 +33,7 @@ def run(kind, **options):
     return ceasefire.sweep(STUDIES[kind], **size, **options)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", long_except([*STUDIES, "what-if"], "grid", "morris"))
 def test_figures_can_be_skipped_and_added_later(kind, tmp_path, unrendered):

@@ -178,6 +178,7 @@ def test_resuming_prefers_a_folder_that_was_just_begun_to_that_of_another_sweep(
     assert default_folder(Study(**GRID), resume=True) == begun
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_longer_list_is_added_to_its_own_folder_after_another_grid():
     first = sweep({"reliability": [0.2, 0.8]}, figures=False, **SMALL)

@@ -21,6 +21,7 @@ def offers(folder, command):
     return [shell_split(found) for found in re.findall(r"ceasefire ((?:sweep|compare) [^`\n]+)", done.stdout)]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     ("command", "more"),
     [

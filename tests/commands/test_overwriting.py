@@ -138,6 +138,7 @@ def test_effects_does_not_write_through_a_link_into_its_results(stored_sweep):
     assert "overwrite the input" in refused("effects results --out out")
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_comparison_is_saved_beside_its_events_but_not_over_them():
     for name in ("events.csv", "course.csv"):

@@ -111,6 +111,7 @@ def test_a_report_needs_no_extra_and_has_each_number_under_its_heading(
         assert is_shown(row["direct war per year (%)"], *ends(own, "war"))
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(("basis", "main_level"), [("", "calibrated"), ("fixed_parameters = true", "medium")])

@@ -60,6 +60,7 @@ def assert_only_replaced_files_are_gone(before, written):
     )
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_a_folder_has_the_answers_to_all_questions_since_its_runs_last_changed(seed):
@@ -76,7 +77,7 @@ def test_a_folder_has_the_answers_to_all_questions_since_its_runs_last_changed(s
         assert_only_replaced_files_are_gone(before, files)
 
 
-@pytest.mark.slow_cases(4)
+@pytest.mark.slow_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_after_any_history_a_folder_has_the_last_export_of_each_kind_and_all_users_files(seed, monkeypatch):

@@ -139,6 +139,7 @@ def test_a_valid_list_that_looks_like_a_slip_gets_a_warning(typed, advised):
     assert [warning.split()[-1] for warning in possible_slips([typed])] == advised
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_single_range_runs_as_one_uncertain_value_and_says_so(tmp_path):
     words = "sweep --vary reliability=0.2..0.8 --runs 4 --days 5 --workers 1"

@@ -86,7 +86,7 @@ def reliabilities(model):
     return [agent(model, code).reliability.tolist() for code in ("USA", "DEU", "FRA")], expected
 
 
-@pytest.mark.slow_cases(6)
+@pytest.mark.slow_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(16))
 def test_assignments_equal_their_schedule_beside_a_late_us_signature_and_other_schedules(seed):

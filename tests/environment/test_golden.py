@@ -107,7 +107,12 @@ def test_the_event_log_matches_the_golden_transcript(framework):
 
 @pytest.mark.parametrize(
     "numbers",
-    [range(40), WITH_DEFAULT_RULES[:40], pytest.param(fingerprints.NUMBERS[40:], marks=pytest.mark.slow)],
+    [
+        range(40),
+        WITH_DEFAULT_RULES[:40],
+        pytest.param(fingerprints.NUMBERS[40:160], marks=pytest.mark.slow),
+        pytest.param(fingerprints.NUMBERS[40:], marks=pytest.mark.long),
+    ],
 )
 def test_random_configurations_match_their_stored_fingerprints(numbers):
     written = {n: text for n, text in fingerprints.written().items() if n in numbers}

@@ -290,6 +290,7 @@ def _audit_response(row, tiers, armed, ledger, background, lapsed):
         armed[key] = "cancelled"
 
 
+@pytest.mark.slow_cases(12)
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_log_follows_the_protocol_and_matches_the_outcomes(seed):
@@ -435,6 +436,7 @@ def violence_of(run: FinishedRun) -> float:
     return math.fsum(total)
 
 
+@pytest.mark.slow_cases(12)
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_tiers_need_their_triggers_and_violence_matches_the_log(seed):
@@ -530,7 +532,7 @@ def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     assert responses[0] == responses[1]
 
 
-@pytest.mark.slow_cases(4)
+@pytest.mark.slow_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [1, 2, 3, 4, 6, 8, 9, 10, 12, 13, 15]

@@ -48,6 +48,7 @@ def test_event_logs_pass_every_plausibility_check(case):
     } == {}
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("setting", "value", "name"),

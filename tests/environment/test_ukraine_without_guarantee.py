@@ -137,6 +137,7 @@ def test_the_baseline_keeps_entry_and_term_if_it_binds_ukraine_or_has_the_old_ru
     assert (baseline.world.entry_day, baseline.world.p.entry_term_days) == (10, 1)
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_sweep_over_the_term_has_one_baseline(tmp_path):
     results = ceasefire.sweep(

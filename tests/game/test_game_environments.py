@@ -71,6 +71,7 @@ def test_a_vector_environment_reports_the_largest_seed() -> None:
     assert gymnasium.make_vec(ID, 1, days=20).reset(seed=2**64 - 1)[1]["seed"].tolist() == [2**64 - 1]
 
 
+@pytest.mark.slow_cases(2)
 @pytest.mark.parametrize("settings", [BUSY, ATTACK, {"days": 400, "standing_orders": True}])
 def test_no_observation_is_changed_by_its_bounds(settings: dict) -> None:
     table, choices = ceasefire.game.env(SEATS, **settings), np.random.default_rng(1)

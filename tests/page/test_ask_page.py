@@ -50,6 +50,7 @@ RELEASED = {  # address: the section that it opens, and words there on a server 
     "q=kept&at=questions": ("ask", "reliability of 90%", "reliability of 90%"),
 }
 PARTLY_SHOWN = ("tempted=strongly&partners=0.6&us=without&day=1825", "q=hawkish&partners=0.9")
+ONE_FOR_EACH_SECTION = [*{section: address for address, (section, *_) in RELEASED.items()}.values()]
 
 
 def notches(page):
@@ -89,11 +90,15 @@ def more(context, served):
 
 
 @pytest.mark.slow_cases(1)
-@pytest.mark.parametrize("where", ["served", "exported"])
-def test_the_addresses_of_releases_0_5_and_0_6_still_work(context, request, where):
+@pytest.mark.parametrize(
+    ("where", "addresses"),
+    [("served", [*ONE_FOR_EACH_SECTION, PARTLY_SHOWN[0]]), ("served", RELEASED), ("exported", RELEASED)],
+)
+def test_the_addresses_of_releases_0_5_and_0_6_still_work(context, request, where, addresses):
     home = request.getfixturevalue(where)
     page = context.new_page()
-    for address, (section, on_server, in_export) in RELEASED.items():
+    for address in addresses:
+        section, on_server, in_export = RELEASED[address]
         page.goto("about:blank")
         open_page(page, f"{getattr(home, 'address', home)}#{address}")
         if where == "exported" and in_export is None:
@@ -198,6 +203,7 @@ def test_an_export_says_that_it_cannot_answer_and_names_the_nearest_case(context
     assert squares(page) == expected_squares("us") and notches(page) == "plan 0.41 18 other open 0"
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(("width", "height"), [(1280, 800), (390, 664)])
 def test_pressing_more_shows_the_search_for_settings(context, served, width, height):
     page = context.new_page()

@@ -52,6 +52,7 @@ def test_one_jump_shows_all_three_tiers_acting_and_steps_then_take_an_hour():
     assert model.time == pytest.approx(start + steps + OPENING["hours_per_step"])
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["plan", "snapback", "collective-defence", "two-sided", "none"])
 def test_the_jumps_stop_once_within_each_major_attack_and_change_no_event(framework):

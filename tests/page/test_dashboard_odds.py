@@ -86,6 +86,7 @@ def test_a_firmer_united_states_has_a_higher_curve():
     assert all(lower < higher for lower, higher in pairwise(levels))
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("stance", STANCES)
 def test_the_controls_give_the_runs_behind_the_curves(stance):
     runs = arms_of(compared(precomputed.request_of(stance, 0.7), 8))["plan"]
@@ -121,6 +122,7 @@ OTHER_SETTINGS = [
 ]
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.parametrize(("settings", "option"), OTHER_SETTINGS)
 def test_other_settings_get_a_command_and_none_of_the_plans_numbers(settings, option):
     first = visitor_model(OPENING, {})
@@ -154,6 +156,7 @@ def test_a_control_at_its_default_keeps_the_curves_unless_it_fixes_a_calibrated_
 COMBINED = {"framework": "snapback", "violator": "high"}
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("settings", long_except([COMBINED, *(each for each, _ in OTHER_SETTINGS)], COMBINED))
 def test_the_command_runs(settings, tmp_path):
     model = visitor_model(OPENING | settings | {"days": 20}, {})

@@ -22,6 +22,7 @@ WATCHED = "run=1-5&model=11"
 """Release 1.2.0 added this to any link once the visitor had moved the replay."""
 
 
+@pytest.mark.long
 def test_a_replay_keeps_its_version_and_a_new_one_names_the_current_version(context, served):
     replication, days = next((k, run[1]) for k, run in enumerate(ANSWERS["replays"]) if run[0] != "survived")
     page = open_page(context.new_page(), f"{served.address}#run=1-{replication}&model=11&cease-fire={EUROPE}")
@@ -33,6 +34,7 @@ def test_a_replay_keeps_its_version_and_a_new_one_names_the_current_version(cont
     assert f"model={SEMANTICS}" in page.url and "model_version" not in page.url
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("question", ["q=europe", f"q=own&own={SHORT}&vary={VARY}"], ids=["preset", "varied"])
 def test_a_question_is_simulated_under_its_version_instead_of_being_looked_up(context, served, question):

@@ -185,6 +185,7 @@ def test_a_retaliation_is_described_as_one() -> None:
     assert "Ukraine strikes back with deep strikes." in captions(played(ATTACK, reply, COLLAPSE))
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", frameworks.shipped())
 def test_every_log_can_be_played(framework: str) -> None:

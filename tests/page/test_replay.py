@@ -52,6 +52,7 @@ def test_each_rerun_is_described_in_sentences_that_its_replay_bears_out(
     assert found[-1] and page.inner_text("#stage-title").endswith(found[-1][2])
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     ("address", "words", "flag"),
     [

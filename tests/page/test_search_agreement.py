@@ -10,6 +10,7 @@ from experiments.settings.scenario import resolve
 from experiments.settings.table import key_of
 from tests.support.browsers import open_page
 from tests.support.command_line import printed
+from tests.support.tiers import long_except
 
 QUERIES = [
     *(
@@ -44,11 +45,12 @@ def test_settings_quantities_and_menus_have_separate_entries(known):
     assert len(known["search"]["index"]) == len(search.all_meanings()) + len(known["quantities"]) + 2
 
 
-def test_the_browser_ranks_as_python_does(page, known):
+@pytest.mark.parametrize("every", long_except([4, 1], 4))
+def test_the_browser_ranks_as_python_does(page, known, every):
     specs = known["parameters"] + known["optional"]
     everyday = [word for words in search.RELATED for word in words.split()]
     queries = [*QUERIES, *ODD_QUERIES, *everyday, *search.PHRASES, *tables.OTHER_NAMES]
-    queries += [spec["key"] for spec in specs[::20]]
+    queries = [*queries, *(spec["key"] for spec in specs[::20])][::every]
     found = page.evaluate(
         """async ([queries, specs, given]) => {
           const { ranked } = await import("./search.js");
@@ -106,10 +108,11 @@ def test_ask_takes_a_size_in_its_field(page):
     assert field.input_value() == "600000"
 
 
-def test_the_three_routes_lead_to_the_same_setting(page, known):
+@pytest.mark.parametrize("every", long_except([4, 1], 4))
+def test_the_three_routes_lead_to_the_same_setting(page, known, every):
     page.click("#more summary")
     labels = {spec["key"]: spec["label"] for spec in known["parameters"] + known["optional"]}
-    for query in QUERIES:
+    for query in [*QUERIES][::every]:
         with pytest.raises(BadInput) as refusal:
             resolve(settings={query.replace(" ", "_"): 1})
         listed = printed("run", "--explain", query).split()[0]

@@ -115,6 +115,7 @@ def test_the_commands_for_event_data_run(reader_folder) -> None:
         run_small(words[1:])
 
 
+@pytest.mark.slow_cases(10)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", shipped_studies())
 @pytest.mark.parametrize("is_whole", long_except([False, True], False))

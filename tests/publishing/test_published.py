@@ -314,7 +314,7 @@ def test_options_that_would_have_no_effect_are_refused(words, tmp_path):
     assert not [*tmp_path.iterdir()]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("unrendered")
 def test_a_small_study_is_simulated_again_with_the_committed_estimates(tmp_path):
     """Detect estimators that have changed although `experiments.versioning.identity.ESTIMATOR` has not."""

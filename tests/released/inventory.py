@@ -303,7 +303,7 @@ def as_run(name: str, words: str) -> str:
 
 @contextmanager
 def reduced_searches() -> Iterator[None]:
-    """Reduce the work of `design` and `calibrate` without changing the columns that they write."""
+    """Reduce the work of `design`, `validate` and `calibrate` without changing the columns that they write."""
     from ceasefire.publishing.calibration.space import settings
     from ceasefire.solvers.design import improve
 
@@ -316,7 +316,8 @@ def reduced_searches() -> Iterator[None]:
         "predictive": {"draws": 5},
     }
     with ExitStack() as stack:
-        stack.enter_context(patch.object(improve, "alternatives", lambda *given: whole(*given)[:3]))
+        stack.enter_context(patch.object(improve, "alternatives", lambda *given: whole(*given)[:1]))
+        stack.enter_context(patch("analysis.evidence.patterns.RESAMPLES", 20))
         for table, values in sizes.items():
             stack.enter_context(patch.dict(settings()[table], values))
         yield

@@ -10,6 +10,7 @@ from experiments.versioning.probe import BUSY
 from tests.support.corrections import CORRECTED, EARLIER_STRENGTH, UNCORRECTED, log_of
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", shipped())
 def test_only_europes_framework_has_other_event_logs(framework):

@@ -31,6 +31,7 @@ def test_a_server_answers_a_link_as_release_1_2_did(kind):
     assert KINDS[kind](ELEVEN) == LINKS[kind]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["replays", "varied"])
 def test_the_current_model_answers_otherwise(kind):

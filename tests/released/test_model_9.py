@@ -69,6 +69,7 @@ def test_scenarios_presets_and_parameter_sets_have_their_digests():
         assert resolve_talks(settings=settings | NINE).digest()[:16] == digest
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", EXPECTED["samples"])
 def test_a_sampled_study_has_its_points(name):

@@ -40,6 +40,7 @@ from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
 from tests.released.signatures import accepts, parsed, signature_of
 from tests.support.command_line import ceasefire
+from tests.support.tiers import long_except
 
 HERE = Path(__file__).parent
 RELEASES = sorted(path.parent.name for path in HERE.glob("*/inventory.json"))
@@ -640,6 +641,9 @@ def test_stored_results_keep_the_meaning_that_reliability_had_in_their_version(s
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize(
+    "stored", long_except(STORED, "semantics-3", "semantics-9", f"semantics-{SEMANTICS}"), indirect=True
+)
 def test_trace_of_stored_results_gives_commands_only_for_the_versions_that_this_release_includes(
     stored: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

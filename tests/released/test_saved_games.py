@@ -26,19 +26,31 @@ from tests.released.saved_games import (
 )
 
 FOLDERS = sorted((Path(__file__).parent / "games").iterdir())
+LATEST = [folder for folder in FOLDERS if folder.name[0].isdigit()][-1]
 QUICK = {
     "coalition-finished",
     "usa-unfinished",
     "russia-attacks-unfinished",
     "coalition-framework-unfinished",
 }
+COSTLY = {
+    "exercise-simulated",
+    "exercise-simulated-firm",
+    "talks-guarantee-decline",
+    "talks-guarantee-support",
+}
+"""Variants of other saved games. `.ci/run` plays only those of the latest release."""
+
+
+def tier_of(folder, name, quick):
+    if name in quick:
+        return ()
+    return pytest.mark.long if name in COSTLY and folder != LATEST else pytest.mark.slow
 
 
 def cases(kind, quick=()):
     return [
-        pytest.param(
-            folder / f"{name}.json", expected, id=name, marks=() if name in quick else pytest.mark.slow
-        )
+        pytest.param(folder / f"{name}.json", expected, id=name, marks=tier_of(folder, name, quick))
         for folder in FOLDERS
         for name, expected in json.loads((folder / EXPECTED).read_text("utf-8")).get(kind, {}).items()
     ]

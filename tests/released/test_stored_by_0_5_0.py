@@ -74,7 +74,7 @@ def test_the_unfinished_exercise_continues_to_the_finished_one_in_the_terminal(t
     assert TalksGame.load(path).record() == TalksGame.load(FOLDER / "exercise-finished.json").record()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_server_gives_the_numbers_of_the_exercise_links():
     parts = Parts()
 

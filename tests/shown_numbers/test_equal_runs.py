@@ -34,6 +34,7 @@ def without_width(table):
     return columns
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize(

@@ -25,8 +25,8 @@ from tests.shown_numbers.kinds import KINDS, WHY_REOPENED
 from tests.support.command_line import ROOT
 from tests.support.tiers import long_except
 
-VARIANTS = {"curve", "posterior", "what-if of two frameworks"}
-"""The kinds whose answers share their code with another."""
+FIRST_KINDS = {kind.writer: name for name, kind in reversed(KINDS.items())}
+"""For each class that writes answers, the first kind of result that it serves."""
 
 
 def csv_numbers(content):
@@ -106,7 +106,7 @@ def writer_of(result):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.parametrize("name", long_except(KINDS, *KINDS.keys() - VARIANTS))
+@pytest.mark.parametrize("name", long_except(KINDS, *FIRST_KINDS.values()))
 def test_each_number_stands_under_its_case_its_unit_and_its_interval(name, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     # Charts are read from their figures, so no picture is rendered.

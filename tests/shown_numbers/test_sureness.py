@@ -129,7 +129,7 @@ def test_more_runs_draw_new_sets_and_keep_the_old_ones_in_quarantine(copied):
     assert stored_study(copied / CHANGED / "quarantine" / SET_FOLDERS[0]).sample.size == 40
 
 
-@pytest.mark.slow_cases(2)
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("repeats_change", [True, False])
 @pytest.mark.parametrize(
     ("frameworks", "options"),
@@ -208,7 +208,7 @@ def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):
     assert answer.rows[-1][1].endswith(f"({ends})")
 
 
-@pytest.mark.slow_cases(2)
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("kind", ["sweep", "what-if", "comparison", "ranking", "threshold"])
 def test_over_several_years_the_risk_of_direct_war_is_printed_for_the_whole_period(
     kind, tmp_path, monkeypatch

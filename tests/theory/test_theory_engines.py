@@ -95,6 +95,7 @@ def test_every_check_has_a_unique_name_and_a_description():
         assert oracle.worlds, oracle.name
 
 
+@pytest.mark.slow_cases(9)
 @pytest.mark.slow
 @pytest.mark.parametrize("oracle", long_except(ORACLES, *EXACT, *CHEAP), ids=names)
 def test_the_engine_matches_the_closed_form_with_enough_power(oracle):
@@ -120,6 +121,7 @@ def test_a_planted_two_percent_error_is_detected_at_full_size(oracle):
     check_planted(oracle, oracle.full, ERROR)
 
 
+@pytest.mark.slow_cases(12)
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("oracle", ORACLES, ids=names)
 def test_both_engines_give_identical_logs_in_the_simplified_scenarios(oracle):

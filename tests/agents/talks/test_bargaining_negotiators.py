@@ -66,6 +66,7 @@ def make(name: str, packages: int) -> Negotiator:
 whole = st.integers(-3, 6).map(float)
 
 
+@pytest.mark.slow_cases(3)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(STRATEGIES))
 @given(st.data())

@@ -47,7 +47,7 @@ def test_a_what_if_has_the_quantity_and_the_runs_before_and_after(tmp_path, monk
     assert str(ceasefire.load(results.folder)) == str(pickle.loads(pickle.dumps(results)))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_study_of_all_assumptions_gains_a_row(tmp_path):
     results = ceasefire.sweep({"sample": {"method": "assumptions", "size": 4}}, tmp_path / "all", **SMALL)
     assert results.summary().loc["cost", "mean"] == pytest.approx(results.tidy("cost")["estimate"].item())

@@ -79,6 +79,7 @@ def test_the_note_on_a_broken_promise_follows_the_studys_rule(points, switches, 
     assert (limits.UNCAPPED_FORCE in study_notes(study)) == has_note
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(

@@ -105,6 +105,7 @@ def check_outputs(result, warning):
         assert all(squeezed(sentence) in squeezed(text) for sentence in sentences for text in texts)
 
 
+@pytest.mark.slow_cases(2)
 @pytest.mark.parametrize(
     "seed", [*range(3), *(pytest.param(k, marks=pytest.mark.long) for k in range(3, 120))]
 )
@@ -276,6 +277,7 @@ def test_the_main_chart_shows_the_contribution_and_names_its_reference_values():
     assert texts["notes"].strip().count("\n") <= 2
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "parameters",

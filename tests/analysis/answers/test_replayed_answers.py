@@ -100,6 +100,7 @@ def test_a_stored_count_is_a_yearly_rate_without_a_replay(swept, replayed, colum
     assert not replayed
 
 
+@pytest.mark.slow_cases(2)
 @pytest.mark.parametrize(
     ("name", "own"),
     [
@@ -205,6 +206,7 @@ def test_a_rise_in_attacks_that_comes_only_from_survival_vanishes_on_the_same_da
     assert abs(fair["estimate"].item()) < 0.02
 
 
+@pytest.mark.long
 def test_the_same_days_work_with_all_assumptions_varied(small):
     results = ceasefire.sweep(
         {"sample": {"method": "assumptions", "size": 4}}, **small | {"runs": 3, "days": 365}
@@ -252,6 +254,7 @@ def test_a_replay_calls_the_step_of_an_own_class(small):
     assert 3 in set(results.events("opportunity", actor="Russia")["level"])
 
 
+@pytest.mark.long
 def test_an_own_class_replays_without_its_failed_runs(small):
     with pytest.raises(CeasefireError):
         ceasefire.compare(russia=Brittle, **small)

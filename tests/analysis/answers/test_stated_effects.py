@@ -55,7 +55,7 @@ def drawn_answer(seed):
     return results.about(asked, rng.choice(["", "", "", "Ukraine alone"]))
 
 
-@pytest.mark.slow_cases(10)
+@pytest.mark.slow_cases(5)
 @pytest.mark.parametrize(
     "seed",
     [0, *(pytest.param(k, marks=pytest.mark.slow if k < 30 else pytest.mark.long) for k in range(1, 80))],

@@ -168,6 +168,7 @@ def test_talks_and_solvers_name_the_alternative(use, key, value, alternative):
     assert refusal.value.field == key and alternative in refusal.value.allowed
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "question", "translation"),

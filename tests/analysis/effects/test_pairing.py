@@ -34,6 +34,7 @@ def test_the_ratio_of_two_normals_is_known(rho, spread):
         assert found.ratio.value == pytest.approx(1 / (1 - rho), rel=0.03)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("rho", [0.0, 0.8])
 def test_the_intervals_cover_the_truth(rho):

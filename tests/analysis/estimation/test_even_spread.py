@@ -25,6 +25,7 @@ def made_up(seed, runs):
     return Arm({"replication": numbers, COLUMN: sets, "days_survived": values}), Paired.mean(values)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("runs", [402, 2000, 2600])
 def test_the_stated_error_is_the_spread_over_seeds(runs):

@@ -59,6 +59,7 @@ def test_a_planted_assumption_is_named_first_with_the_change_at_its_ends(seed):
     assert (first.at_low.value, first.at_high.value) == pytest.approx((-0.02, -0.1), abs=0.03)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [0.0, 0.03])
 def test_a_change_that_depends_on_nothing_names_an_assumption_in_at_most_one_trial_in_ten(size):

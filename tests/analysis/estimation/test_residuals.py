@@ -91,7 +91,7 @@ LATE_ATTACKS = {**TEMPTED, "endings.collapse_hours": 700.0, "war.per_exchange": 
 """Attacks take a month to succeed, so many that begin in the first year fall due after it."""
 
 
-@pytest.mark.slow_cases(2)
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("framework", "settings"),

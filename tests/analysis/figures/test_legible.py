@@ -64,6 +64,7 @@ def test_the_measure_finds_each_fault(place, text, fault):
     assert chart_faults(figure) == ([fault] if fault else [])
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", long_except(KINDS, "what-if", "threshold"))
 def test_the_charts_of_every_kind_of_folder_are_legible(name, tmp_path, monkeypatch):

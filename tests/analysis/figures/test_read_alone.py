@@ -54,6 +54,7 @@ def test_a_count_starts_at_zero_and_its_change_does_not(others):
     assert (changes.child_axes or [changes])[0].get_ylim()[0] < -1
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("level", [20, -20])
 def test_the_axis_of_a_users_own_outcome_includes_zero_and_every_value(level):
     class Counting(ceasefire.Russia):

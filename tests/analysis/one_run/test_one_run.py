@@ -88,7 +88,7 @@ def test_the_summary_counts_the_states_that_respond():
     assert "1 of 2 coalition states responds; 20% of the strength called arrives, 30% is required." in text
 
 
-@pytest.mark.slow_cases(2)
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["multi-tier", "observe-only", "article-5", "two-sided"])
 def test_a_summary_begins_with_the_ending_and_fits_on_a_screen(framework):

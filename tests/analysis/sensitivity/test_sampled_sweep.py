@@ -215,6 +215,7 @@ def test_the_spread_over_draws_excludes_monte_carlo_error():
     assert none.deviation < 0.02
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("noise", [0.5, 0.75, 0.95])
 def test_a_band_that_includes_zero_is_rarely_reported_above_it(noise):

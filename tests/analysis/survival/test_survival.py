@@ -236,6 +236,7 @@ def test_every_point_is_compared_with_its_own_baseline():
     assert every["ratio"].to_numpy() == pytest.approx([1.0, 1.0], abs=0.25)
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", [0.5, 1.0, 1.7])
 def test_the_interval_of_the_weibull_shape_has_nominal_coverage(shape):

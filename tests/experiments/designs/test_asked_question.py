@@ -38,6 +38,7 @@ def test_the_file_names_the_quantity_and_reads_back_unchanged(kind):
     assert " on cost" in stored(override(reopened, "test", quantity="cost"))["question"]
 
 
+@pytest.mark.slow_cases(12)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", shipped_studies())
 def test_a_built_in_study_keeps_its_question(name):

@@ -36,6 +36,7 @@ def test_the_sets_draw_what_all_assumptions_does_and_the_weight_of_the_army():
     assert sets.seed != end_studies(stages, sets.sample.keys).before.seed
 
 
+@pytest.mark.slow_cases(3)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "options"),

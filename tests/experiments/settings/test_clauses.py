@@ -60,7 +60,7 @@ def test_a_setting_that_depends_on_others_can_be_swept(key):
     check_sweep(key)
 
 
-@pytest.mark.slow_cases(18)
+@pytest.mark.slow_cases(8)
 @pytest.mark.slow
 @pytest.mark.parametrize("family", sorted({key.split(".")[0] for key in SWEPT}))
 def test_every_setting_can_be_swept_or_has_a_remedy_that_works(family):

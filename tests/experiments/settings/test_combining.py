@@ -206,6 +206,7 @@ def test_the_table_leads_every_name_to_one_row():
     assert all(0 < len(row.label) <= 60 for row in rows.values())
 
 
+@pytest.mark.slow_cases(12)
 @pytest.mark.parametrize("name", cases((name,) for name in VALUES))
 def test_a_name_means_the_same_on_every_route(name):
     assert_all_give(ONE_SOURCE, meaning(name, VALUES[name][0]), {name: VALUES[name][0]})
@@ -254,6 +255,7 @@ def test_the_web_app_accepts_no_file_under_a_partys_short_name():
         CeasefireRequest.parse({"settings": {"russia": "mine.py:Mine"}})
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.parametrize("frameworks", [("plan",), ("plan", "article-5")])
 @pytest.mark.parametrize(

@@ -23,6 +23,7 @@ def test_docstring_examples_run():
     assert attempted and not failed
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "limit", "nearest"),

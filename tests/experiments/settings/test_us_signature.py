@@ -46,6 +46,7 @@ def reliabilities(scenario, day, view="actual"):
     return list(World(scenario.framework, getattr(period, view)).reliability[2])
 
 
+@pytest.mark.slow_cases(12)
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("seed", range(40))
 def test_only_the_united_states_waits_and_then_has_the_reliability_that_it_would_otherwise_have(seed):

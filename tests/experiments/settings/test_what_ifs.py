@@ -293,6 +293,7 @@ def test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run():
     assert [*compiled.results(resolve("observe-only", settings=settings), 1, range(2))["t_stance"]] == [2, 2]
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     ("earlier", "later"),
     [

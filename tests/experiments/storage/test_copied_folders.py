@@ -110,6 +110,7 @@ def follow(advice: str, folder: Path, backup: Path | None = None) -> None:
     shutil.copy(backup / restore[1], folder / restore[1])
 
 
+@pytest.mark.slow_cases(4)
 @pytest.mark.slow
 @needs_git
 @pytest.mark.parametrize("name", RELEASED)

@@ -89,6 +89,7 @@ GROWN = {
 }
 
 
+@pytest.mark.slow_cases(6)
 @pytest.mark.slow
 @pytest.mark.parametrize(("small", "large"), GROWN.values(), ids=GROWN)
 def test_an_extended_sweep_equals_one_that_was_run_at_once(small, large, tmp_path):

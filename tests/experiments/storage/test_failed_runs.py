@@ -65,6 +65,7 @@ def test_every_answer_counts_the_failures_until_resuming_has_repeated_them():
     assert stored(Path("out")) == stored(sweep("whole").folder) and inspect_folder(Path("out")).complete
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     "route",
     [
@@ -97,6 +98,7 @@ def test_a_sampled_study_counts_its_failures_and_says_what_russia_knows_of_own_p
         assert f"leave out {results.failed} failed runs" in notes and OWN_PARTNERS in notes
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("is_interrupted", [False, True])
 def test_successful_runs_stay_as_they_are_even_if_they_cannot_be_repeated(is_interrupted, monkeypatch):
     def interrupt(*_):

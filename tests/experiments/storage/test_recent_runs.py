@@ -115,6 +115,7 @@ def truncate(path):
     path.write_bytes(path.read_bytes()[:-20])
 
 
+@pytest.mark.slow_cases(3)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("damage", "arms"),

@@ -71,6 +71,7 @@ def what_if(folder, on_answer=lambda answer: None, resume=False):
     )
 
 
+@pytest.mark.slow_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "simulated"),

@@ -152,6 +152,7 @@ def test_few_talks_fail_although_a_last_text_would_pass_under_the_mediators_thre
     assert talks({"talks.pressure": 0.5}, 60)["missed"].sum() <= 3
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize("key", ["forecast.years", "forecast.tempo", "forecast.shift"])
 def test_the_other_side_is_judged_by_the_most_likely_forecast_unless_it_is_set(key):
     """A sampled forecast is not common knowledge, so setting the same value can change the talks."""

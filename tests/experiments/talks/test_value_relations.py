@@ -72,6 +72,7 @@ def test_faster_attribution_lowers_the_violence_per_year_of_peace():
     assert changes(intensity, "monitoring", "joint", "observers").max() < 0.0
 
 
+@pytest.mark.slow_cases(1)
 @pytest.mark.parametrize(
     ("key", "levels"),
     [("talks.given_term", ("5", "15", "20", "30", "50")), ("reliability", (0.0, 0.22, 0.6, 1.0))],

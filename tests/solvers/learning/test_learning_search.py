@@ -104,6 +104,7 @@ def test_a_weak_search_is_reported_as_failed(tmp_path):
     assert not any(row["succeeded"] for row in json.loads(printed(*words, "--format", "json"))["policies"])
 
 
+@pytest.mark.long
 def test_a_search_that_makes_russia_worse_off_is_reported_as_failed(monkeypatch):
     monkeypatch.setattr(search, "policy_at", lambda _: search.Policy(precision=0.001))
     result = ceasefire.learn(generations=0, runs=80, days=20, workers=1)
