@@ -189,15 +189,6 @@ DEFINITIONS = {
     "two-sided": "The two-sided plan also has consequences for breaches by Ukraine.",
 }
 """What an answer says about the short names that a reader may not know."""
-PLAIN_PHRASES = {
-    "collective-defence": "under NATO-style collective defence",
-    "delegated-command": "with a commander who may act at once",
-    "forward-tripwire": "with a force on the front line",
-    "multi-tier-europe": "with Europe replacing the United States",
-    "snapback": "under sanctions snapback",
-    "two-sided": "under a plan that also binds Ukraine",
-}
-"""How a paragraph, which is quoted without those definitions, places a result under these frameworks."""
 
 
 def define_framework(framework: str, study: Study) -> str:

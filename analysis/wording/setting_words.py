@@ -130,7 +130,7 @@ def place_words(key: str, value: object) -> str:
         return usual if ratio else "zero"
     if abs(ratio - 1) <= NEARLY_EQUAL:
         return f"{positional(100 * abs(ratio - 1), 2)}% {'above' if ratio > 1 else 'below'} {usual}"
-    multiple = _multiple(ratio)
+    multiple = multiple_words(ratio)
     return f"{multiple} {usual}" if ratio > 1 or multiple.endswith("half") else f"{multiple} of {usual}"
 
 
@@ -155,12 +155,12 @@ def _relative_clause(key: str, value: object) -> str:
     if ratio == 0 and "0" in label.comparisons:
         return label.comparisons["0"].format(**label.parts)
     if ratio and abs(ratio - 1) > NEARLY_EQUAL and ANY_VALUE in label.comparisons:
-        return label.comparisons[ANY_VALUE].format(times=_multiple(ratio), **label.parts)
+        return label.comparisons[ANY_VALUE].format(times=multiple_words(ratio), **label.parts)
     place = place_words(key, value)
     return f"{label.phrase} is {place}" if place else ""
 
 
-def _multiple(ratio: float) -> str:
+def multiple_words(ratio: float) -> str:
     """Return a ratio as it stands before "as much": "twice", "40%", "about a third" or "about 1.7 times"."""
     for fraction, name in FRACTIONS.items():
         if math.isclose(ratio, fraction):
@@ -188,6 +188,11 @@ def setting_name(key: str) -> str:
     ('the size of the Western land force', 'my label')
     """
     return label_of(key).phrase
+
+
+def setting_topic(key: str) -> str:
+    """Return a setting as a paragraph names it, for a reader who does not know the model."""
+    return label_of(key).topic or setting_name(key)
 
 
 def setting_label(key: str) -> str:
@@ -375,16 +380,19 @@ def _dated_clause(settings: Mapping[str, Any], day_key: str) -> str:
 
 def _clause(key: str, value: object) -> str:
     """Return the clause for one setting."""
+    return from_template({ANY_VALUE: "{label} is {value}", **label_of(key).clauses}, key, value)
+
+
+def from_template(templates: Mapping[str, str], key: str, value: object, **further: str) -> str:
+    """Return the template for a value, filled with the usual words and any `further` ones; empty if there is none."""
     label, words = label_of(key), value_name(key, value)
     stored = _stored(label, plain(value))
-    if stored in label.clauses:
-        return label.clauses[stored].format(**label.parts)
-    return label.clauses.get(ANY_VALUE, "{label} is {value}").format(
-        label=label.phrase,
-        value=words,
-        number=words.removesuffix(f" {label.unit}"),
-        percent=words.removesuffix(label.unit.removeprefix("%")),
-        times=MULTIPLES.get(stored, f"{words} times"),
-        when=words if ends_of(value) else f"on {words}",
-        **label.parts,
-    )
+    fields = {
+        "label": label.phrase,
+        "value": words,
+        "number": words.removesuffix(f" {label.unit}"),
+        "percent": words.removesuffix(label.unit.removeprefix("%")),
+        "times": MULTIPLES.get(stored, f"{words} times"),
+        "when": words if ends_of(value) else f"on {words}",
+    }
+    return templates.get(stored, templates.get(ANY_VALUE, "")).format(**fields | further, **label.parts)

@@ -42,8 +42,12 @@ class Label:
     """How its kind of value is shown."""
     trend: str = ""
     """A clause that says that the setting increases: "the partners take longer to arrive". Most have none."""
+    topic: str = ""
+    """The name in a paragraph, if `phrase` would puzzle a reader who does not know the model."""
+    cases: Mapping[str, str] = field(default_factory=dict)
+    """Templates of phrases that introduce a case, by stored value: "if the guarantee is signed at once"."""
     places: Mapping[str, str] = field(default_factory=dict)
-    """Templates of phrases that place a result at a value, by stored value: "with a 90-day delay"."""
+    """Templates of the shorter phrases for a case whose setting has been named: "with no delay"."""
 
     @property
     def text(self) -> str:
@@ -97,6 +101,8 @@ def label_of(key: str, as_released: bool = False) -> Label:
                 clauses=_clauses("clauses", form),
                 comparisons=_clauses("comparisons", form),
                 trend=wording["trends"].get(form, "").format(**parts),
+                topic=wording["topics"].get(form, "").format(**parts),
+                cases=_clauses("cases", form),
                 places=_clauses("places", form),
                 parts=parts,
                 form=form,

@@ -10,14 +10,12 @@ from typing import Any
 from analysis.answers.exports.tidy import factors as tidy_columns
 from analysis.answers.study_facts import StudyFacts, TableLine
 from analysis.answers.without_effect import unused_change, unused_factors
-from analysis.answers.words.statements import is_short
 from analysis.effects.factorial import DesignCell, Factor, Layout
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.wording.assumptions import long_list
+from analysis.wording.case_phrases import CasePhrases, change_phrases, setting_phrases
 from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_words
 
-REPLACED_WORDS = 13
-"""The length up to which a paragraph describes the unchanged case of a what-if."""
 RANKING_REFERENCE = 0
 """The design point with which a ranking compares the others."""
 
@@ -100,20 +98,21 @@ def what_if_layout(
     after: EstimateTable,
     changes: Mapping[str, Mapping[str, Any]],
     reworded: Mapping[str, str] | None = None,
-    replaced: str = "",
+    old_values: Mapping[str, Any] | None = None,
 ) -> Layout:
     """Lay out a comparison with one more factor, whose levels are the unchanged case and each of the `changes`.
 
     The keys of `changes` are their names in exported data. `reworded` is passed to `describe_settings`.
-    `replaced` is a clause on the values that a single change replaces.
+    `old_values` are those that a single change replaces.
     """
     before = study_layout(facts)
     factors = before.factors
     if facts.study.answer:  # the unchanged case replaces the study's own reference
         factors = [replace(factor, has_reference=False, keeps_order=False) for factor in factors]
     change = _change_factor(facts, changes, reworded)
-    if replaced and is_short(replaced, REPLACED_WORDS):
-        change = replace(change, unchanged=f"if {facts.with_actors(replaced)}")
+    if len(changes) == 1:
+        [settings] = changes.values()
+        change = _with_phrases(facts, change, change_phrases(settings, old_values or {}, change.phrases[1]))
     cells = {}
     for place, cell in before.cells.items():
         # For each unchanged design point, `after` has consecutive points: one per change.
@@ -229,11 +228,20 @@ def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> F
         has_clauses=has_clauses,
         stored=stored,
     )
+    swept = [facts.told_apart(key, value) for value in values]
+    cases = zip(swept, factor.phrases, labels, strict=True)
+    factor = _with_phrases(facts, factor, [setting_phrases(key, *case) for case in cases])
     if factor.axis:  # a scale keeps its numerical order
         return factor
     if reported is None:  # no level is the plan as reported
         return factor
     return _with_first_level(factor, reported, is_reference=has_clauses and is_only_factor)
+
+
+def _with_phrases(facts: StudyFacts, factor: Factor, phrases: Sequence[CasePhrases]) -> Factor:
+    introductions = [facts.with_actors(each.introduction) for each in phrases]
+    reminders = [facts.with_actors(each.reminder) for each in phrases]
+    return replace(factor, introductions=introductions, reminders=reminders)
 
 
 def _with_own_labels(facts: StudyFacts, stored: Factor) -> Factor:

@@ -1,0 +1,145 @@
+"""Choose the sentences on a design with one or two factors. Of two, the *inner* one leads, and the other is *outer*."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from functools import cached_property
+
+from analysis.answers.words.effect_words import EffectWords, weightiest
+from analysis.answers.words.factor_words import FactorWords, introduction, reminder
+from analysis.answers.words.level_words import ascending, no_difference, topic
+from analysis.answers.words.statements import sentence
+from analysis.effects.factorial import Effect, Factor, Factorial, one_for_each_factor
+from experiments.settings.labels import label_of
+
+MOST_ROWS = 3
+"""The most levels of the outer factor that are all quoted."""
+MUCH_WEAKER = 2.5
+"""The ratio between the effects of two factors from which one "matters much less"."""
+CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
+"""The settings that nobody can choose, besides those on the model's own scales."""
+
+
+def _is_circumstance(factor: Factor) -> bool:
+    label = label_of(factor.key)
+    is_set_of_cases = factor.has_own_labels or factor.key == "framework"
+    return not factor.has_reference and (is_set_of_cases or label.is_abstract or label.form in CIRCUMSTANCES)
+
+
+class GridWords:
+    """The sentences on a quantity. The inner factor is one that can be chosen, or else the one with more effect.
+
+    An outer factor that does less gets one sentence. Any other gets a row of figures for each of its levels.
+    The arguments are those of `FactorWords`.
+    """
+
+    def __init__(self, factorial: Factorial, scope: str, alone: Factorial | None, is_plan: bool) -> None:
+        self._factorial = factorial
+        self._factors = factorial.layout.factors
+        self._scope = scope
+        self._alone = alone
+        self._is_plan = is_plan
+        comparisons = one_for_each_factor(factorial.stated)
+        inner, *outer = sorted(comparisons, key=lambda each: _is_circumstance(self._factors[each[0].factor]))
+        self._inner_effects = inner
+        self._outer_effects = outer[0] if outer else []
+        self._outer_index = 1 - inner[0].factor
+
+    def _row(self, within: Mapping[int, int]) -> FactorWords:
+        """Return the words for the inner factor at a level of the outer one, or over all its levels."""
+        factorial = self._factorial
+        effects = [
+            effect
+            for effect in [*self._inner_effects, *factorial.listed]
+            if effect.factor == self._inner_effects[0].factor
+            and all(effect.within.get(index, level) == level for index, level in within.items())
+        ]
+        if len(self._factors) == 1:
+            effects.insert(0, EffectWords(factorial).leading_effect)
+        elif not within:
+            effects.insert(0, weightiest(self._inner_effects))
+        has_frameworks = any(factor.key == "framework" for factor in self._factors[:-1])
+        return FactorWords(
+            factorial, self._scope, effects, within, self._alone, self._is_plan and not has_frameworks
+        )
+
+    @cached_property
+    def _outer_levels(self) -> list[int]:
+        """The levels of the outer factor that have a row, beginning with that of the plan as reported."""
+        if len(self._factors) == 1 or self.minor_effect:
+            return []
+        outer = self._factors[self._outer_index]
+        levels = [*outer.levels]
+        if len(levels) > MOST_ROWS:
+            effects = self._outer_effects
+            levels = sorted({effects[0].start, effects[0].end}) if effects else levels[:MOST_ROWS]
+        weightiest_level = weightiest(self._inner_effects).within.get(self._outer_index)
+        leading_level = outer.reported if outer.reported in levels else weightiest_level
+        return sorted(levels, key=lambda level: (level != leading_level, abs(level - (leading_level or 0))))
+
+    @cached_property
+    def rows(self) -> list[FactorWords]:
+        """The words for the inner factor at each quoted level of the outer one, or for all of them together."""
+        return [self._row({self._outer_index: level}) for level in self._outer_levels] or [self._row({})]
+
+    @cached_property
+    def minor_effect(self) -> Effect | None:
+        """The effect of the outer factor, if it is smaller than a uniform one of the inner factor."""
+        inner, outer = self._inner_effects, self._outer_effects
+        directions = {
+            (effect.is_change and effect.change.value > 0, effect.is_change, effect.turn) for effect in inner
+        }
+        is_one_case = self._factors[inner[0].factor].has_reference
+        if not outer or is_one_case or len(directions) > 1 or any(effect.turn for effect in outer):
+            return None
+        is_idle = not self._factorial.interaction and not any(effect.is_change for effect in outer)
+        is_weaker = (
+            inner[0].is_change and not _is_circumstance(self._factors[self._outer_index]) and self._ratio > 1
+        )
+        return (
+            ascending(weightiest(outer), self._factors[self._outer_index]) if is_idle or is_weaker else None
+        )
+
+    @property
+    def _ratio(self) -> float:
+        """The least spread that the inner factor causes, divided by the most that the outer one may do."""
+        spread = min(max(each.means.values()) - min(each.means.values()) for each in self._inner_effects)
+        ends = [abs(end) for effect in self._outer_effects for end in (effect.change.low, effect.change.high)]
+        return spread / max(ends) if max(ends) else 0.0
+
+    def sentences(self, opening: str) -> list[str]:
+        """Return the sentences on the first row, and any on a minor outer factor."""
+        if self._outer_levels:
+            case = introduction(self._factors[self._outer_index], self._outer_levels[0])
+            opening = f"{opening}, {re.sub('^if', 'when', case)}"
+        return [*self.rows[0].sentences(opening), self._minor_sentence]
+
+    def further_rows(self) -> list[str]:
+        """Return a sentence for each row but the first."""
+        first, *others = self.rows
+        sentences = []
+        for level, row in zip(self._outer_levels[1:], others, strict=True):
+            clause = row.in_brief(is_row=True, has_comparator=row.figure_alone != first.figure_alone)
+            sentences.append(sentence(reminder(self._factors[self._outer_index], level), clause))
+        return sentences
+
+    @property
+    def first_case(self) -> str:
+        """The phrase for the outer factor's level in the first row, if there are several rows."""
+        return reminder(self._factors[self._outer_index], self._outer_levels[0]) if self._outer_levels else ""
+
+    @property
+    def _minor_sentence(self) -> str:
+        effect = self.minor_effect
+        if not effect:
+            return ""
+        outer = self._factors[self._outer_index]
+        words = EffectWords(self._factorial)
+        if not effect.is_change:
+            extent = f" ({words.span(effect)})" if outer.axis else ""
+            return sentence(f"{topic(outer)}{extent} makes {no_difference(effect)}")
+        weight = "much less" if self._ratio > MUCH_WEAKER else "less"
+        lower, higher = (effect.start, effect.end) if effect.change.value > 0 else (effect.end, effect.start)
+        cases = f"the higher figures apply {introduction(outer, higher)}, and the lower ones {reminder(outer, lower)}"
+        return sentence(f"{topic(outer)} matters {weight}: {cases}")

@@ -1,0 +1,180 @@
+"""Name a case as a memo would: "if the United States withdraws after four months", and later "if it stays".
+
+The words come from the tables ``[cases]`` and ``[places]`` of ``labels.toml``. Any other setting keeps its clause.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from os.path import commonprefix
+from typing import Any, NamedTuple
+
+from analysis.wording.setting_words import (
+    SCHEDULED_DAY,
+    describe_settings,
+    from_template,
+    multiple_words,
+    value_name,
+)
+from environment.engine.what_ifs import SCHEDULE
+from environment.support.formatting import listed
+from experiments.settings.labels import label_of
+from experiments.settings.plain_names import CALIBRATED
+
+NUMBERS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve")
+HOURS = {"year": 8760, "month": 730, "week": 168, "day": 24, "hour": 1}
+UNITS = {"y": "year", "d": "day", "day": "day", "h": "hour"}
+"""The unit of each kind of setting that is a period."""
+ROUNDING = 0.015
+"""The relative error with which a period may be given in months or years: 180 days are six months."""
+FRAMEWORKS = {
+    "ad-hoc": ("with ad hoc responses", "with ad hoc responses"),
+    "article-5": ("under Article 5 without Ukraine's own action", "under Article 5 alone"),
+    "collective-defence": ("under NATO-style collective defence", "under collective defence"),
+    "delegated-command": ("if a commander may respond without asking governments", "with such a commander"),
+    "forward-tripwire": ("with the Western force on the front line", "with the force on the line"),
+    "multi-tier-europe": ("if Europe replaces the United States", "if Europe replaces the United States"),
+    "none": ("without monitors or responses", "without monitors"),
+    "observe-only": ("with monitoring only", "with monitoring only"),
+    "snapback": ("with a snapback of sanctions and arms", "with snapback"),
+    "two-sided": ("if the plan also binds Ukraine", "if the plan also binds Ukraine"),
+    "ukraine-acts": ("with Ukraine alone", "with Ukraine alone"),
+}
+"""The two phrases for each built-in framework other than the plan."""
+DAY = "schedule.change.day"
+STANDARD = "on the model's standard assumption"
+MOST_DIFFERENT_WORDS = 3
+"""The length up to which the differing parts of several phrases are listed within one."""
+
+
+class CasePhrases(NamedTuple):
+    """The phrase for a case at the first mention of its setting, and that for later ones."""
+
+    introduction: str
+    reminder: str
+
+
+def period(hours: float) -> tuple[str, str]:
+    """Return a period in the largest unit of which it is a whole number, as a noun and as an adjective.
+
+    >>> period(18), period(180 * 24), period(8760)
+    (('18 hours', 'an 18-hour'), ('six months', 'a six-month'), ('a year', 'a one-year'))
+    """
+    for unit, length in HOURS.items():
+        count = round(hours / length)
+        tolerance = ROUNDING * hours if length > HOURS["week"] else 0
+        if count and abs(hours - count * length) <= tolerance:
+            break
+    else:
+        return f"{hours:g} hours", _with_article(f"{hours:g}-hour")
+    number = NUMBERS[count - 1] if count <= len(NUMBERS) else f"{count:,}"
+    return f"{number} {unit}s" if count > 1 else _with_article(unit), _with_article(f"{number}-{unit}")
+
+
+def _with_article(words: str) -> str:
+    return f"an {words}" if re.match(r"8|1[18]\D|e|hour", words) else f"a {words}"
+
+
+def _worded(templates: Mapping[str, str], key: str, value: Any) -> str:
+    """Return a phrase from a label's templates; empty if none fits the value, as for a range."""
+    label = label_of(key)
+    further = {"a": _with_article(value_name(key, value))}
+    if type(value) in (int, float) and value >= 0:
+        time, timed = period(value * HOURS[UNITS.get(label.kind, "hour")])
+        times = multiple_words(value)
+        multiple = times if value > 1 or times.endswith("half") else f"{times} of"
+        when = f"after {time}" if value else "at once"
+        further |= {"time": time, "timed": timed, "when": when, "times": times, "multiple": multiple}
+    elif label.kind in UNITS or label.is_percentage or label.kind == "multiplier":
+        return ""
+    return from_template(templates, key, value, **further)
+
+
+def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrases:
+    """Return the phrases for a value of a setting. `phrase` and `label` are its words in titles and in tables."""
+    if key == "framework":
+        return CasePhrases(*FRAMEWORKS.get(value, (phrase, phrase)))
+    if re.search(" stays( until|$)", label):  # a day that the period never reaches
+        return CasePhrases(phrase, phrase)
+    wording = label_of(key)
+    introduction = _worded(wording.cases, key, value) or _in_plain_words(phrase)
+    if reminder := _worded(wording.places, key, value):
+        return CasePhrases(introduction, reminder)
+    if label == "the usual":
+        return CasePhrases(STANDARD, STANDARD)
+    if label.endswith("the usual"):
+        return CasePhrases(introduction, _in_plain_words(f"at {label.removesuffix('usual')}standard level"))
+    if introduction == f"if {wording.phrase} is {label}" or label.endswith("%"):
+        return CasePhrases(
+            introduction, f"if {'it' if wording.phrase in introduction else 'that'} is {label}"
+        )
+    is_amount = label[:1].isdigit() and label in introduction
+    return CasePhrases(introduction, f"with {label}" if is_amount and wording.unit else introduction)
+
+
+def either(phrases: Sequence[str]) -> str:
+    """Return the phrases for some cases as alternatives. Words that all of them share are written once.
+
+    >>> either(["with 10,000 troops", "with 25,000 troops"]), either(["with no delay", "if it is signed late"])
+    ('with 10,000 or 25,000 troops', 'with no delay or if it is signed late')
+    """
+    words = [phrase.split() for phrase in phrases]
+    start = len(commonprefix(words))
+    end = len(commonprefix([each[start + 1 :][::-1] for each in words]))
+    parts = [each[start : len(each) - end] for each in words]
+    is_short = all(len(part) <= MOST_DIFFERENT_WORDS for part in parts)
+    if not all(parts) or not (is_short or (start > 2 and not end)):
+        return listed(phrases, "or")
+    first = words[0]
+    return " ".join([*first[:start], listed([*map(" ".join, parts)], "or"), *first[len(first) - end :]])
+
+
+def _in_plain_words(phrase: str) -> str:
+    """Return the phrase for any settings without the model's count of days, and say whose assumption is usual."""
+    phrase = re.sub(
+        r"(?:on|from) day ([1-9]\d*)\b(?![,.]\d)", lambda day: f"after {period(24 * int(day[1]))[0]}", phrase
+    )
+    phrase = re.sub(r"(?<![\d.,])([2-9]) times", lambda count: f"{NUMBERS[int(count[1]) - 1]} times", phrase)
+    return phrase.replace("as usually assumed", "as the model normally assumes")
+
+
+def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: str) -> list[CasePhrases]:
+    """Return the phrases for the unchanged case of a what-if, and for the change that `phrase` describes.
+
+    `old` has the values before the change, by the `unscheduled` keys.
+
+    >>> [each.reminder for each in change_phrases({"signature_day": 90}, {"signature_day": 0}, "if it is late")]
+    ['with no delay', 'with a three-month delay']
+    """
+    days = [value for key, value in settings.items() if label_of(key).form == SCHEDULED_DAY]
+    values = {
+        unscheduled(key): value for key, value in settings.items() if label_of(key).form != SCHEDULED_DAY
+    }
+    if len(values) != 1 or len(days) > 1:
+        return [
+            CasePhrases(*["without these changes"] * 2),
+            CasePhrases(_in_plain_words(phrase), "with them"),
+        ]
+    [(key, value)] = values.items()
+    wording = label_of(key)
+    changed = setting_phrases(key, value, phrase, value_name(key, value))
+    unchanged = wording.places.get("usual") or (STANDARD if wording.is_abstract else "without that change")
+    if old.get(key, CALIBRATED) != CALIBRATED and not (wording.is_abstract or "usual" in wording.places):
+        clause = f"if {describe_settings({key: old[key]})}"
+        reminder = setting_phrases(key, old[key], clause, value_name(key, old[key])).reminder
+        unchanged = (
+            unchanged if "instead of" in changed.introduction else reminder + " throughout" * len(days)
+        )
+    if (
+        days
+        and (case := _worded(wording.cases, key, value))
+        and (when := _worded({"*": "{when}"}, DAY, days[0]))
+    ):
+        changed = changed._replace(introduction=case.replace("if ", f"if, {when}, ", 1))
+    return [CasePhrases(unchanged, unchanged), changed]
+
+
+def unscheduled(key: str) -> str:
+    """Return the setting that a scheduled change concerns; return any other key unchanged."""
+    return key.split(".", 2)[-1] if key.startswith(SCHEDULE) else key
