@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from os.path import commonprefix
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from analysis.wording.setting_words import (
@@ -16,6 +16,7 @@ from analysis.wording.setting_words import (
     from_template,
     multiple_words,
     value_name,
+    with_article,
 )
 from environment.engine.what_ifs import SCHEDULE
 from environment.support.formatting import listed
@@ -42,7 +43,7 @@ FRAMEWORKS = {
     "ukraine-acts": ("with Ukraine alone", "with Ukraine alone"),
 }
 """The two phrases for each built-in framework other than the plan."""
-DAY = "schedule.change.day"
+WITHOUT_CHANGE = "without that change"
 STANDARD = "on the model's standard assumption"
 MOST_DIFFERENT_WORDS = 3
 """The length up to which the differing parts of several phrases are listed within one."""
@@ -65,27 +66,21 @@ def period(hours: float) -> tuple[str, str]:
         count = round(hours / length)
         tolerance = ROUNDING * hours if length > HOURS["week"] else 0
         if count and abs(hours - count * length) <= tolerance:
-            break
-    else:
-        return f"{hours:g} hours", _with_article(f"{hours:g}-hour")
-    number = NUMBERS[count - 1] if count <= len(NUMBERS) else f"{count:,}"
-    return f"{number} {unit}s" if count > 1 else _with_article(unit), _with_article(f"{number}-{unit}")
-
-
-def _with_article(words: str) -> str:
-    return f"an {words}" if re.match(r"8|1[18]\D|e|hour", words) else f"a {words}"
+            number = NUMBERS[count - 1] if count <= len(NUMBERS) else f"{count:,}"
+            return f"{number} {unit}s" if count > 1 else with_article(unit), with_article(f"{number}-{unit}")
+    return f"{hours:g} hours", with_article(f"{hours:g}-hour")
 
 
 def _worded(templates: Mapping[str, str], key: str, value: Any) -> str:
     """Return a phrase from a label's templates; empty if none fits the value, as for a range."""
     label = label_of(key)
-    further = {"a": _with_article(value_name(key, value))}
+    further = {}
     if type(value) in (int, float) and value >= 0:
         time, timed = period(value * HOURS[UNITS.get(label.kind, "hour")])
         times = multiple_words(value)
         multiple = times if value > 1 or times.endswith("half") else f"{times} of"
         when = f"after {time}" if value else "at once"
-        further |= {"time": time, "timed": timed, "when": when, "times": times, "multiple": multiple}
+        further = {"time": time, "timed": timed, "when": when, "times": times, "multiple": multiple}
     elif label.kind in UNITS or label.is_percentage or label.kind == "multiplier":
         return ""
     return from_template(templates, key, value, **further)
@@ -96,13 +91,13 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
     if key == "framework":
         return CasePhrases(*FRAMEWORKS.get(value, (phrase, phrase)))
     if re.search(" stays( until|$)", label):  # a day that the period never reaches
-        return CasePhrases(phrase, phrase)
+        return _only(phrase)
     wording = label_of(key)
     introduction = _worded(wording.cases, key, value) or _in_plain_words(phrase)
     if reminder := _worded(wording.places, key, value):
         return CasePhrases(introduction, reminder)
     if label == "the usual":
-        return CasePhrases(STANDARD, STANDARD)
+        return _only(STANDARD)
     if label.endswith("the usual"):
         return CasePhrases(introduction, _in_plain_words(f"at {label.removesuffix('usual')}standard level"))
     if introduction == f"if {wording.phrase} is {label}" or label.endswith("%"):
@@ -113,21 +108,38 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
     return CasePhrases(introduction, f"with {label}" if is_amount and wording.unit else introduction)
 
 
-def either(phrases: Sequence[str]) -> str:
+def either(phrases: Sequence[str], link: str = "or") -> str:
     """Return the phrases for some cases as alternatives. Words that all of them share are written once.
 
     >>> either(["with 10,000 troops", "with 25,000 troops"]), either(["with no delay", "if it is signed late"])
     ('with 10,000 or 25,000 troops', 'with no delay or if it is signed late')
     """
     words = [phrase.split() for phrase in phrases]
-    start = len(commonprefix(words))
-    end = len(commonprefix([each[start + 1 :][::-1] for each in words]))
+    start = _shared_length(words)
+    if words[0][start - 1] == "the":
+        start -= 1
+    end = _shared_length([each[start + 1 :][::-1] for each in words])
     parts = [each[start : len(each) - end] for each in words]
     is_short = all(len(part) <= MOST_DIFFERENT_WORDS for part in parts)
     if not all(parts) or not (is_short or (start > 2 and not end)):
-        return listed(phrases, "or")
+        return listed(phrases, link)
     first = words[0]
-    return " ".join([*first[:start], listed([*map(" ".join, parts)], "or"), *first[len(first) - end :]])
+    return " ".join([*first[:start], listed([*map(" ".join, parts)], link), *first[len(first) - end :]])
+
+
+def in_place_of(new: str, old: str) -> str:
+    """Return the phrase for a case with the value that it replaces, if both phrases differ in little else.
+
+    >>> in_place_of("with 10,000 troops", "with 25,000 troops")
+    'with 10,000 rather than 25,000 troops'
+    """
+    phrase = either([new, old], "rather than")
+    return new if phrase.endswith(f" {old}") else phrase
+
+
+def _shared_length(phrases: Sequence[Sequence[str]]) -> int:
+    """Return the number of words with which all of some phrases begin."""
+    return len([*takewhile(lambda words: len({*words}) == 1, zip(*phrases, strict=False))])
 
 
 def _in_plain_words(phrase: str) -> str:
@@ -147,32 +159,30 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
     >>> [each.reminder for each in change_phrases({"signature_day": 90}, {"signature_day": 0}, "if it is late")]
     ['with no delay', 'with a three-month delay']
     """
-    days = [value for key, value in settings.items() if label_of(key).form == SCHEDULED_DAY]
-    values = {
-        unscheduled(key): value for key, value in settings.items() if label_of(key).form != SCHEDULED_DAY
-    }
+    days = {key: value for key, value in settings.items() if label_of(key).form == SCHEDULED_DAY}
+    values = {unscheduled(key): value for key, value in settings.items() if key not in days}
     if len(values) != 1 or len(days) > 1:
-        return [
-            CasePhrases(*["without these changes"] * 2),
-            CasePhrases(_in_plain_words(phrase), "with them"),
-        ]
+        return [_only("without these changes"), CasePhrases(_in_plain_words(phrase), "with these changes")]
     [(key, value)] = values.items()
-    wording = label_of(key)
     changed = setting_phrases(key, value, phrase, value_name(key, value))
-    unchanged = wording.places.get("usual") or (STANDARD if wording.is_abstract else "without that change")
-    if old.get(key, CALIBRATED) != CALIBRATED and not (wording.is_abstract or "usual" in wording.places):
-        clause = f"if {describe_settings({key: old[key]})}"
-        reminder = setting_phrases(key, old[key], clause, value_name(key, old[key])).reminder
-        unchanged = (
-            unchanged if "instead of" in changed.introduction else reminder + " throughout" * len(days)
-        )
-    if (
-        days
-        and (case := _worded(wording.cases, key, value))
-        and (when := _worded({"*": "{when}"}, DAY, days[0]))
-    ):
-        changed = changed._replace(introduction=case.replace("if ", f"if, {when}, ", 1))
-    return [CasePhrases(unchanged, unchanged), changed]
+    unchanged = _unchanged(key, old.get(key, CALIBRATED))
+    for day_key, day in days.items():
+        case, when = _worded(label_of(key).cases, key, value), _worded({"*": "{when}"}, day_key, day)
+        introduction = case.replace("if ", f"if, {when}, ", 1) if case and when else _in_plain_words(phrase)
+        changed = CasePhrases(introduction, "with that change")
+    return [_only(WITHOUT_CHANGE) if "instead of" in changed.introduction else unchanged, changed]
+
+
+def _unchanged(key: str, value: Any) -> CasePhrases:
+    """Return the phrases for the value that a what-if replaces."""
+    wording = label_of(key)
+    if "usual" in wording.places or wording.is_abstract or value == CALIBRATED:
+        return _only(wording.places.get("usual") or (STANDARD if wording.is_abstract else WITHOUT_CHANGE))
+    return setting_phrases(key, value, f"if {describe_settings({key: value})}", value_name(key, value))
+
+
+def _only(phrase: str) -> CasePhrases:
+    return CasePhrases(phrase, phrase)
 
 
 def unscheduled(key: str) -> str:

@@ -6,6 +6,7 @@ All the words come from `experiments.settings.labels`.
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import PureWindowsPath
@@ -172,6 +173,11 @@ def multiple_words(ratio: float) -> str:
     figure = positional(rounded, 2)
     words = MULTIPLES.get(figure, f"{figure} times" if rounded > 1 else f"{positional(100 * rounded, 2)}%")
     return words if math.isclose(ratio, rounded) else f"about {words}"
+
+
+def with_article(words: str) -> str:
+    """Return a number or a unit with its indefinite article: "an 80%"."""
+    return f"an {words}" if re.match(r"8|1[18](?!\d)|e|hour", words) else f"a {words}"
 
 
 def without_folder(path: str) -> str:
@@ -390,6 +396,7 @@ def from_template(templates: Mapping[str, str], key: str, value: object, **furth
     fields = {
         "label": label.phrase,
         "value": words,
+        "a": with_article(words),
         "number": words.removesuffix(f" {label.unit}"),
         "percent": words.removesuffix(label.unit.removeprefix("%")),
         "times": MULTIPLES.get(stored, f"{words} times"),

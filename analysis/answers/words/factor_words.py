@@ -6,6 +6,7 @@ A *scale* is a numeric factor. The *pivot* is the level with which the others ar
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from itertools import groupby
@@ -24,7 +25,6 @@ from analysis.answers.words.level_words import (
     movement,
     no_difference,
     reverse,
-    survival_period,
     topic,
 )
 from analysis.answers.words.statements import sentence
@@ -32,14 +32,15 @@ from analysis.effects.factorial import Effect, Factor, Factorial, Place
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.verdicts import is_change
 from analysis.estimation.vocabulary import POINTS
-from analysis.wording.case_phrases import STANDARD, either
+from analysis.wording.case_phrases import STANDARD, either, in_place_of
 from analysis.wording.phrases import flagged
 from environment.support.formatting import listed
 
 MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
-LITTLE, ALL = 0.2, 0.95
-"""The fractions of the plan's benefit below which a change is little, and from which a loss is all of it."""
+LITTLE, MOST, ALL = 0.2, 0.6, 0.95
+"""The fraction below which a part is little, and those from which it is most or all."""
+ALONE = f"with {UKRAINE_ALONE}"
 
 
 def introduction(factor: Factor, level: int) -> str:
@@ -74,11 +75,16 @@ class FactorWords(LevelWords):
         self._is_plan = is_plan
         self._index = effects[0].factor
         self.factor = factorial.layout.factors[self._index]
-        self.is_scale = bool(self.factor.axis) and not self.factor.has_reference
         self._places: dict[int, list[Place]] = {}
         for place in factorial.known:
             if all(place[index] == level for index, level in (within or {}).items()):
                 self._places.setdefault(place[self._index], []).append(place)
+        self._pivot = self.factor.reported if self.factor.reported in self._places else min(self._places)
+        has_pivot = self.factor.has_reference or (
+            self._pivot == self.factor.reported and len(self._places) == 2
+        )
+        self.is_scale = bool(self.factor.axis) and not has_pivot
+        self.is_pair = not self.is_scale and len(self._places) == 2
 
     def _effect(self, start: int, end: int) -> Effect:
         """Return the change between two levels, with the verdict of the table if that has it."""
@@ -93,42 +99,28 @@ class FactorWords(LevelWords):
         return leading._replace(means=means, start=start, end=end, change=change, turn=None)
 
     @cached_property
-    def _starts_as_reported(self) -> bool:
-        """Whether the pivot is the unchanged case, or the plan as reported."""
-        leading = self._effects[0]
-        levels = (leading.start, leading.end) if self.is_scale else self._places
-        return self.factor.has_reference or self.factor.reported in levels
-
-    @cached_property
     def judged(self) -> list[Effect]:
-        """The change along a scale, or those from the pivot to the other quoted cases, the highest first."""
-        leading = ascending(self._effects[0], self.factor)
+        """The change up a scale, or those from the pivot to the other quoted cases, the best first."""
         if self.is_scale:
-            effect = reverse(leading) if self.factor.reported == leading.end else leading
-            return [self._effect(effect.start, effect.end)]
-        pivot = self.factor.reported if self.factor.reported in self._places else min(self._places)
-        levels = [level for level in self._places if level != pivot]
+            leading = ascending(self._effects[0], self.factor)
+            return [self._effect(leading.start, leading.end)]
+        levels = [level for level in self._places if level != self._pivot]
         if len(levels) >= MOST_LEVELS:
-            stated = [
-                level for effects in self._factorial.stated for level in (effects[0].end, effects[0].start)
-            ]
-            levels = [level for level in dict.fromkeys(stated) if level in levels]
-        effects = [self._effect(pivot, level) for level in levels]
-        sign = -1 if self._measure.better == "lower" else 1
-        return sorted(effects, key=lambda effect: -sign * effect.change.value)
+            stated = {level for first, *_ in self._factorial.stated for level in (first.start, first.end)}
+            levels = [level for level in levels if level in stated]
+        effects = [self._effect(self._pivot, level) for level in levels]
+        return sorted(effects, key=self._gain, reverse=True)
 
-    @property
-    def has_one_step(self) -> bool:
-        """Whether the sentences describe a single change: along a scale, or between two cases."""
-        return self.is_scale or len(self._places) == 2
+    def _gain(self, effect: Effect) -> float:
+        return -effect.change.value if self._measure.better == "lower" else effect.change.value
 
     @cached_property
     def _levels(self) -> list[int]:
-        """The quoted levels. Those of a scale are in the order of its change, and others follow the pivot."""
+        """The quoted levels: along a scale, or else the pivot and then the others."""
         effect = self.judged[0]
         if not self.is_scale:
-            return [effect.start, *(each.end for each in self.judged)]
-        levels = sorted(self._places, reverse=effect.start > effect.end)
+            return [self._pivot, *(each.end for each in self.judged)]
+        levels = sorted(self._places)
         notable = {levels[0], levels[-1], effect.start, effect.end, effect.turn, self.factor.reported}
         return [level for level in levels if len(levels) <= MOST_LEVELS or level in notable]
 
@@ -139,189 +131,231 @@ class FactorWords(LevelWords):
     def _figure(self, level: int) -> str:
         return self.span(self._values(level))
 
-    def _entries(self, levels: Sequence[int], is_named: bool) -> list[str]:
+    def _entries(self, levels: Sequence[int], is_named: bool, unit: str) -> list[str]:
         """Return the figure and the phrase of some levels. Neighbours that read the same share one entry.
 
         Unless the factor `is_named`, it is introduced with each level up to the first that shows its scale.
         """
-        entries = []
+        entries: list[str] = []
         for figure, group in groupby(levels, key=self._figure):
             equal_levels = [*group]
-            naming = reminder if is_named else introduction
-            phrases = [naming(self.factor, level) for level in equal_levels]
-            entries.append(f"{figure}{'' if entries else self._unit} {either(phrases)}")
-            is_named = is_named or any(self.factor.values[x] and x != self._standard for x in equal_levels)
+            phrases = [self._phrase(level, is_named) for level in equal_levels]
+            entries.append(f"{figure}{'' if entries else unit} {either(phrases)}")
+            is_named = is_named or (
+                phrases != [STANDARD] and any(self.factor.values[x] for x in equal_levels)
+            )
         return entries
 
-    @property
-    def _standard(self) -> int | None:
-        return next((level for level in self._places if reminder(self.factor, level) == STANDARD), None)
+    def _phrase(self, level: int, is_named: bool) -> str:
+        """Return the phrase for a level. One of several unlike cases says nothing about the others."""
+        are_unlike = self.factor.key in ("framework", "case") and not self.is_pair
+        return (
+            reminder(self.factor, level) if is_named and not are_unlike else introduction(self.factor, level)
+        )
 
     def sentences(self, opening: str) -> list[str]:
-        """Return the claim with its levels, and then the sentences on any other levels and on Ukraine alone."""
-        if self._measure.quantity.key == "cost" and (costs := self._relative_levels(is_named=False)):
+        """Return the claim with its levels, and any further sentences that these need."""
+        if costs := self._relative_levels(is_named=False):
             return [sentence(opening, costs)]
-        if not self.has_one_step:
-            return [sentence(opening, self._cases(is_named=False)), self._selection, self._sentence_alone]
-        effect = self.judged[0]
-        comparators = [f"{self.figure_alone} with {UKRAINE_ALONE}"] if self.figure_alone else []
-        benefit = self._benefit(effect)
-        inner_levels = []
-        if self._names_end:
-            new, old = self._figure(effect.end), self._figure(effect.start)
-            level = self.stating(new + self._unit) if benefit or self._is_contribution else new + self._unit
-            others = [f"{old} {reminder(self.factor, effect.start)}"] if old != new else []
-            figures = _against([level if others else f"{level} either way"], others + comparators)
-            inner_levels = [level for level in self._levels if level not in (effect.start, effect.end)]
-        elif self._is_flat:
-            first, *inner, last = self._levels
-            levels = [first, *(level for level in inner if level != self._standard), last]
-            cases = either([introduction(self.factor, level) for level in levels])
-            figures = _against([f"{self.span(self._values(*self._levels))}{self._unit} {cases}"], comparators)
-        else:
-            figures = _against(self._entries(self._levels, is_named=False), comparators)
-        claim = f"{benefit} {introduction(self.factor, effect.end)}" if benefit else self._claim(effect)
-        changes = [effect.change] if effect.is_change or effect.turn else []
-        inner_entries = self._entries(inner_levels, is_named=True)
+        first, *others = (
+            self._on_scale() if self.is_scale else [self._on_pair()] if self.is_pair else self._on_cases()
+        )
+        changes = [effect.change for effect in self.judged if effect.is_change or effect.turn]
         return [
-            sentence(opening, flagged(f"{claim}: {figures}", changes)),
-            sentence(f"{self.pronoun} is {_series(inner_entries)}") if inner_entries else "",
-            "" if comparators else self._sentence_alone,
+            sentence(opening, flagged(first, changes)),
+            *(sentence(clause) for clause in others if clause),
         ]
 
+    def _on_pair(self) -> str:
+        """Return the clause on two cases."""
+        [effect] = self.judged
+        new, old = self._figure(effect.end), self._figure(effect.start)
+        case, old_case = introduction(self.factor, effect.end), reminder(self.factor, effect.start)
+        if not effect.is_change:
+            link = f"as {re.sub('^if', 'when', old_case)}" if is_close(effect) else f"than {old_case}"
+            levels = f"{link}: {new}{self._unit}" if new == old else f"({new}{self._unit}) {link} ({old})"
+            return _against([f"{self.comparing(effect)} {case} {levels}"], self._comparators)
+        if benefit := self._benefit(effect):
+            others = [f"{old} {old_case}", *self._comparators]
+            return f"{benefit} {case}: {_against([self.stating(new + self._unit)], others)}"
+        if self._moves_alone:
+            old_alone, new_alone = (self.span(self._values(x, source=self._alone)) for x in self._levels)
+            cases = in_place_of(case, introduction(self.factor, effect.start))
+            own = f"from {old} to {new}{self._unit} with the partners"
+            alone = f"from {old_alone} to {new_alone} {ALONE}"
+            return f"{self.subject} {self.predicate(effect)} {cases}: {own}, and {alone}"
+        level = self.stating(new + self._unit) if self._is_contribution else new + self._unit
+        return f"{self._claim(effect)} {case}: {_against([level], [f'{old} {old_case}', *self._comparators])}"
+
+    def _on_scale(self) -> list[str]:
+        """Return the clauses on a scale: the claim, the levels unless it has them, and any on Ukraine alone."""
+        [effect] = self.judged
+        from_reported = reverse(effect) if effect.end == self.factor.reported else effect
+        benefit = self._benefit(from_reported)
+        entries = self._entries(self._levels, is_named=bool(benefit), unit=self._unit)
+        if not effect.is_change and effect.turn is None:
+            claim = f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
+            ends = either([introduction(self.factor, level) for level in (self._levels[0], self._levels[-1])])
+            entries = [f"{self._span} {re.sub('^if', 'whether', ends)}"]
+        elif benefit:
+            claim = (
+                f"{benefit} {introduction(self.factor, from_reported.end)}{self._early_loss(from_reported)}"
+            )
+        else:
+            claim = f"{self._claim(effect)} {increase(self.factor)}{', though not steadily' * self._wavers}"
+        alone = ""
+        if self._moves_alone:
+            old, new = (self.span(self._values(x, source=self._alone)) for x in (effect.start, effect.end))
+            alone = f"{ALONE}, {self._pronoun} goes from {old} to {new} over the same range"
+        levels = _against(entries, self._comparators)
+        if benefit:
+            return [claim, f"{self.subject} is {levels}", alone]
+        if self._is_contribution:
+            return [
+                claim,
+                self.stating(self._figure(self._levels[0]) + self._unit) + levels.partition(self._unit)[2],
+            ]
+        return [f"{claim}: {levels}", alone]
+
+    def _on_cases(self) -> list[str]:
+        """Return the clauses on more than two cases, beginning with any that is well ahead of all the others."""
+        best, *others = sorted(self._levels, key=lambda level: -self._gain(self._effect(self._pivot, level)))
+        leads = [self._effect(other, best) for other in others]
+        alone = f"{ALONE}, {self._pronoun} is {self.figure_alone}" if self.figure_alone else ""
+        if len(self._levels) < len(self._places):
+            return [self._beside_pivot(), f"these are the largest of {len(self._places) - 1} changes", alone]
+        if not all(_is_wide(lead) for lead in leads):
+            return [self._beside_pivot(), alone]
+        entries = [*self._entries(others, is_named=True, unit=""), *self._comparators]
+        levels = _against([self._figure(best) + self._unit], entries)
+        return [f"{self.comparing(leads[0], is_extreme=True)} {introduction(self.factor, best)}: {levels}"]
+
+    def _beside_pivot(self, subject: str = "") -> str:
+        """Return the level at the pivot, and how each other case compares with it. A `subject` follows named cases."""
+        level = self._figure(self._pivot) + self._unit
+        first = f"{subject} is {level}" if subject else self.stating(level)
+        clauses = [f"{first} {(reminder if subject else introduction)(self.factor, self._pivot)}"]
+        for comparative, effects in groupby(self.judged, key=self.comparative):
+            cases = [
+                f"{reminder(self.factor, x.end) if subject else self._phrase(x.end, True)} ({self._figure(x.end)})"
+                for x in effects
+            ]
+            clauses.append(f"{comparative} {listed(cases, 'or')}")
+        return f"{', '.join(clauses[:-1])}, and {clauses[-1]}"
+
+    def _claim(self, effect: Effect) -> str:
+        """Return a clause on a rise, a fall or a turn, which the words for its case follow."""
+        if effect.turn is not None:
+            is_peak = effect.means[effect.turn] > effect.means[effect.start]
+            return f"{self.subject} {'rises and then falls' if is_peak else 'falls and then rises'}"
+        is_comparison = self._counts_ceasefires or (
+            self.factor.key == "framework" and self._measure.unit == "%"
+        )
+        return self.comparing(effect) if is_comparison else f"{self.subject} {self.predicate(effect)}"
+
     @property
-    def pronoun(self) -> str:
-        """The quantity once it has been named."""
+    def _pronoun(self) -> str:
         return "the share" if self.subject.startswith("the share") else "the figure"
 
     @property
-    def _is_flat(self) -> bool:
-        """Whether the quantity is about the same at all levels."""
-        return all(not each.is_change and each.turn is None and is_close(each) for each in self.judged)
-
-    @property
-    def _names_end(self) -> bool:
-        """Whether the claim is about the far end of the factor, rather than about a trend."""
-        effect = self.judged[0]
-        is_one_change = effect.is_change and effect.turn is None
-        return not self.is_scale or (self._starts_as_reported and is_one_change and self._standard is None)
-
-    def _claim(self, effect: Effect) -> str:
-        """Return the verdict on the single change, as a clause that names the quantity and what is varied."""
-        course = introduction(self.factor, effect.end) if self._names_end else increase(self.factor)
-        if effect.turn is not None:
-            is_peak = effect.means[effect.turn] > effect.means[effect.start]
-            return f"{self.subject} {'rises and then falls' if is_peak else 'falls and then rises'} {course}"
-        if self.is_scale and not effect.is_change:
-            return f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
-        if not self._names_end and self._wavers:
-            course += ", though not steadily"
-        if self._counts_ceasefires and (effect.is_change or is_close(effect)):
-            period = survival_period(self._measure)
-            return f"{self.comparative(effect)} cease-fires last {period}{self._scope} {course}"
-        if self.factor.key == "framework" and (self._measure.unit == "%" or not effect.is_change):
-            return f"{self.subject} is {self.comparative(effect)} {course}"
-        return f"{self.subject} {self.predicate(effect)} {course}"
+    def _span(self) -> str:
+        return self.span(self._values(*self._levels)) + self._unit
 
     @property
     def _wavers(self) -> bool:
-        """Whether the quoted levels of a scale do not all move one way."""
-        effect = self.judged[0]
+        """Whether the quoted levels of a scale that rises or falls do not all move that way."""
+        [effect] = self.judged
         in_order = sorted(self._levels, key=effect.means.__getitem__, reverse=effect.change.value < 0)
-        return [*map(self._figure, in_order)] != [*map(self._figure, self._levels)]
+        return effect.turn is None and [*map(self._figure, in_order)] != [*map(self._figure, self._levels)]
 
     def _benefit(self, effect: Effect) -> str:
         """Return a clause on the part of the plan's gain over Ukraine alone that a change costs; otherwise nothing."""
-        is_loss = effect.is_change and effect.change.value < 0 and self._names_end
-        if not (is_loss and self._counts_ceasefires and self._is_plan and self._starts_as_reported):
+        is_from_plan = self._is_plan and (self.factor.has_reference or effect.start == self.factor.reported)
+        is_loss = effect.is_change and effect.change.value < 0 and effect.turn is None
+        if not (is_from_plan and is_loss and self._counts_ceasefires and self.figure_alone):
             return ""
         gains = self._factorial.selecting(baseline=UKRAINE_ALONE)
         old_gain, new_gain = (gains.estimate(self._places[level][0]) for level in (effect.start, effect.end))
-        if not (self._alone and self.figure_alone and is_change(old_gain)):
-            return ""
         alone = fmean(self._values(effect.start, source=self._alone))
         loss = -self._fraction(effect.means[effect.start], effect.means[effect.end], alone)
-        if math.isnan(loss) or old_gain.low < SLIGHT * effect.small.size:
+        if math.isnan(loss) or not old_gain.low > SLIGHT * effect.small.size:
             return ""
         if is_change(new_gain) and new_gain.value < 0:
             return f"the plan does worse than {UKRAINE_ALONE}"
         part = "little" if loss < LITTLE else "all" if loss >= ALL else fraction_words(loss) or "nearly all"
         return f"{part} of the plan's benefit is lost"
 
-    def _cases(self, is_named: bool) -> str:
-        """Return a clause with the level at the pivot, and how each other case compares with it."""
-        pivot = self.judged[0].start
-        phrase = (reminder if is_named else introduction)(self.factor, pivot)
-        clauses = [f"{self.stating(self._figure(pivot) + self._unit)} {phrase}"]
-        are_distinct = self.factor.has_reference or self.factor.key == "framework"
-        naming = introduction if are_distinct and not is_named else reminder
-        for comparative, effects in groupby(self.judged, key=self.comparative):
-            cases = [f"{naming(self.factor, each.end)} ({self._figure(each.end)})" for each in effects]
-            clauses.append(f"{comparative} {listed(cases, 'or')}")
-        changes = [effect.change for effect in self.judged if effect.is_change]
-        return flagged(f"{', '.join(clauses[:-1])}, and {clauses[-1]}", changes)
-
-    @property
-    def _selection(self) -> str:
-        """The sentence that only some of many cases are quoted; otherwise nothing."""
-        count = len(self._places) - 1
-        return f"These are the largest of {count} changes." if len(self.judged) < count else ""
+    def _early_loss(self, effect: Effect) -> str:
+        """Return a clause if most of a loss that is not slight occurs in the first half of a scale."""
+        values = self.factor.values
+        levels = self._levels if len(self._factorial.layout.factors) == 1 else []
+        for level in sorted(levels, key=lambda level: abs(level - effect.start))[1:]:
+            is_early = abs(values[level] - values[effect.start]) <= abs(values[effect.end] - values[level])
+            step = self._effect(effect.start, level)
+            if (
+                is_early
+                and step.is_change
+                and not degree(step)
+                and step.change.value < MOST * effect.change.value
+            ):
+                return f", and most of the damage is done even {reminder(self.factor, level)}"
+        return ""
 
     def _relative_levels(self, is_named: bool) -> str:
-        """Return a clause with each level in per cent of the pivot's, for a unit that is the model's own."""
-        pivot, *others = self._levels
-        entries = []
-        for effect in sorted(
-            (self._effect(pivot, level) for level in others), key=lambda x: abs(x.change.value)
-        ):
-            percentage = self._words.percentage(effect)
+        """Return a clause with each cost in per cent of the pivot's, since its unit is the model's own."""
+        levels = [level for level in self._levels if level != self._pivot]
+        if self._measure.quantity.key != "cost" or self._pivot not in self._levels:
+            return ""
+        effects = sorted((self._effect(self._pivot, level) for level in levels), key=Effect.strength)
+        percentages = [self._words.percentage(effect) for effect in effects]
+        entries: list[str] = []
+        for effect, percentage in zip(effects, percentages, strict=True):
             if effect.is_change and not percentage:
                 return ""
             comparative = "higher" if effect.change.value > 0 else "lower"
-            phrase = (reminder if entries or is_named else introduction)(self.factor, effect.end)
-            entries.append(f"{percentage or 'not clearly'} {comparative} {phrase}")
-        if is_named and len(entries) == 1 and percentage:
-            return f"{self.subject} {movement(effect)} by {percentage}"
-        return f"{self.subject} is {listed(entries)} than {reminder(self.factor, pivot)}"
+            entries.append(f"{percentage or 'not clearly'} {comparative} {reminder(self.factor, effect.end)}")
+        if is_named and self.is_pair and all(percentages):
+            return f"{self.subject} {movement(effects[0])} by {percentages[0]}"
+        return f"compared with its level {self._phrase(self._pivot, is_named)}, {self.subject} is {listed(entries)}"
 
     @cached_property
-    def _ends_alone(self) -> list[str]:
-        """The figures with Ukraine alone at the two ends of the single change, if they clearly differ."""
+    def _moves_alone(self) -> bool:
+        """Whether the change along a scale, or between two cases, clearly moves Ukraine alone too."""
         effect = self.judged[0]
-        ends = [self._values(level, source=self._alone) for level in (effect.start, effect.end)]
-        if not (self._alone and self.has_one_step and all(ends)) or len(ends[0]) != len(ends[1]):
-            return []
+        old, new = (self._values(level, source=self._alone) for level in (effect.start, effect.end))
+        if not (
+            self._alone and (self.is_scale or self.is_pair) and effect.is_change and 0 < len(old) == len(new)
+        ):
+            return False
         change = self._alone.contrast(self._places[effect.end], self._places[effect.start])
-        figures = [self.level(fmean(values)) for values in ends]
-        is_moved = is_change(change.corrected(effect.comparisons), effect.small) and len({*figures}) > 1
-        return figures if is_moved else []
+        return is_change(change.corrected(effect.comparisons), effect.small) and self.span(old) != self.span(
+            new
+        )
 
     @cached_property
     def figure_alone(self) -> str:
-        """The level with Ukraine alone; empty if it has none, or if the factor clearly moves it."""
+        """The level with Ukraine alone; empty if it has none, or if it `_moves_alone`."""
         values = self._values(*self._levels, source=self._alone) if self._alone else []
-        if not values or self._ends_alone:
+        if not values or self._moves_alone:
             return ""
         is_steady = max(values) - min(values) < self.judged[0].small.size
         return self.level(values[0]) if is_steady else self.span(values)
 
     @property
-    def _sentence_alone(self) -> str:
-        opening = f"with {UKRAINE_ALONE}"
-        noun = self.pronoun
-        if self._ends_alone:
-            old, new = self._ends_alone
-            is_rise = float(new.rstrip("%").replace(",", "")) > float(old.rstrip("%").replace(",", ""))
-            course = "" if self._names_end else " over the same range"
-            return sentence(opening, f"{noun} {'rises' if is_rise else 'falls'} from {old} to {new}{course}")
-        return sentence(opening, f"{noun} is {self.figure_alone}") if self.figure_alone else ""
+    def _comparators(self) -> list[str]:
+        return [f"{self.figure_alone} {ALONE}"] if self.figure_alone else []
+
+    @property
+    def is_flat(self) -> bool:
+        """Whether the quantity is about the same at all levels."""
+        return all(not each.is_change and each.turn is None and is_close(each) for each in self.judged)
 
     @property
     def doubt(self) -> str:
         """The sentence on how large an undetected difference could be, or on a clear one over the user's ranges."""
         effect = weightiest(self.judged)
         ends = self._words.over_ranges(effect.change).replace(" to ", " and ")
-        if effect.is_change and ends and self.has_one_step:
+        if effect.is_change and ends and len(self.judged) == 1:
             unit = POINTS if self._measure.scale > 1 else self._measure.unit
             return f"Over the given ranges, the change probably lies between {ends}{unit}."
         if effect.is_change or effect.turn is not None:
@@ -330,36 +364,32 @@ class FactorWords(LevelWords):
 
     def in_brief(self, is_row: bool = False, has_comparator: bool = True) -> str:
         """Return a clause on cases that an earlier sentence has named. That on a further row names no quantity."""
-        if self._measure.quantity.key == "cost" and (costs := self._relative_levels(is_named=True)):
+        if costs := self._relative_levels(is_named=True):
             return costs
-        subject = self.pronoun if is_row else self.subject
+        subject = self._pronoun if is_row else self.subject
         effect = weightiest(self.judged)
-        comparators = (
-            [f"{self.figure_alone} with {UKRAINE_ALONE}"] if has_comparator and self.figure_alone else []
-        )
-        if self._is_flat:
+        comparators = self._comparators if has_comparator else []
+        if self.is_flat:
             extent = "in either case" if len(self._places) == 2 else "in all these cases"
-            return _against(
-                [f"{subject} is {self.span(self._values(*self._levels))}{self._unit} {extent}"], comparators
-            )
-        if not self.has_one_step:
-            return self._cases(is_named=True).replace(self.subject, subject, 1)
-        if effect.turn is not None or not effect.is_change:
-            verdict = "" if effect.turn else f" {movement(effect)}: it"
-            return (
-                f"{subject}{verdict} is {_against(self._entries(self._levels, is_named=True), comparators)}"
-            )
-        levels = f"from {self._figure(effect.start)} to {self._figure(effect.end)}{self._unit}"
-        clause = f"{subject} {movement(effect)} {levels}"
-        if is_row:
-            clause = f"the same change {'raises' if effect.change.value > 0 else 'lowers'} {subject} {levels}"
-        return flagged(_against([clause], comparators), [effect.change])
+            return _against([f"{subject} is {self._span} {extent}"], comparators)
+        if len(self.judged) > 1:
+            return self._beside_pivot(subject)
+        if not effect.is_change and effect.turn is None:
+            return _against([f"{subject} {movement(effect)}, at {self._span}"], comparators)
+        if is_row or effect.turn is not None:
+            levels = self._levels if effect.turn is not None else [effect.start, effect.end]
+            clause = f"{subject} is {_against(self._entries(levels, True, self._unit), comparators)}"
+        else:
+            change = f"from {self._figure(effect.start)} to {self._figure(effect.end)}{self._unit}"
+            course = " over the same range" if self.is_scale else ""
+            clause = _against([f"{subject} {movement(effect)} {change}{course}"], comparators)
+        return flagged(clause, [effect.change])
 
-    def course(self, effect: Effect) -> str:
-        """Return the words with which a later sentence refers to one of the `judged` changes; they may be empty."""
-        if not self._names_end:
-            return "over that range"
-        return reminder(self.factor, effect.end) if len(self._places) > 2 else ""
+
+def _is_wide(lead: Effect) -> bool:
+    """Return whether a lead is neither slight nor possibly negligible."""
+    least_size = min(abs(lead.change.low), abs(lead.change.high))
+    return lead.is_change and degree(lead) != "slightly " and least_size > lead.small.size / 2
 
 
 def _against(entries: Sequence[str], others: Sequence[str]) -> str:
