@@ -170,14 +170,17 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
         case, when = _worded(label_of(key).cases, key, value), _worded({"*": "{when}"}, day_key, day)
         introduction = case.replace("if ", f"if, {when}, ", 1) if case and when else _in_plain_words(phrase)
         changed = CasePhrases(introduction, "with that change")
-    return [_only(WITHOUT_CHANGE) if "instead of" in changed.introduction else unchanged, changed]
+    is_redundant = "instead of" in changed.introduction or unchanged.reminder == changed.reminder
+    return [_only(WITHOUT_CHANGE) if is_redundant else unchanged, changed]
 
 
 def _unchanged(key: str, value: Any) -> CasePhrases:
     """Return the phrases for the value that a what-if replaces."""
     wording = label_of(key)
-    if "usual" in wording.places or wording.is_abstract or value == CALIBRATED:
-        return _only(wording.places.get("usual") or (STANDARD if wording.is_abstract else WITHOUT_CHANGE))
+    if wording.is_abstract and not wording.places:
+        return _only(STANDARD)
+    if value == CALIBRATED:
+        return _only(wording.places.get("usual", WITHOUT_CHANGE))
     return setting_phrases(key, value, f"if {describe_settings({key: value})}", value_name(key, value))
 
 

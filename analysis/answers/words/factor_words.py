@@ -191,12 +191,15 @@ class FactorWords(LevelWords):
         """Return the clauses on a scale: the claim, the levels unless it has them, and any on Ukraine alone."""
         [effect] = self.judged
         from_reported = reverse(effect) if effect.end == self.factor.reported else effect
-        benefit = self._benefit(from_reported)
+        is_whole = (effect.start, effect.end) == (self._levels[0], self._levels[-1])
+        benefit = self._benefit(from_reported) if is_whole else ""
         entries = self._entries(self._levels, is_named=bool(benefit), unit=self._unit)
         if not effect.is_change and effect.turn is None:
             claim = f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
             ends = either([introduction(self.factor, level) for level in (self._levels[0], self._levels[-1])])
-            entries = [f"{self._span} {re.sub('^if', 'whether', ends)}"]
+            entries = [f"{self._span} {re.sub('^if', 'whether', ends).replace(' or if ', ' or ')}"]
+        elif not is_whole and effect.turn is None:
+            claim = f"{self.subject} varies unevenly with {topic(self.factor)}"
         elif benefit:
             claim = (
                 f"{benefit} {introduction(self.factor, from_reported.end)}{self._early_loss(from_reported)}"

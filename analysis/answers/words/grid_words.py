@@ -109,16 +109,16 @@ class GridWords:
         return spread / max(ends) if max(ends) else 0.0
 
     def sentences(self, opening: str) -> list[str]:
-        """Return the sentences on the first row, and any on a minor outer factor."""
+        """Return the sentences on the first row."""
         if self._outer_levels:
             case = introduction(self._factors[self._outer_index], self._outer_levels[0])
             opening = f"{opening}, {re.sub('^if', 'when', case)}"
-        return [*self.rows[0].sentences(opening), self._minor_sentence]
+        return self.rows[0].sentences(opening)
 
-    def further_rows(self) -> list[str]:
-        """Return a sentence for each row but the first."""
+    def additions(self) -> list[str]:
+        """Return the sentence on a minor outer factor, or one for each row but the first."""
         first, *others = self.rows
-        sentences = []
+        sentences = [self._minor_sentence] if self.minor_effect else []
         for level, row in zip(self._outer_levels[1:], others, strict=True):
             clause = row.in_brief(is_row=True, has_comparator=row.figure_alone != first.figure_alone)
             sentences.append(sentence(reminder(self._factors[self._outer_index], level), clause))
