@@ -162,9 +162,11 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
     days = {key: value for key, value in settings.items() if label_of(key).form == SCHEDULED_DAY}
     values = {unscheduled(key): value for key, value in settings.items() if key not in days}
     if len(values) != 1 or len(days) > 1:
-        return [_only("without these changes"), CasePhrases(_in_plain_words(phrase), "with these changes")]
+        usual, *others = {label_of(key).places.get("usuals") for key in settings}
+        original = usual if usual and not (others or old) else "without these changes"
+        return [_only(original), CasePhrases(_in_plain_words(phrase), "with these changes")]
     [(key, value)] = values.items()
-    changed = setting_phrases(key, value, phrase, value_name(key, value))
+    changed = setting_phrases(key, value, phrase.removesuffix(" as usually assumed"), value_name(key, value))
     unchanged = _unchanged(key, old.get(key, CALIBRATED))
     for day_key, day in days.items():
         case, when = _worded(label_of(key).cases, key, value), _worded({"*": "{when}"}, day_key, day)
@@ -178,7 +180,7 @@ def _unchanged(key: str, value: Any) -> CasePhrases:
     """Return the phrases for the value that a what-if replaces."""
     wording = label_of(key)
     if wording.is_abstract and not wording.places:
-        return _only(STANDARD)
+        return _only(WITHOUT_CHANGE)
     if value == CALIBRATED:
         return _only(wording.places.get("usual", WITHOUT_CHANGE))
     return setting_phrases(key, value, f"if {describe_settings({key: value})}", value_name(key, value))

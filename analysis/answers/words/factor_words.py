@@ -22,6 +22,7 @@ from analysis.answers.words.level_words import (
     fraction_words,
     increase,
     is_close,
+    is_firm,
     movement,
     no_difference,
     reverse,
@@ -36,10 +37,14 @@ from analysis.wording.case_phrases import STANDARD, either, in_place_of
 from analysis.wording.phrases import flagged
 from environment.support.formatting import listed
 
+BRIEF_WORDS = 8
+"""The length up to which the phrase for a case can stand inside a comparison."""
 MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
 LITTLE, MOST, ALL = 0.2, 0.6, 0.95
 """The fraction below which a part is little, and those from which it is most or all."""
+BASELINE = re.compile("no delay|at once|plan|standard|good faith")
+"""Matches the phrases that need no mark as the plan as reported."""
 ALONE = f"with {UKRAINE_ALONE}"
 
 
@@ -115,7 +120,7 @@ class FactorWords(LevelWords):
         return -effect.change.value if self._measure.better == "lower" else effect.change.value
 
     @cached_property
-    def _levels(self) -> list[int]:
+    def levels(self) -> list[int]:
         """The quoted levels: along a scale, or else the pivot and then the others."""
         effect = self.judged[0]
         if not self.is_scale:
@@ -140,7 +145,12 @@ class FactorWords(LevelWords):
         for figure, group in groupby(levels, key=self._figure):
             equal_levels = [*group]
             phrases = [self._phrase(level, is_named) for level in equal_levels]
-            entries.append(f"{figure}{'' if entries else unit} {either(phrases)}")
+            is_marked = (
+                self.is_scale and equal_levels == [self.factor.reported] and not BASELINE.search(phrases[0])
+            )
+            entries.append(
+                f"{figure}{'' if entries else unit} {either(phrases)}{' (the baseline)' * is_marked}"
+            )
             is_named = is_named or (
                 phrases != [STANDARD] and any(self.factor.values[x] for x in equal_levels)
             )
@@ -171,7 +181,7 @@ class FactorWords(LevelWords):
         [effect] = self.judged
         new, old = self._figure(effect.end), self._figure(effect.start)
         case, old_case = introduction(self.factor, effect.end), reminder(self.factor, effect.start)
-        if not effect.is_change:
+        if not effect.is_change and len(case.split()) <= BRIEF_WORDS:
             link = f"as {re.sub('^if', 'when', old_case)}" if is_close(effect) else f"than {old_case}"
             levels = f"{link}: {new}{self._unit}" if new == old else f"({new}{self._unit}) {link} ({old})"
             return _against([f"{self.comparing(effect)} {case} {levels}"], self._comparators)
@@ -179,9 +189,9 @@ class FactorWords(LevelWords):
             others = [f"{old} {old_case}", *self._comparators]
             return f"{benefit} {case}: {_against([self.stating(new + self._unit)], others)}"
         if self._moves_alone:
-            old_alone, new_alone = (self.span(self._values(x, source=self._alone)) for x in self._levels)
+            old_alone, new_alone = (self.span(self._values(x, source=self._alone)) for x in self.levels)
             cases = in_place_of(case, introduction(self.factor, effect.start))
-            own = f"from {old} to {new}{self._unit} with the partners"
+            own = f"from {old} to {new}{self._unit} {self._with_partners}"
             alone = f"from {old_alone} to {new_alone} {ALONE}"
             return f"{self.subject} {self.predicate(effect)} {cases}: {own}, and {alone}"
         level = self.stating(new + self._unit) if self._is_contribution else new + self._unit
@@ -191,12 +201,12 @@ class FactorWords(LevelWords):
         """Return the clauses on a scale: the claim, the levels unless it has them, and any on Ukraine alone."""
         [effect] = self.judged
         from_reported = reverse(effect) if effect.end == self.factor.reported else effect
-        is_whole = (effect.start, effect.end) == (self._levels[0], self._levels[-1])
+        is_whole = (effect.start, effect.end) == (self.levels[0], self.levels[-1])
         benefit = self._benefit(from_reported) if is_whole else ""
-        entries = self._entries(self._levels, is_named=bool(benefit), unit=self._unit)
+        entries = self._entries(self.levels, is_named=bool(benefit), unit=self._unit)
         if not effect.is_change and effect.turn is None:
             claim = f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
-            ends = either([introduction(self.factor, level) for level in (self._levels[0], self._levels[-1])])
+            ends = either([introduction(self.factor, level) for level in (self.levels[0], self.levels[-1])])
             entries = [f"{self._span} {re.sub('^if', 'whether', ends).replace(' or if ', ' or ')}"]
         elif not is_whole and effect.turn is None:
             claim = f"{self.subject} varies unevenly with {topic(self.factor)}"
@@ -209,26 +219,29 @@ class FactorWords(LevelWords):
         alone = ""
         if self._moves_alone:
             old, new = (self.span(self._values(x, source=self._alone)) for x in (effect.start, effect.end))
-            alone = f"{ALONE}, {self._pronoun} goes from {old} to {new} over the same range"
+            alone = f"those figures apply {self._with_partners}; {ALONE}, they range from {old} to {new}"
         levels = _against(entries, self._comparators)
         if benefit:
             return [claim, f"{self.subject} is {levels}", alone]
         if self._is_contribution:
             return [
                 claim,
-                self.stating(self._figure(self._levels[0]) + self._unit) + levels.partition(self._unit)[2],
+                self.stating(self._figure(self.levels[0]) + self._unit) + levels.partition(self._unit)[2],
             ]
         return [f"{claim}: {levels}", alone]
 
     def _on_cases(self) -> list[str]:
         """Return the clauses on more than two cases, beginning with any that is well ahead of all the others."""
-        best, *others = sorted(self._levels, key=lambda level: -self._gain(self._effect(self._pivot, level)))
+        best, *others = sorted(self.levels, key=lambda level: -self._gain(self._effect(self._pivot, level)))
         leads = [self._effect(other, best) for other in others]
         alone = f"{ALONE}, {self._pronoun} is {self.figure_alone}" if self.figure_alone else ""
-        if len(self._levels) < len(self._places):
+        if len(self.levels) < len(self._places):
             return [self._beside_pivot(), f"these are the largest of {len(self._places) - 1} changes", alone]
-        if not all(_is_wide(lead) for lead in leads):
-            return [self._beside_pivot(), alone]
+        if not any(effect.is_change for effect in self.judged) and not self.is_flat:
+            levels = _against(self._entries(self.levels, is_named=False, unit=self._unit), self._comparators)
+            return [f"{topic(self.factor)} makes no clear difference to {self.subject}: {levels}"]
+        if not all(is_firm(lead) and degree(lead) != "slightly " for lead in leads):
+            return [self._beside_pivot(), self._undecided_cases, alone]
         entries = [*self._entries(others, is_named=True, unit=""), *self._comparators]
         levels = _against([self._figure(best) + self._unit], entries)
         return [f"{self.comparing(leads[0], is_extreme=True)} {introduction(self.factor, best)}: {levels}"]
@@ -238,7 +251,10 @@ class FactorWords(LevelWords):
         level = self._figure(self._pivot) + self._unit
         first = f"{subject} is {level}" if subject else self.stating(level)
         clauses = [f"{first} {(reminder if subject else introduction)(self.factor, self._pivot)}"]
-        for comparative, effects in groupby(self.judged, key=self.comparative):
+        decided = [
+            effect for effect in self.judged if subject or effect not in self._undecided
+        ] or self.judged
+        for comparative, effects in groupby(decided, key=self.comparative):
             cases = [
                 f"{reminder(self.factor, x.end) if subject else self._phrase(x.end, True)} ({self._figure(x.end)})"
                 for x in effects
@@ -246,11 +262,24 @@ class FactorWords(LevelWords):
             clauses.append(f"{comparative} {listed(cases, 'or')}")
         return f"{', '.join(clauses[:-1])}, and {clauses[-1]}"
 
+    @property
+    def _undecided(self) -> list[Effect]:
+        """The cases that are neither clearly different from the pivot nor close to it, if all cases are quoted."""
+        effects = self.judged if len(self.levels) == len(self._places) else []
+        return [effect for effect in effects if not (effect.is_change or is_close(effect))]
+
+    @property
+    def _undecided_cases(self) -> str:
+        cases = [f"{self._phrase(each.end, True)} ({self._figure(each.end)})" for each in self._undecided]
+        return f"there is no clear gain or loss {listed(cases, 'or')}" if cases else ""
+
     def _claim(self, effect: Effect) -> str:
-        """Return a clause on a rise, a fall or a turn, which the words for its case follow."""
+        """Return a clause on an effect, which the words for its case follow."""
         if effect.turn is not None:
             is_peak = effect.means[effect.turn] > effect.means[effect.start]
             return f"{self.subject} {'rises and then falls' if is_peak else 'falls and then rises'}"
+        if not effect.is_change:
+            return f"{self.subject} {'barely changes' if is_close(effect) else movement(effect)}"
         is_comparison = self._counts_ceasefires or (
             self.factor.key == "framework" and self._measure.unit == "%"
         )
@@ -261,15 +290,19 @@ class FactorWords(LevelWords):
         return "the share" if self.subject.startswith("the share") else "the figure"
 
     @property
+    def _with_partners(self) -> str:
+        return "under the plan" if self._is_plan else "with the partners"
+
+    @property
     def _span(self) -> str:
-        return self.span(self._values(*self._levels)) + self._unit
+        return self.span(self._values(*self.levels)) + self._unit
 
     @property
     def _wavers(self) -> bool:
         """Whether the quoted levels of a scale that rises or falls do not all move that way."""
         [effect] = self.judged
-        in_order = sorted(self._levels, key=effect.means.__getitem__, reverse=effect.change.value < 0)
-        return effect.turn is None and [*map(self._figure, in_order)] != [*map(self._figure, self._levels)]
+        in_order = sorted(self.levels, key=effect.means.__getitem__, reverse=effect.change.value < 0)
+        return effect.turn is None and [*map(self._figure, in_order)] != [*map(self._figure, self.levels)]
 
     def _benefit(self, effect: Effect) -> str:
         """Return a clause on the part of the plan's gain over Ukraine alone that a change costs; otherwise nothing."""
@@ -291,7 +324,7 @@ class FactorWords(LevelWords):
     def _early_loss(self, effect: Effect) -> str:
         """Return a clause if most of a loss that is not slight occurs in the first half of a scale."""
         values = self.factor.values
-        levels = self._levels if len(self._factorial.layout.factors) == 1 else []
+        levels = self.levels if len(self._factorial.layout.factors) == 1 else []
         for level in sorted(levels, key=lambda level: abs(level - effect.start))[1:]:
             is_early = abs(values[level] - values[effect.start]) <= abs(values[effect.end] - values[level])
             step = self._effect(effect.start, level)
@@ -305,21 +338,30 @@ class FactorWords(LevelWords):
         return ""
 
     def _relative_levels(self, is_named: bool) -> str:
-        """Return a clause with each cost in per cent of the pivot's, since its unit is the model's own."""
-        levels = [level for level in self._levels if level != self._pivot]
-        if self._measure.quantity.key != "cost" or self._pivot not in self._levels:
+        """Return a clause with costs as percentages of one another, since their unit is the model's own."""
+        if self._measure.quantity.key != "cost" or any(effect.turn for effect in self.judged):
             return ""
-        effects = sorted((self._effect(self._pivot, level) for level in levels), key=Effect.strength)
-        percentages = [self._words.percentage(effect) for effect in effects]
+        effects = sorted(self.judged, key=Effect.strength)
+        sizes = [self._words.percentage(effect) for effect in effects]
+        if any(effect.is_change and not size for effect, size in zip(effects, sizes, strict=True)):
+            return ""
         entries: list[str] = []
-        for effect, percentage in zip(effects, percentages, strict=True):
-            if effect.is_change and not percentage:
-                return ""
-            comparative = "higher" if effect.change.value > 0 else "lower"
-            entries.append(f"{percentage or 'not clearly'} {comparative} {reminder(self.factor, effect.end)}")
-        if is_named and self.is_pair and all(percentages):
-            return f"{self.subject} {movement(effects[0])} by {percentages[0]}"
-        return f"compared with its level {self._phrase(self._pivot, is_named)}, {self.subject} is {listed(entries)}"
+        for effect, size in zip(effects, sizes, strict=True):
+            fraction = fraction_words(abs(effect.change.value) / effect.means[effect.start]) if size else ""
+            amount = (
+                fraction if self.factor.is_share else ""
+            ) or size  # two kinds of percentage would confuse
+            change = f"{movement(effect)} by {amount}" if effect.is_change else movement(effect)
+            is_evident = is_named and self.is_pair
+            entries.append(
+                change if is_evident else f"{change} {self._phrase(effect.end, is_named or bool(entries))}"
+            )
+        start = effects[0].start
+        is_usual_start = (
+            start == self.factor.reported or self.factor.has_reference or (is_named and self.is_pair)
+        )
+        origin = "" if is_usual_start else f", compared with its level {reminder(self.factor, start)}"
+        return f"{self.subject} {listed(entries)}{origin}"
 
     @cached_property
     def _moves_alone(self) -> bool:
@@ -338,7 +380,7 @@ class FactorWords(LevelWords):
     @cached_property
     def figure_alone(self) -> str:
         """The level with Ukraine alone; empty if it has none, or if it `_moves_alone`."""
-        values = self._values(*self._levels, source=self._alone) if self._alone else []
+        values = self._values(*self.levels, source=self._alone) if self._alone else []
         if not values or self._moves_alone:
             return ""
         is_steady = max(values) - min(values) < self.judged[0].small.size
@@ -380,19 +422,13 @@ class FactorWords(LevelWords):
         if not effect.is_change and effect.turn is None:
             return _against([f"{subject} {movement(effect)}, at {self._span}"], comparators)
         if is_row or effect.turn is not None:
-            levels = self._levels if effect.turn is not None else [effect.start, effect.end]
+            levels = self.levels if effect.turn is not None else [effect.start, effect.end]
             clause = f"{subject} is {_against(self._entries(levels, True, self._unit), comparators)}"
         else:
             change = f"from {self._figure(effect.start)} to {self._figure(effect.end)}{self._unit}"
             course = " over the same range" if self.is_scale else ""
             clause = _against([f"{subject} {movement(effect)} {change}{course}"], comparators)
         return flagged(clause, [effect.change])
-
-
-def _is_wide(lead: Effect) -> bool:
-    """Return whether a lead is neither slight nor possibly negligible."""
-    least_size = min(abs(lead.change.low), abs(lead.change.high))
-    return lead.is_change and degree(lead) != "slightly " and least_size > lead.small.size / 2
 
 
 def _against(entries: Sequence[str], others: Sequence[str]) -> str:

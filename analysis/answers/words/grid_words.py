@@ -138,7 +138,7 @@ class GridWords:
         words = EffectWords(self._factorial)
         if not effect.is_change:
             extent = f" ({words.span(effect)})" if outer.axis else ""
-            return sentence(f"{topic(outer)}{extent} makes {no_difference(effect)}")
+            return sentence(f"{topic(outer)}{extent} makes {no_difference(effect)} to these figures")
         weight = "much less" if self._ratio > MUCH_WEAKER else "less"
         lower, higher = (effect.start, effect.end) if effect.change.value > 0 else (effect.end, effect.start)
         cases = f"the higher figures apply {introduction(outer, higher)}, and the lower ones {reminder(outer, lower)}"
