@@ -44,7 +44,7 @@ FRAMEWORKS = {
 }
 """The two phrases for each built-in framework other than the plan."""
 WITHOUT_CHANGE = "without that change"
-STANDARD = "on the model's standard assumption"
+STANDARD = "at the assumed level"
 MOST_DIFFERENT_WORDS = 3
 """The length up to which the differing parts of several phrases are listed within one."""
 
@@ -96,10 +96,12 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
     introduction = _worded(wording.cases, key, value) or _in_plain_words(phrase)
     if reminder := _worded(wording.places, key, value):
         return CasePhrases(introduction, reminder)
+    if label == "zero":
+        return _only(introduction if "0" in wording.comparisons else "without this effect")
     if label == "the usual":
         return _only(STANDARD)
     if label.endswith("the usual"):
-        return CasePhrases(introduction, _in_plain_words(f"at {label.removesuffix('usual')}standard level"))
+        return CasePhrases(introduction, _in_plain_words(f"at {label.removesuffix('usual')}assumed level"))
     if introduction == f"if {wording.phrase} is {label}" or label.endswith("%"):
         return CasePhrases(
             introduction, f"if {'it' if wording.phrase in introduction else 'that'} is {label}"

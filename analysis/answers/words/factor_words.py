@@ -43,7 +43,7 @@ MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
 LITTLE, MOST, ALL = 0.2, 0.6, 0.95
 """The fraction below which a part is little, and those from which it is most or all."""
-BASELINE = re.compile("no delay|at once|plan|standard|good faith")
+BASELINE = re.compile("no delay|at once|plan|assumed|good faith")
 """Matches the phrases that need no mark as the plan as reported."""
 ALONE = f"with {UKRAINE_ALONE}"
 
@@ -203,7 +203,8 @@ class FactorWords(LevelWords):
         from_reported = reverse(effect) if effect.end == self.factor.reported else effect
         is_whole = (effect.start, effect.end) == (self.levels[0], self.levels[-1])
         benefit = self._benefit(from_reported) if is_whole else ""
-        entries = self._entries(self.levels, is_named=bool(benefit), unit=self._unit)
+        is_named = bool(benefit) or any("assumed level" in phrase for phrase in self.factor.reminders)
+        entries = self._entries(self.levels, is_named, self._unit)
         if not effect.is_change and effect.turn is None:
             claim = f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
             ends = either([introduction(self.factor, level) for level in (self.levels[0], self.levels[-1])])
@@ -211,15 +212,13 @@ class FactorWords(LevelWords):
         elif not is_whole and effect.turn is None:
             claim = f"{self.subject} varies unevenly with {topic(self.factor)}"
         elif benefit:
-            claim = (
-                f"{benefit} {introduction(self.factor, from_reported.end)}{self._early_loss(from_reported)}"
-            )
+            claim = self._loss_along(from_reported)
         else:
             claim = f"{self._claim(effect)} {increase(self.factor)}{', though not steadily' * self._wavers}"
         alone = ""
         if self._moves_alone:
             old, new = (self.span(self._values(x, source=self._alone)) for x in (effect.start, effect.end))
-            alone = f"those figures apply {self._with_partners}; {ALONE}, they range from {old} to {new}"
+            alone = f"those figures apply {self._with_partners}; {ALONE}, {self._pronoun} goes from {old} to {new}"
         levels = _against(entries, self._comparators)
         if benefit:
             return [claim, f"{self.subject} is {levels}", alone]
@@ -280,9 +279,7 @@ class FactorWords(LevelWords):
             return f"{self.subject} {'rises and then falls' if is_peak else 'falls and then rises'}"
         if not effect.is_change:
             return f"{self.subject} {'barely changes' if is_close(effect) else movement(effect)}"
-        is_comparison = self._counts_ceasefires or (
-            self.factor.key == "framework" and self._measure.unit == "%"
-        )
+        is_comparison = self._counts_ceasefires or self.factor.key == "framework"
         return self.comparing(effect) if is_comparison else f"{self.subject} {self.predicate(effect)}"
 
     @property
@@ -310,32 +307,28 @@ class FactorWords(LevelWords):
         is_loss = effect.is_change and effect.change.value < 0 and effect.turn is None
         if not (is_from_plan and is_loss and self._counts_ceasefires and self.figure_alone):
             return ""
-        gains = self._factorial.selecting(baseline=UKRAINE_ALONE)
-        old_gain, new_gain = (gains.estimate(self._places[level][0]) for level in (effect.start, effect.end))
+        old_gain = self._factorial.selecting(baseline=UKRAINE_ALONE).estimate(self._places[effect.start][0])
         alone = fmean(self._values(effect.start, source=self._alone))
         loss = -self._fraction(effect.means[effect.start], effect.means[effect.end], alone)
         if math.isnan(loss) or not old_gain.low > SLIGHT * effect.small.size:
             return ""
-        if is_change(new_gain) and new_gain.value < 0:
-            return f"the plan does worse than {UKRAINE_ALONE}"
         part = "little" if loss < LITTLE else "all" if loss >= ALL else fraction_words(loss) or "nearly all"
         return f"{part} of the plan's benefit is lost"
 
-    def _early_loss(self, effect: Effect) -> str:
-        """Return a clause if most of a loss that is not slight occurs in the first half of a scale."""
+    def _loss_along(self, effect: Effect) -> str:
+        """Return the `_benefit` that is lost along a scale, and where most or all of it is already gone."""
         values = self.factor.values
-        levels = self.levels if len(self._factorial.layout.factors) == 1 else []
-        for level in sorted(levels, key=lambda level: abs(level - effect.start))[1:]:
-            is_early = abs(values[level] - values[effect.start]) <= abs(values[effect.end] - values[level])
+        inner_levels = sorted(self.levels, key=lambda level: abs(level - effect.start))[1:-1]
+        claim = f"{self._benefit(effect)} {introduction(self.factor, effect.end)}"
+        for level in inner_levels:
             step = self._effect(effect.start, level)
-            if (
-                is_early
-                and step.is_change
-                and not degree(step)
-                and step.change.value < MOST * effect.change.value
-            ):
-                return f", and most of the damage is done even {reminder(self.factor, level)}"
-        return ""
+            if self._benefit(step).startswith("all"):
+                return f"{self._benefit(step)} {introduction(self.factor, level)}"
+            is_early = abs(values[level] - values[effect.start]) <= abs(values[effect.end] - values[level])
+            is_most = step.is_change and not degree(step) and step.change.value < MOST * effect.change.value
+            if is_early and is_most and len(self._factorial.layout.factors) == 1:
+                return f"{claim}, and most of that loss occurs even {reminder(self.factor, level)}"
+        return claim
 
     def _relative_levels(self, is_named: bool) -> str:
         """Return a clause with costs as percentages of one another, since their unit is the model's own."""
@@ -416,7 +409,8 @@ class FactorWords(LevelWords):
         comparators = self._comparators if has_comparator else []
         if self.is_flat:
             extent = "in either case" if len(self._places) == 2 else "in all these cases"
-            return _against([f"{subject} is {self._span} {extent}"], comparators)
+            verb = "is" if is_row else "barely changes: it is"
+            return _against([f"{subject} {verb} {self._span} {extent}"], comparators)
         if len(self.judged) > 1:
             return self._beside_pivot(subject)
         if not effect.is_change and effect.turn is None:
@@ -424,10 +418,18 @@ class FactorWords(LevelWords):
         if is_row or effect.turn is not None:
             levels = self.levels if effect.turn is not None else [effect.start, effect.end]
             clause = f"{subject} is {_against(self._entries(levels, True, self._unit), comparators)}"
+        elif self.factor.key == "framework":
+            others = [f"{self._figure(effect.start)} {reminder(self.factor, effect.start)}", *comparators]
+            new = f"{self._figure(effect.end)}{self._unit}"
+            clause = (
+                f"{self.comparing(effect)} {reminder(self.factor, effect.end)}: {_against([new], others)}"
+            )
         else:
             change = f"from {self._figure(effect.start)} to {self._figure(effect.end)}{self._unit}"
             course = " over the same range" if self.is_scale else ""
-            clause = _against([f"{subject} {movement(effect)} {change}{course}"], comparators)
+            clause = _against(
+                [f"{subject} {'' if course else 'then '}{movement(effect)} {change}{course}"], comparators
+            )
         return flagged(clause, [effect.change])
 
 
