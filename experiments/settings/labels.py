@@ -44,6 +44,10 @@ class Label:
     """A clause that says that the setting increases: "the partners take longer to arrive". Most have none."""
     topic: str = ""
     """The name in a paragraph, if `phrase` would puzzle a reader who does not know the model."""
+    remedy: str = ""
+    """The name of an increase, if that could make up for a setback: "a larger Western force"."""
+    setback: str = ""
+    """The name of a harmful departure from the plan: "a slower response"."""
     cases: Mapping[str, str] = field(default_factory=dict)
     """Templates of phrases that introduce a case, by stored value: "if the guarantee is signed at once"."""
     places: Mapping[str, str] = field(default_factory=dict)
@@ -102,6 +106,8 @@ def label_of(key: str, as_released: bool = False) -> Label:
                 comparisons=_clauses("comparisons", form),
                 trend=wording["trends"].get(form, "").format(**parts),
                 topic=wording["topics"].get(form, "").format(**parts),
+                remedy=wording["remedies"].get(form, "").format(**parts),
+                setback=wording["setbacks"].get(form, "").format(**parts),
                 cases=_clauses("cases", key) or _clauses("cases", form),
                 places=_clauses("places", key) or _clauses("places", form),
                 parts=parts,

@@ -37,8 +37,6 @@ from analysis.wording.case_phrases import STANDARD, either, in_place_of
 from analysis.wording.phrases import flagged
 from environment.support.formatting import listed
 
-BRIEF_WORDS = 8
-"""The length up to which the phrase for a case can stand inside a comparison."""
 MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
 LITTLE, MOST, ALL = 0.2, 0.6, 0.95
@@ -181,7 +179,7 @@ class FactorWords(LevelWords):
         [effect] = self.judged
         new, old = self._figure(effect.end), self._figure(effect.start)
         case, old_case = introduction(self.factor, effect.end), reminder(self.factor, effect.start)
-        if not effect.is_change and len(case.split()) <= BRIEF_WORDS:
+        if not effect.is_change and not case.startswith("if "):
             link = f"as {re.sub('^if', 'when', old_case)}" if is_close(effect) else f"than {old_case}"
             levels = f"{link}: {new}{self._unit}" if new == old else f"({new}{self._unit}) {link} ({old})"
             return _against([f"{self.comparing(effect)} {case} {levels}"], self._comparators)
@@ -194,6 +192,8 @@ class FactorWords(LevelWords):
             own = f"from {old} to {new}{self._unit} {self._with_partners}"
             alone = f"from {old_alone} to {new_alone} {ALONE}"
             return f"{self.subject} {self.predicate(effect)} {cases}: {own}, and {alone}"
+        if new == old:
+            return f"{self._claim(effect)} {case}: {_against([f'{new}{self._unit} either way'], self._comparators)}"
         level = self.stating(new + self._unit) if self._is_contribution else new + self._unit
         return f"{self._claim(effect)} {case}: {_against([level], [f'{old} {old_case}', *self._comparators])}"
 

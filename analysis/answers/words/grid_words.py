@@ -15,8 +15,6 @@ from experiments.settings.labels import label_of
 
 MOST_ROWS = 3
 """The most levels of the outer factor that are all quoted."""
-MUCH_WEAKER = 2.5
-"""The ratio between the effects of two factors from which one "matters much less"."""
 CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
 """The settings that nobody can choose, besides those on the model's own scales."""
 
@@ -30,7 +28,7 @@ def _is_circumstance(factor: Factor) -> bool:
 class GridWords:
     """The sentences on a quantity. The inner factor is one that can be chosen, or else the one with more effect.
 
-    An outer factor that does less gets one sentence. Any other gets a row of figures for each of its levels.
+    An outer factor that does nothing gets one sentence. Any other gets a row of figures for each of its levels.
     The arguments are those of `FactorWords`.
     """
 
@@ -67,7 +65,7 @@ class GridWords:
     @cached_property
     def _outer_levels(self) -> list[int]:
         """The levels of the outer factor that have a row, beginning with that of the plan as reported."""
-        if len(self._factors) == 1 or self.minor_effect:
+        if len(self._factors) == 1 or self.idle_effect:
             return []
         outer = self._factors[self._outer_index]
         levels = [*outer.levels]
@@ -84,29 +82,27 @@ class GridWords:
         return [self._row({self._outer_index: level}) for level in self._outer_levels] or [self._row({})]
 
     @cached_property
-    def minor_effect(self) -> Effect | None:
-        """The effect of the outer factor, if it is smaller than a uniform one of the inner factor."""
-        inner, outer = self._inner_effects, self._outer_effects
-        directions = {
-            (effect.is_change and effect.change.value > 0, effect.is_change, effect.turn) for effect in inner
-        }
-        is_one_case = self._factors[inner[0].factor].has_reference
-        if not outer or is_one_case or len(directions) > 1 or any(effect.turn for effect in outer):
+    def idle_effect(self) -> Effect | None:
+        """The effect of the outer factor, if it has no clear one and leaves that of the inner factor as it is."""
+        outer = self._outer_effects
+        is_one_case = self._factors[self._inner_effects[0].factor].has_reference
+        is_idle = not any(effect.is_change or effect.turn for effect in outer)
+        if not (outer and is_idle) or is_one_case or self._factorial.interaction:
             return None
-        is_idle = not self._factorial.interaction and not any(effect.is_change for effect in outer)
-        is_weaker = (
-            inner[0].is_change and not _is_circumstance(self._factors[self._outer_index]) and self._ratio > 1
-        )
-        return (
-            ascending(weightiest(outer), self._factors[self._outer_index]) if is_idle or is_weaker else None
-        )
+        verdicts = {
+            (effect.is_change and effect.change.value > 0, effect.is_change) for effect in self._inner_effects
+        }
+        return ascending(weightiest(outer), self._factors[self._outer_index]) if len(verdicts) == 1 else None
 
     @property
-    def _ratio(self) -> float:
-        """The least spread that the inner factor causes, divided by the most that the outer one may do."""
+    def _is_outer_weaker(self) -> bool:
+        """Whether the inner factor always moves the quantity further than the outer one may."""
         spread = min(max(each.means.values()) - min(each.means.values()) for each in self._inner_effects)
         ends = [abs(end) for effect in self._outer_effects for end in (effect.change.low, effect.change.high)]
-        return spread / max(ends) if max(ends) else 0.0
+        is_comparable = ends and not _is_circumstance(self._factors[self._outer_index])
+        return bool(
+            is_comparable and all(each.is_change for each in self._inner_effects) and max(ends) < spread
+        )
 
     def sentences(self, opening: str) -> list[str]:
         """Return the sentences on the first row."""
@@ -116,30 +112,22 @@ class GridWords:
         return self.rows[0].sentences(opening)
 
     def additions(self) -> list[str]:
-        """Return the sentence on a minor outer factor, or one for each row but the first."""
+        """Return the sentence on an idle outer factor, or one for each row but the first."""
+        if len(self._factors) == 1:
+            return []
+        outer = self._factors[self._outer_index]
+        if effect := self.idle_effect:
+            extent = f" ({EffectWords(self._factorial).span(effect)})" if outer.axis else ""
+            return [sentence(f"{topic(outer)}{extent} makes {no_difference(effect)} to these figures")]
         first, *others = self.rows
-        sentences = [self._minor_sentence] if self.minor_effect else []
+        weight = f"{topic(outer)} matters less: " if self._is_outer_weaker else ""
+        sentences: list[str] = []
         for level, row in zip(self._outer_levels[1:], others, strict=True):
             clause = row.in_brief(is_row=True, has_comparator=row.figure_alone != first.figure_alone)
-            sentences.append(sentence(reminder(self._factors[self._outer_index], level), clause))
+            sentences.append(sentence(f"{'' if sentences else weight}{reminder(outer, level)}", clause))
         return sentences
 
     @property
     def first_case(self) -> str:
         """The phrase for the outer factor's level in the first row, if there are several rows."""
         return reminder(self._factors[self._outer_index], self._outer_levels[0]) if self._outer_levels else ""
-
-    @property
-    def _minor_sentence(self) -> str:
-        effect = self.minor_effect
-        if not effect:
-            return ""
-        outer = self._factors[self._outer_index]
-        words = EffectWords(self._factorial)
-        if not effect.is_change:
-            extent = f" ({words.span(effect)})" if outer.axis else ""
-            return sentence(f"{topic(outer)}{extent} makes {no_difference(effect)} to these figures")
-        weight = "much less" if self._ratio > MUCH_WEAKER else "less"
-        lower, higher = (effect.start, effect.end) if effect.change.value > 0 else (effect.end, effect.start)
-        cases = f"the higher figures apply {introduction(outer, higher)}, and the lower ones {reminder(outer, lower)}"
-        return sentence(f"{topic(outer)} matters {weight}: {cases}")
