@@ -29,20 +29,6 @@ UNITS = {"y": "year", "d": "day", "day": "day", "h": "hour"}
 """The unit of each kind of setting that is a period."""
 ROUNDING = 0.015
 """The relative error with which a period may be given in months or years: 180 days are six months."""
-FRAMEWORKS = {
-    "ad-hoc": ("with ad hoc responses", "with ad hoc responses"),
-    "article-5": ("under Article 5 without Ukraine's own action", "under Article 5 alone"),
-    "collective-defence": ("under NATO-style collective defence", "under collective defence"),
-    "delegated-command": ("if a commander may respond without asking governments", "with such a commander"),
-    "forward-tripwire": ("with the Western force on the front line", "with the force on the line"),
-    "multi-tier-europe": ("if Europe replaces the United States", "if Europe replaces the United States"),
-    "none": ("without monitors or responses", "without monitors"),
-    "observe-only": ("with monitoring only", "with monitoring only"),
-    "snapback": ("with a snapback of sanctions and arms", "with snapback"),
-    "two-sided": ("if the plan also binds Ukraine", "if the plan also binds Ukraine"),
-    "ukraine-acts": ("with Ukraine alone", "with Ukraine alone"),
-}
-"""The two phrases for each built-in framework other than the plan."""
 WITHOUT_CHANGE = "without that change"
 STANDARD = "at the assumed level"
 MOST_DIFFERENT_WORDS = 3
@@ -88,8 +74,6 @@ def _worded(templates: Mapping[str, str], key: str, value: Any) -> str:
 
 def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrases:
     """Return the phrases for a value of a setting. `phrase` and `label` are its words in titles and in tables."""
-    if key == "framework":
-        return CasePhrases(*FRAMEWORKS.get(value, (phrase, phrase)))
     if re.search(" stays( until|$)", label):  # a day that the period never reaches
         return _only(phrase)
     wording = label_of(key)
@@ -121,9 +105,10 @@ def either(phrases: Sequence[str], link: str = "or") -> str:
     if words[0][start - 1] == "the":
         start -= 1
     end = _shared_length([each[start + 1 :][::-1] for each in words])
+    is_short = max(map(len, words)) - start - end <= MOST_DIFFERENT_WORDS
+    end = end if is_short else 0
     parts = [each[start : len(each) - end] for each in words]
-    is_short = all(len(part) <= MOST_DIFFERENT_WORDS for part in parts)
-    if not all(parts) or not (is_short or (start > 2 and not end)):
+    if not (all(parts) and (is_short or start > 2)):
         return listed(phrases, link)
     first = words[0]
     return " ".join([*first[:start], listed([*map(" ".join, parts)], link), *first[len(first) - end :]])

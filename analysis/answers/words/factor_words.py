@@ -36,6 +36,7 @@ from analysis.estimation.vocabulary import POINTS
 from analysis.wording.case_phrases import STANDARD, either, in_place_of
 from analysis.wording.phrases import flagged
 from environment.support.formatting import listed
+from experiments.settings.labels import label_of
 
 MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
@@ -43,7 +44,18 @@ LITTLE, MOST, ALL = 0.2, 0.6, 0.95
 """The fraction below which a part is little, and those from which it is most or all."""
 BASELINE = re.compile("no delay|at once|plan|assumed|good faith")
 """Matches the phrases that need no mark as the plan as reported."""
+STEADY = 0.02
+"""The relative spread up to which the levels with Ukraine alone are given as one."""
 ALONE = f"with {UKRAINE_ALONE}"
+CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
+"""The settings that nobody can choose, besides those on the model's own scales."""
+
+
+def is_circumstance(factor: Factor) -> bool:
+    """Return whether a factor describes the world or whole cases, rather than a choice."""
+    label = label_of(factor.key)
+    is_set_of_cases = factor.has_own_labels or factor.key == "framework"
+    return not factor.has_reference and (is_set_of_cases or label.is_abstract or label.form in CIRCUMSTANCES)
 
 
 def introduction(factor: Factor, level: int) -> str:
@@ -208,7 +220,8 @@ class FactorWords(LevelWords):
         if not effect.is_change and effect.turn is None:
             claim = f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
             ends = either([introduction(self.factor, level) for level in (self.levels[0], self.levels[-1])])
-            entries = [f"{self._span} {re.sub('^if', 'whether', ends).replace(' or if ', ' or ')}"]
+            if len({*map(self._figure, self.levels)}) == 1:
+                entries = [f"{self._span} {re.sub('^if', 'whether', ends).replace(' or if ', ' or ')}"]
         elif not is_whole and effect.turn is None:
             claim = f"{self.subject} varies unevenly with {topic(self.factor)}"
         elif benefit:
@@ -376,7 +389,7 @@ class FactorWords(LevelWords):
         values = self._values(*self.levels, source=self._alone) if self._alone else []
         if not values or self._moves_alone:
             return ""
-        is_steady = max(values) - min(values) < self.judged[0].small.size
+        is_steady = max(values) - min(values) < min(self.judged[0].small.size, STEADY * max(values))
         return self.level(values[0]) if is_steady else self.span(values)
 
     @property

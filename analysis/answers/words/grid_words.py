@@ -7,22 +7,13 @@ from collections.abc import Mapping
 from functools import cached_property
 
 from analysis.answers.words.effect_words import EffectWords, weightiest
-from analysis.answers.words.factor_words import FactorWords, introduction, reminder
+from analysis.answers.words.factor_words import FactorWords, introduction, is_circumstance, reminder
 from analysis.answers.words.level_words import ascending, no_difference, topic
 from analysis.answers.words.statements import sentence
-from analysis.effects.factorial import Effect, Factor, Factorial, one_for_each_factor
-from experiments.settings.labels import label_of
+from analysis.effects.factorial import Effect, Factorial, one_for_each_factor
 
 MOST_ROWS = 3
 """The most levels of the outer factor that are all quoted."""
-CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
-"""The settings that nobody can choose, besides those on the model's own scales."""
-
-
-def _is_circumstance(factor: Factor) -> bool:
-    label = label_of(factor.key)
-    is_set_of_cases = factor.has_own_labels or factor.key == "framework"
-    return not factor.has_reference and (is_set_of_cases or label.is_abstract or label.form in CIRCUMSTANCES)
 
 
 class GridWords:
@@ -39,7 +30,7 @@ class GridWords:
         self._alone = alone
         self._is_plan = is_plan
         comparisons = one_for_each_factor(factorial.stated)
-        inner, *outer = sorted(comparisons, key=lambda each: _is_circumstance(self._factors[each[0].factor]))
+        inner, *outer = sorted(comparisons, key=lambda each: is_circumstance(self._factors[each[0].factor]))
         self._inner_effects = inner
         self._outer_effects = outer[0] if outer else []
         self._outer_index = 1 - inner[0].factor
@@ -94,16 +85,6 @@ class GridWords:
         }
         return ascending(weightiest(outer), self._factors[self._outer_index]) if len(verdicts) == 1 else None
 
-    @property
-    def _is_outer_weaker(self) -> bool:
-        """Whether the inner factor always moves the quantity further than the outer one may."""
-        spread = min(max(each.means.values()) - min(each.means.values()) for each in self._inner_effects)
-        ends = [abs(end) for effect in self._outer_effects for end in (effect.change.low, effect.change.high)]
-        is_comparable = ends and not _is_circumstance(self._factors[self._outer_index])
-        return bool(
-            is_comparable and all(each.is_change for each in self._inner_effects) and max(ends) < spread
-        )
-
     def sentences(self, opening: str) -> list[str]:
         """Return the sentences on the first row."""
         if self._outer_levels:
@@ -120,11 +101,10 @@ class GridWords:
             extent = f" ({EffectWords(self._factorial).span(effect)})" if outer.axis else ""
             return [sentence(f"{topic(outer)}{extent} makes {no_difference(effect)} to these figures")]
         first, *others = self.rows
-        weight = f"{topic(outer)} matters less: " if self._is_outer_weaker else ""
         sentences: list[str] = []
         for level, row in zip(self._outer_levels[1:], others, strict=True):
             clause = row.in_brief(is_row=True, has_comparator=row.figure_alone != first.figure_alone)
-            sentences.append(sentence(f"{'' if sentences else weight}{reminder(outer, level)}", clause))
+            sentences.append(sentence(reminder(outer, level), clause))
         return sentences
 
     @property
