@@ -152,7 +152,9 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
         usual, *others = {label_of(key).places.get("usuals") for key in settings}
         original = usual if usual and not (others or old) else "without these changes"
         cases = {key: _worded(label_of(key).cases, key, value) for key, value in settings.items()}
-        if all(case.startswith("if ") for case in cases.values()) and phrase.startswith("if "):
+        if _shared_length([case.split() for case in cases.values()]) > MOST_DIFFERENT_WORDS:  # one subject
+            phrase = either([*cases.values()], "and")
+        elif all(case.startswith("if ") for case in cases.values()) and phrase.startswith("if "):
             phrase = f"if {describe_settings(settings, {key: case.removeprefix('if ') for key, case in cases.items()})}"
         return [_only(original), CasePhrases(_in_plain_words(phrase), "with these changes")]
     [(key, value)] = values.items()

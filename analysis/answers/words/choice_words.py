@@ -114,10 +114,13 @@ class ChoiceWords(LevelWords):
         claim = (
             f"{larger} matters more than {smaller}" if is_ranked else f"both {larger} and {smaller} matter"
         )
-        entries = [f"to {self.level(known[place])} {self._case(*change)}" for place, *change in gains]
-        verb = "rises" if self._sign > 0 else "falls"
-        change = (
-            f"{self.subject} {verb} from {self.level(known[origin], with_unit=True)} {', '.join(entries)}"
+        best_gain, other_gain = (
+            f"to {self.level(known[place])} {self._case(*change)}" for place, *change in gains
         )
-        clauses = [f"{opening}, {claim}", f"{change}, and to {self.level(known[both])} with both changes"]
+        verb = "rises" if self._sign > 0 else "falls"
+        clauses = [
+            f"{opening}, {claim}",
+            f"{self.subject} {verb} from {self.level(known[origin], with_unit=True)} {best_gain}",
+            f"it {verb} {'only ' * is_ranked}{other_gain}, and to {self.level(known[both])} with both changes",
+        ]
         return self._with_alone(clauses, [origin, both])

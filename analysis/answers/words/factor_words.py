@@ -325,6 +325,8 @@ class FactorWords(LevelWords):
         loss = -self._fraction(effect.means[effect.start], effect.means[effect.end], alone)
         if math.isnan(loss) or not old_gain.low > SLIGHT * effect.small.size:
             return ""
+        if loss < LITTLE and self.factor.key == "framework":  # it need not be a weakened plan
+            return ""
         part = "little" if loss < LITTLE else "all" if loss >= ALL else fraction_words(loss) or "nearly all"
         return f"{part} of the plan's benefit is lost"
 
