@@ -18,10 +18,10 @@ from analysis.wording.setting_words import (
     value_name,
     with_article,
 )
-from environment.engine.what_ifs import SCHEDULE
 from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import CALIBRATED
+from experiments.settings.what_if_keys import unscheduled
 
 NUMBERS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve")
 HOURS = {"year": 8760, "month": 730, "week": 168, "day": 24, "hour": 1}
@@ -180,8 +180,3 @@ def _unchanged(key: str, value: Any) -> CasePhrases:
 
 def _only(phrase: str) -> CasePhrases:
     return CasePhrases(phrase, phrase)
-
-
-def unscheduled(key: str) -> str:
-    """Return the setting that a scheduled change concerns; return any other key unchanged."""
-    return key.split(".", 2)[-1] if key.startswith(SCHEDULE) else key

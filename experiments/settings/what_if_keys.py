@@ -120,6 +120,11 @@ def field_of(key: str) -> str:
     return key.split(".", 2)[-1]
 
 
+def unscheduled(key: str) -> str:
+    """Return the setting that a scheduled change concerns; return any other key unchanged."""
+    return field_of(key) if key.startswith(SCHEDULE) else key
+
+
 def label_in(key: str) -> str:
     """Return the label of a scheduled change's key."""
     return key.split(".")[1]
