@@ -122,6 +122,23 @@
 #let tabled(name, caption, columns: auto, size: 8.5pt) = figure(
   tab(name, columns: columns, size: size), caption: caption, kind: table, placement: auto,
 )
+// A table whose columns have headings in `groups`, each a width and its words.
+#let grouped(name, groups, heads, caption) = figure(
+  {
+    set text(size: 8pt, hyphenate: false)
+    set par(justify: false, leading: .45em)
+    let group((width, words)) = if words == [] { [] } else { table.cell(colspan: width, align: center, stroke: (bottom: .3pt), text(weight: "semibold", words)) }
+    table(
+      columns: (auto,) * heads.len(), align: (x, y) => (if x == 0 { left } else { center }) + bottom, stroke: none, inset: (x: 2.6pt, y: 2.6pt),
+      table.hline(stroke: .9pt),
+      table.header(..groups.map(group), ..heads.map(words => text(weight: "semibold", words))),
+      table.hline(stroke: .5pt),
+      ..data.tables.at(name).rows.flatten(),
+      table.hline(stroke: .9pt),
+    )
+  },
+  kind: table, placement: auto, caption: caption,
+)
 #let fig(name, caption, width: 100%, placement: auto) = {
   if name not in data.figures { panic("no figure called " + name) }
   figure(image("/figures/" + name + ".svg", width: width), caption: caption, placement: placement)

@@ -3,10 +3,10 @@
 #block(inset: (x: 1.1cm), below: 1.2em, text(size: 9.7pt)[
   #set par(first-line-indent: 0pt)
   #align(center, strong[Abstract])
-  Ukraine and its partners have reportedly agreed on a tiered military response to Russian breaches of a future cease-fire. We know of no precedent, so we use an agent-based model to build theory: by which mechanisms could such a plan work, and which of its effects keep their direction when the assumed inputs vary widely?
+  Ukraine and its partners have reportedly agreed on a tiered military response to Russian breaches of a future cease-fire. We know of no precedent, so we use an agent-based model to build theory about how such a plan could work.
   #claim("abstract-routes") #claim("abstract-violence") #claim("abstract-belief") #claim("abstract-robust") #claim("abstract-learning")
-  The sizes of all these effects vary greatly, and are only illustrations. #claim("abstract-cases") #claim("month-lead") #claim("abstract-risk")
-  Most inputs are assumed and unreviewed, and the baseline, fitted to truces in civil wars, misses the fall in violence after the Minsk agreements. The results are hypotheses to test, not a forecast.
+  Sizes are only illustrations. #claim("abstract-cases") #claim("abstract-range") #claim("month-lead") #claim("abstract-risk")
+  Most inputs are assumed and unreviewed, and the baseline, fitted to truces in civil wars, misses the fall in violence after the Minsk agreements. The results are hypotheses, not a forecast.
 
   #v(.5em)
   *Keywords:* #data.plan.keywords.join(", ")

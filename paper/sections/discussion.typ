@@ -5,14 +5,14 @@
 #if supported("argument") [
   == Three hypotheses
 
-  #claim("argument") The two views of why cease-fires fail (@sec-literature) are both built into the model, which therefore cannot decide between them. It does suggest how data could.
+  #claim("argument") The two views of why cease-fires fail (@sec-literature) are both built into the model, which therefore cannot decide between them. Data could.
 
-  *Provisions act on particular endings.* A timely response matters, as #cite(<fortna2003>, form: "prose") argues, where an opportunistic attack would otherwise run its course.
+  *Provisions act on particular endings.* This is a premise of the model more than a result, but it can be tested. A timely response matters, as #cite(<fortna2003>, form: "prose") argues, where an opportunistic attack would otherwise run its course.
   It does little where a government has come to prefer war, as #cite(<werner2005>, form: "prose") argue. Studies of duration that pool both endings may therefore average a large effect
-  with none. If collapses and renunciations are coded as competing risks, rapid enforcement should lower only the first, and guarantees only the second.
+  with none. A collapse grows from a local attack, whereas a renunciation is declared or opens on a broad front. If the two are coded as competing risks, rapid enforcement should lower only the first, and guarantees only the second.
 
-  *Enforcement changes the composition of violations more than their number.* Enforced cease-fires should have fewer large attacks, more small incursions, and about as much shelling. Continued shelling would then not show that a plan had failed,
-  nor would survival show that people near the line were safe. Monitors should report major attacks, the intensity of violence and survival separately.
+  *Enforcement changes the composition of violations more than their number.* Enforced cease-fires should have fewer large attacks and about as much shelling, and more small incursions where these were already common. Continued shelling would then not show that a plan had failed,
+  nor would survival show that people near the line were safe. Monitors should report major attacks, violence and survival separately.
 
   *Unanswered lesser breaches reveal whether reputations carry over.* If they do, as #cite(<weisiger2015>, form: "prose") would expect, such breaches should foretell major attacks and renunciations, and a tier that partners will not honour undermines the guarantee behind it.
   If each threat is judged separately, as #cite(<press2005>, form: "prose") would expect, they should foretell little.
@@ -26,14 +26,14 @@
 = Conclusion
 
 #if supported("argument") [
-  In our model, an agreed response to cease-fire violations works through three mechanisms. Forces that arrive in time halt attacks before the cease-fire collapses. The expectation of such forces turns some major attacks into smaller violations, without reducing the total.
-  And the expectation of help in a new war makes a return to war less attractive. The last two need only belief, and conduct matters for them as far as Russia learns from it. #if supported("abstract-robust") [These directions hold on average across the baselines, rules and parameter ranges that we tried.]
+  In our model, an agreed response to cease-fire violations works through three mechanisms. Forces that arrive in time halt attacks before the cease-fire collapses. The expectation of such forces deters some major attacks, and can turn them into incursions, while the daily fire continues.
+  And the expectation of help in a new war makes a return to war less attractive, by a route that we largely assume to be separate. The last two need only belief, and conduct matters for them as far as Russia learns from it. #if supported("abstract-robust") [These directions hold on average across the baselines, rules and parameter ranges that we tried.]
   Their sizes do not: the gain is substantial if partners are fast and believed, and small if they behave as recent allies have. Either way it comes with a risk of direct war.
   Evidence on how cease-fires end, how fast partners act and how adversaries learn would be worth more than further precision in the simulation.
 ] else [#claim("argument")]
 
 #heading(numbering: none)[Data and replication]
 
-Apart from the historical figures and the checks in @sec-limits, every estimate, table and chart in this paper is computed from stored simulations, and each finding is printed only if a stated condition on the numbers is true. Some of these conditions were written or revised after seeing the results, so they keep the text true to the numbers but are not tests declared in advance. The code is open source, but has no archival identifier yet. After #raw("ceasefire paper --make") has run the studies,
+Apart from the historical figures and the checks in @sec-limits, every estimate, table and chart in this paper is computed from stored simulations, and each finding is printed only if a stated condition on the numbers is true. Some of these conditions were written or revised after seeing the results, so they keep the text true to the numbers but are not tests declared in advance. #if ("cases", "factorial", "factorial-endings", "abstract-routes", "abstract-violence", "abstract-belief", "abstract-robust", "fragile-belief", "fragile-speed").all(supported) [After fixing the conditions on the three cases, on belief and conduct, and on the variants, we replaced their second seed with a fresh one, and all of them held. The other studies, including those that vary all assumptions, have had no such test.] The code is open source, but has no archival identifier yet. After #raw("ceasefire paper --make") has run the studies,
 #raw("ceasefire paper") rebuilds the paper byte for byte, and #raw("ceasefire trace NAME") recalculates any number. The supplement, #raw("docs/supplement/") in the repository,
 has further tables, the studies with their seeds, and the conditions of all claims. The calibration targets, the coded cases and their coding rule are in #raw("analysis/evidence/").

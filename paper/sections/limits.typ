@@ -12,7 +12,7 @@ incursion, the limit on how much earlier breaches rally the partners, and the va
 moral hazard or entrapment @snyder1984. Ukraine hardly ever renounces a cease-fire, even under daily strikes, so one can last in name only.
 
 *Russia's learning is simple.* By default it knows the partners' reliability and hardly revises that belief, and the optional reputation has no empirical estimate. Russia never violates in order to learn, and does not tell one partner from another, so Europe's responses vouch for the United States.
-When it weighs a major attack, it does not count the help that would follow a collapse, which sharpens the division between the two parts of the plan. Partners cannot free-ride.
+It weighs attacks and war separately (@sec-parts). Partners cannot free-ride.
 
 *Preventive war is built in.* If Russia foresees a late guarantee, @eq-window makes it strike first, and a firmer guarantee strengthens that motive. The window is not limited by the value of war, so against very reliable partners Russia can start a war that is otherwise worth nothing to it. This bears on a late or slowly built guarantee, and works against the plan.
 

@@ -20,5 +20,5 @@ untouched, or shift violence towards them.
 
 Our model shares parts with other agent-based models of conflict. In the model of civil violence of #cite(<epstein2002>, form: "prose"), citizens weigh their grievance against the risk of arrest, but the police never decline to act.
 #cite(<walbert2018>, form: "prose") place states in historical networks of defence agreements, where they weigh the costs and benefits of war. #cite(<masad2016>, form: "prose") has pairs of states play a crisis game under rival decision rules, and third states enter
-as the support that each side expects. We follow a single agreement in time, and make its enforcement a choice. A game of two players would have one defender who responds or does not. Here the #count("states") coalition states
-and the United States each decide, so a response can be partial, and its probability depends on US backing, on fatigue and on what the others do. We can therefore ask whether separate decisions change the main result (@sec-robustness).
+as the support that each side expects. We follow a single agreement in time, and make its enforcement a choice. The #count("states") coalition states
+and the United States each decide, so a response can be partial, and its probability depends on US backing, on fatigue and on what the others do. Questions about who takes part need these agents, but our main directions do not need their separate decisions (@sec-robustness).

@@ -16,9 +16,9 @@ Historical data cannot answer this directly. We know of no cease-fire with such 
 assigned at random, since peacekeepers are sent where peace is hard to keep @fortna2004. We therefore use a simulation to build theory. It joins mechanisms that the literature treats separately, and lets us remove one while holding the others constant.
 Most of its inputs cannot be measured, so it cannot estimate the plan's effect. Our claims are instead about mechanisms and directions, and we make them only where they survive wide variation of those inputs. Every size is an illustration for a stated case.
 
-Three results emerge. #strong(claim("helps-message")) They do so by two routes that hardly substitute for each other: the timely response prevents collapses, and expected help in a war prevents renunciations.
-#strong(claim("violence-message")) Part of what they deter returns as smaller incursions.
+Three results emerge. #strong(claim("helps-message")) The timely response prevents collapses, and expected help in a war prevents renunciations.
+#strong(claim("violence-message")) Where small incursions pay, part of what they deter returns in that form.
 *Belief and conduct prevent different failures:* what Russia expects deters attacks and renunciations, whereas what the partners do chiefly prevents collapses. #claim("belief-message") That holds with the default assumptions, but is less general: conduct matters as much where attacks are cheap, and it shapes belief if reputations carry over from small tests to large ones.
 
-That a believed threat deters is an assumption of the model, and not a finding. What the rules leave open is how the mechanisms combine: whether an ending that is prevented returns as another, whether violence falls or only changes form, and whether a promise outlives the refusals that expose it.
-The answers yield three hypotheses that data on other cease-fires could refute (@sec-discussion). @sec-findings gives the mechanisms, @sec-robustness tests their directions under other assumptions, and @sec-validation describes the calibration and where the model fails.
+That a believed threat deters is an assumption of the model, and so, largely, is the separation of the two routes. The rules leave open whether violence falls or only changes form, whether speed matters for survival or only for attacks, whether conduct adds anything to belief, and how long a promise outlives the refusals that expose it.
+We draw three hypotheses that data on other cease-fires could refute (@sec-discussion). @sec-findings gives the mechanisms, @sec-robustness tests their directions under other assumptions, and @sec-validation describes the calibration and where the model fails.

@@ -14,7 +14,7 @@ the model with Gaussian processes, sample the posterior with an ensemble sampler
   #claim("allies") Their speed is one reason to call the default favourable. We first counted the combat forces that partners send, which missed both targets on force from above, and then changed the measure to exchanges of fire, which is what the record counts.
 
   *Past enforcers.* A language model coded major attacks on lines that a third party had promised to enforce, and no person has checked the coding. #claim("enforcers-verdict")
-  It sets no default, and only widened the range of delays. In none of its cases did a guarantor fire on a nuclear power's own forces. #claim("never-fire")
+  It sets no default, and only widened the range of delays. In none of its cases did a guarantor fire on a nuclear power's own forces.
 ]
 
 #if "validation.others" in data.tables [

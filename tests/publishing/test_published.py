@@ -457,7 +457,7 @@ def test_the_chart_of_deterrence_labels_its_lines_with_the_setting():
     axes = Figure().subplots()
     list(chart.draw([axes], PUBLISHED.open("deterrence")))
     labels = [text.get_text() for text in axes.texts]
-    assert labels == ["22% reliability", "41% reliability", "75% reliability", "main result"]
+    assert labels == ["22% reliability", "41% reliability", "75% reliability", "favourable case"]
 
 
 @pytest.mark.slow

@@ -37,7 +37,8 @@ VARIED_TERMS = {case: f"varied-{case}" for case in ("more-troops", "line", "army
 """For each main case of the study "treaty", the step that repeats it under other assumptions."""
 CONTRIBUTION_DRIVERS = "contribution-drivers"
 JOINT_CASES = tuple(
-    f"joint-{case}" for case in ("plan", "slow", "timely", "in-war", "empty", "underrated", "exposed")
+    f"joint-{case}"
+    for case in ("plan", "fast", "slow", "typical", "timely", "in-war", "empty", "underrated", "exposed")
 )
 """The steps that repeat the cases of the study "variants" with all other assumptions varied."""
 VARIED_ASSUMPTIONS = (ALL_ASSUMPTIONS, "fast-partners", "fast-partners-same-motives", *JOINT_CASES)
@@ -92,6 +93,8 @@ class PaperQuestion(_Strict):
     screen
         For a study that varies all assumptions, a range of one-year survival with monitoring only. Only the
         parameter sets in that range count.
+    directions
+        For such a study, whether to give each quantity's spread over the sets and the share that keep its sign.
     """
 
     quantity: str | list[str]
@@ -105,6 +108,7 @@ class PaperQuestion(_Strict):
     where: dict[str, Any] | None = None
     across: str = ""
     screen: tuple[float, float] | None = None
+    directions: bool = False
 
     @property
     def arguments(self) -> str:

@@ -22,6 +22,7 @@ from analysis.formats.named_numbers import NamedEstimate, name_of, number
 from analysis.formats.table_files import csv_text
 from analysis.opening import open_result
 from analysis.sensitivity.sampled_results import SampledResults
+from ceasefire.publishing.paper.directions import direction_estimates
 from ceasefire.publishing.paper.plan import PaperQuestion, PaperResults
 from ceasefire.publishing.paper.screening import screened_arms
 from experiments.storage.folder import store_file
@@ -68,6 +69,14 @@ def _estimates(
         assert isinstance(swept, SampledResults) and swept.pooled and isinstance(question.quantity, str)
         arms = screened_arms(swept.pooled.table.points[0].arms, *question.screen)
         return [("", difference(question.quantity, arms[OWN], arms[question.baseline]))]
+    if question.directions:
+        assert isinstance(swept, SampledResults) and swept.pooled
+        own, baseline = (swept.pooled.table.points[0].arms[name] for name in (OWN, question.baseline))
+        return [
+            (name_of(key, part), estimate)
+            for key in question.quantity
+            for part, estimate in direction_estimates(key, own, baseline).items()
+        ]
     options = question.model_dump(include={"baseline", "by", "same_days", "where"})
     return _parts(question, swept.about(_quantity(question), workers=workers, **options))
 
@@ -107,7 +116,7 @@ def answer_numbers(results: PaperResults, step: str) -> Iterator[NamedEstimate]:
     rows = pd.read_csv(io.BytesIO(answers_csv(results, step)), dtype={"part": str})
     for row in rows.to_dict("records"):
         name, question = row["question"], questions[row["question"]]
-        factor = question.by or question.across
+        factor = question.by or question.across or ("part" if question.directions else "")
         yield number(
             name_of(name, row["part"]) if factor else name,
             row["estimate"],
