@@ -20,7 +20,7 @@ The others let Russia's motives vary between cease-fires; double both its wait f
   "finding-joint",
   ((1, []), (1, []), (2, [Survival, points]), (2, [Major attacks, %]), (2, [Collapses, points]), (2, [Renunciations, points])),
   ([Case], [Sets], ..([Mean], [Sign, %]) * 4),
-  [Changes from Ukraine alone with nearly all assumptions varied. Round brackets give #(data.interval)s over the sets, and square ones #data.confidence Monte Carlo intervals of the mean. _Sign_ is the estimated share of sets whose change has the sign of the mean. It and the interval are unavailable (n/a) where a set's runs are too noisy.],
+  [Changes from Ukraine alone with nearly all assumptions varied. Round brackets give #(data.interval)s over the sets, and square ones #data.confidence Monte Carlo intervals of the mean. _Sign_ is the estimated share of sets whose change has the sign of the mean. It and the interval are unavailable (n/a) where a set's runs are too noisy; dashes were not computed.],
 ) <tab-joint>
 
 *What holds.* #claim("robust-survival") #claim("robust-violence") #claim("robust-endings") #claim("robust-belief")
@@ -30,6 +30,6 @@ The others let Russia's motives vary between cease-fires; double both its wait f
 
 #if there("all-assumptions") [*A gain is not assured.* Every direction whose share we can estimate fails in some sets of assumptions (@tab-joint). #claim("samples") #claim("joint-violence") #claim("whole-shares") #claim("screened")]
 
-*Which results need the agents?* None of the directions needs separate decisions. If all partners share every random draw, they decide almost as one defender, and every entry of @tab-variants keeps its direction. #if supported("separate") [Separate decisions only lower the gain a little.] The agents are needed for questions about who takes part, such as a smaller coalition or a late US signature, which the supplement reports. The variant still has a US stance and states that differ in will, and we have not built a separate game of two players. What the directions do use is the course of a violation in time: its levels, its race with the response, and repeated calls from which Russia learns.
+*Which results need the agents?* None of the directions needs separate decisions. If all partners share every random draw, they decide almost as one defender, and every entry of @tab-variants keeps its direction. #if supported("separate") [Separate decisions only lower the gain a little.] That variant keeps the US stance and states that differ in will; we have not built a game of two players. The agents are needed for questions about who takes part, such as a smaller coalition or a late US signature, which the supplement reports. What the directions do use is the course of a violation in time: its levels, its race with the response, and repeated calls from which Russia learns.
 
 *Other checks.* #if there("learning") [#claim("learning") #claim("learning-change")] The supplement has a global sensitivity analysis.

@@ -381,8 +381,8 @@ def test_every_study_of_the_paper_has_the_runs_of_the_headline():
     exceptions |= dict.fromkeys(
         ("signal", "lesser-calls", "bluff-learning", "spillover"), (1000, headline.seed)
     )
-    repeated = ("belief", "bluff-learning", "cases", "variants", "factorial")
-    exceptions |= {f"{name}-second-seed": (1000, 2) for name in repeated}
+    second_seeds = {"belief": 2, "bluff-learning": 2, "cases": 3, "variants": 3, "factorial": 3}
+    exceptions |= {f"{name}-second-seed": (1000, seed) for name, seed in second_seeds.items()}
     for name, each in load_plan().studies.items():
         study = load_study(ROOT / each.source if each.study.endswith(".toml") else each.study)
         runs, seed = exceptions.get(name, (headline.runs, headline.seed))
