@@ -19,8 +19,10 @@ from analysis.wording.setting_words import (
     with_article,
 )
 from environment.support.formatting import listed
+from environment.support.spellings import as_kind
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import CALIBRATED
+from experiments.settings.ranges import ends_of
 from experiments.settings.what_if_keys import unscheduled
 
 NUMBERS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve")
@@ -33,6 +35,8 @@ WITHOUT_CHANGE = "without that change"
 STANDARD = "at the assumed level"
 MOST_DIFFERENT_WORDS = 3
 """The length up to which the differing parts of several phrases are listed within one."""
+UNQUOTED = "(?![^“]*”)"
+"""Ends a pattern that must not match within quotation marks, which enclose a user's own words."""
 
 
 class CasePhrases(NamedTuple):
@@ -59,16 +63,14 @@ def period(hours: float) -> tuple[str, str]:
 
 def _worded(templates: Mapping[str, str], key: str, value: Any) -> str:
     """Return a phrase from a label's templates; empty if none fits the value, as for a range."""
-    label = label_of(key)
-    further = {}
-    if type(value) in (int, float) and value >= 0:
-        time, timed = period(value * HOURS[UNITS.get(label.kind, "hour")])
-        times = multiple_words(value)
-        multiple = times if value > 1 or times.endswith("half") else f"{times} of"
-        when = f"after {time}" if value else "at once"
-        further = {"time": time, "timed": timed, "when": when, "times": times, "multiple": multiple}
-    elif label.kind in UNITS or label.is_percentage or label.kind == "multiplier":
-        return ""
+    number = as_kind(float, value)
+    if not isinstance(number, int | float) or number < 0:
+        return "" if ends_of(value) else from_template(templates, key, value)
+    time, timed = period(number * HOURS[UNITS.get(label_of(key).kind, "hour")])
+    times = multiple_words(number)
+    multiple = times if number > 1 or times.endswith("half") else f"{times} of"
+    when = f"after {time}" if number else "at once"
+    further = {"time": time, "timed": timed, "when": when, "times": times, "multiple": multiple}
     return from_template(templates, key, value, **further)
 
 
@@ -81,15 +83,15 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
     if reminder := _worded(wording.places, key, value):
         return CasePhrases(introduction, reminder)
     if label == "zero":
-        return _only(introduction if "0" in wording.comparisons else "without this effect")
+        reminder = introduction if "0" in wording.comparisons else "without this effect"
+        return CasePhrases(introduction, reminder)
     if label == "the usual":
-        return _only(STANDARD)
+        return CasePhrases(introduction.replace(label, STANDARD), STANDARD)
     if label.endswith("the usual"):
         return CasePhrases(introduction, _in_plain_words(f"at {label.removesuffix('usual')}assumed level"))
     if introduction == f"if {wording.phrase} is {label}" or label.endswith("%"):
-        return CasePhrases(
-            introduction, f"if {'it' if wording.phrase in introduction else 'that'} is {label}"
-        )
+        pronoun = "it" if wording.phrase in introduction else "that"
+        return CasePhrases(introduction, f"if {pronoun} is {label}")
     is_amount = label[:1].isdigit() and label in introduction
     return CasePhrases(introduction, f"with {label}" if is_amount and wording.unit else introduction)
 
@@ -100,7 +102,7 @@ def either(phrases: Sequence[str], link: str = "or") -> str:
     >>> either(["with 10,000 troops", "with 25,000 troops"]), either(["with no delay", "if it is signed late"])
     ('with 10,000 or 25,000 troops', 'with no delay or if it is signed late')
     """
-    words = [phrase.split() for phrase in phrases]
+    words = [re.split(f" {UNQUOTED}", phrase) for phrase in phrases]
     start = _shared_length(words)
     if words[0][start - 1] == "the":
         start -= 1
@@ -131,11 +133,11 @@ def _shared_length(phrases: Sequence[Sequence[str]]) -> int:
 
 def _in_plain_words(phrase: str) -> str:
     """Return the phrase for any settings without the model's count of days, and say whose assumption is usual."""
-    phrase = re.sub(
-        r"(?:on|from) day ([1-9]\d*)\b(?![,.]\d)", lambda day: f"after {period(24 * int(day[1]))[0]}", phrase
-    )
-    phrase = re.sub(r"(?<![\d.,])([2-9]) times", lambda count: f"{NUMBERS[int(count[1]) - 1]} times", phrase)
-    return phrase.replace("as usually assumed", "as the model normally assumes")
+    day = rf"\b(?:on|from) day ([1-9]\d*)\b(?![,.]\d){UNQUOTED}"
+    count = rf"(?<![\d.,])[2-9](?= times){UNQUOTED}"
+    phrase = re.sub(day, lambda match: f"after {period(24 * int(match[1]))[0]}", phrase)
+    phrase = re.sub(count, lambda match: NUMBERS[int(match[0]) - 1], phrase)
+    return re.sub(f"as usually assumed{UNQUOTED}", "as the model normally assumes", phrase)
 
 
 def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: str) -> list[CasePhrases]:
@@ -147,8 +149,9 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
     ['with no delay', 'with a three-month delay']
     """
     days = {key: value for key, value in settings.items() if label_of(key).form == SCHEDULED_DAY}
-    values = {unscheduled(key): value for key, value in settings.items() if key not in days}
-    if len(values) != 1 or len(days) > 1:
+    values = [(unscheduled(key), value) for key, value in settings.items() if key not in days]
+    schedules = {key.split(".")[1] for key in settings if key != unscheduled(key)}
+    if len(values) != 1 or len(schedules) != len(days) or (days and values[0][0] in settings):
         usual, *others = {label_of(key).places.get("usuals") for key in settings}
         original = usual if usual and not (others or old) else "without these changes"
         cases = {key: _worded(label_of(key).cases, key, value) for key, value in settings.items()}
@@ -157,7 +160,7 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
         elif all(case.startswith("if ") for case in cases.values()) and phrase.startswith("if "):
             phrase = f"if {describe_settings(settings, {key: case.removeprefix('if ') for key, case in cases.items()})}"
         return [_only(original), CasePhrases(_in_plain_words(phrase), "with these changes")]
-    [(key, value)] = values.items()
+    [(key, value)] = values
     changed = setting_phrases(key, value, phrase.removesuffix(" as usually assumed"), value_name(key, value))
     unchanged = _unchanged(key, old.get(key, CALIBRATED))
     for day_key, day in days.items():

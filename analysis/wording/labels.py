@@ -231,7 +231,7 @@ def labelled_value(key: str, value: object) -> str:
     """Return a setting with its value, for a caption, a legend or the title of a panel.
 
     >>> labelled_value("framework.tier_2.deadline_hours", 48)
-    'deadline of tier 2 = 48 hours'
+    'deadline of the second-tier response = 48 hours'
     """
     return f"{setting_label(key)} = {describe_value(key, value)}" if key else ""
 

@@ -396,7 +396,7 @@ def from_template(templates: Mapping[str, str], key: str, value: object, **furth
     fields = {
         "label": label.phrase,
         "value": words,
-        "a": with_article(words),
+        "a": with_article(words.removeprefix("between ").replace(" and ", " to ")),
         "number": words.removesuffix(f" {label.unit}"),
         "percent": words.removesuffix(label.unit.removeprefix("%")),
         "times": MULTIPLES.get(stored, f"{words} times"),

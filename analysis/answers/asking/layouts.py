@@ -239,9 +239,11 @@ def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> F
 
 
 def _with_phrases(facts: StudyFacts, factor: Factor, phrases: Sequence[CasePhrases]) -> Factor:
+    """Return a factor with the phrases of a paragraph, unless their rounding makes two cases read alike."""
     introductions = [facts.with_actors(each.introduction) for each in phrases]
     reminders = [facts.with_actors(each.reminder) for each in phrases]
-    return replace(factor, introductions=introductions, reminders=reminders)
+    are_distinct = len({*introductions}) == len({*reminders}) == len(phrases)
+    return replace(factor, introductions=introductions, reminders=reminders) if are_distinct else factor
 
 
 def _with_own_labels(facts: StudyFacts, stored: Factor) -> Factor:

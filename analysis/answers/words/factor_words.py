@@ -33,7 +33,7 @@ from analysis.effects.factorial import Effect, Factor, Factorial, Place
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.verdicts import is_change
 from analysis.estimation.vocabulary import POINTS
-from analysis.wording.case_phrases import STANDARD, either, in_place_of
+from analysis.wording.case_phrases import either, in_place_of
 from analysis.wording.phrases import flagged
 from environment.support.formatting import listed
 from experiments.settings.labels import label_of
@@ -95,22 +95,20 @@ class FactorWords(LevelWords):
             if all(place[index] == level for index, level in (within or {}).items()):
                 self._places.setdefault(place[self._index], []).append(place)
         self._pivot = self.factor.reported if self.factor.reported in self._places else min(self._places)
-        has_pivot = self.factor.has_reference or (
-            self._pivot == self.factor.reported and len(self._places) == 2
-        )
-        self.is_scale = bool(self.factor.axis) and not has_pivot
+        is_plan_and_another = self._pivot == self.factor.reported and len(self._places) == 2
+        self.is_scale = bool(self.factor.axis) and not (self.factor.has_reference or is_plan_and_another)
         self.is_pair = not self.is_scale and len(self._places) == 2
 
     def _effect(self, start: int, end: int) -> Effect:
-        """Return the change between two levels, with the verdict of the table if that has it."""
+        """Return the change between two levels, with the verdict of the table if that has it and the levels agree."""
         means = {level: fmean(self._values(level)) for level in self._places}
         for effect in self._effects:
-            if {effect.start, effect.end} == {start, end}:
+            is_pair = {effect.start, effect.end} == {start, end}
+            if is_pair and effect.change.value * (means[effect.end] - means[effect.start]) >= 0:
                 return (effect if effect.start == start else reverse(effect))._replace(means=means)
         leading = self._effects[0]
-        change = self._factorial.contrast(self._places[end], self._places[start]).corrected(
-            leading.comparisons
-        )
+        change = self._factorial.contrast(self._places[end], self._places[start])
+        change = change.corrected(leading.comparisons)
         return leading._replace(means=means, start=start, end=end, change=change, turn=None)
 
     @cached_property
@@ -121,13 +119,16 @@ class FactorWords(LevelWords):
             return [self._effect(leading.start, leading.end)]
         levels = [level for level in self._places if level != self._pivot]
         if len(levels) >= MOST_LEVELS:
-            stated = {level for first, *_ in self._factorial.stated for level in (first.start, first.end)}
+            firsts = [first for first, *_ in self._factorial.stated if first.factor == self._index]
+            stated = {level for first in firsts for level in (first.start, first.end)}
             levels = [level for level in levels if level in stated]
         effects = [self._effect(self._pivot, level) for level in levels]
         return sorted(effects, key=self._gain, reverse=True)
 
     def _gain(self, effect: Effect) -> float:
-        return -effect.change.value if self._measure.better == "lower" else effect.change.value
+        """Return a change so that the best case has the highest value or, in a ranking of losses, the worst."""
+        is_reversed = (self._measure.better == "lower") != (self.factor.ranking == "losses")
+        return -effect.change.value if is_reversed else effect.change.value
 
     @cached_property
     def levels(self) -> list[int]:
@@ -155,23 +156,16 @@ class FactorWords(LevelWords):
         for figure, group in groupby(levels, key=self._figure):
             equal_levels = [*group]
             phrases = [self._phrase(level, is_named) for level in equal_levels]
-            is_marked = (
-                self.is_scale and equal_levels == [self.factor.reported] and not BASELINE.search(phrases[0])
-            )
-            entries.append(
-                f"{figure}{'' if entries else unit} {either(phrases)}{' (the baseline)' * is_marked}"
-            )
-            is_named = is_named or (
-                phrases != [STANDARD] and any(self.factor.values[x] for x in equal_levels)
-            )
+            is_reported = self.is_scale and equal_levels == [self.factor.reported]
+            mark = " (the baseline)" if is_reported and not BASELINE.search(phrases[0]) else ""
+            entries.append(f"{figure}{'' if entries else unit} {either(phrases)}{mark}")
+            is_named = is_named or any(self.factor.values[x] for x in equal_levels)
         return entries
 
     def _phrase(self, level: int, is_named: bool) -> str:
         """Return the phrase for a level. One of several unlike cases says nothing about the others."""
         are_unlike = self.factor.key in ("framework", "case") and not self.is_pair
-        return (
-            reminder(self.factor, level) if is_named and not are_unlike else introduction(self.factor, level)
-        )
+        return (reminder if is_named and not are_unlike else introduction)(self.factor, level)
 
     def sentences(self, opening: str) -> list[str]:
         """Return the claim with its levels, and any further sentences that these need."""
@@ -198,14 +192,14 @@ class FactorWords(LevelWords):
         if benefit := self._benefit(effect):
             others = [f"{old} {old_case}", *self._comparators]
             return f"{benefit} {case}: {_against([self.stating(new + self._unit)], others)}"
+        cases = in_place_of(case, introduction(self.factor, effect.start))
         if self._moves_alone:
             old_alone, new_alone = (self.span(self._values(x, source=self._alone)) for x in self.levels)
-            cases = in_place_of(case, introduction(self.factor, effect.start))
             own = f"from {old} to {new}{self._unit} {self._with_partners}"
             alone = f"from {old_alone} to {new_alone} {ALONE}"
             return f"{self.subject} {self.predicate(effect)} {cases}: {own}, and {alone}"
         if new == old:
-            return f"{self._claim(effect)} {case}: {_against([f'{new}{self._unit} either way'], self._comparators)}"
+            return f"{self._claim(effect)} {cases}: {_against([f'{new}{self._unit} either way'], self._comparators)}"
         level = self.stating(new + self._unit) if self._is_contribution else new + self._unit
         return f"{self._claim(effect)} {case}: {_against([level], [f'{old} {old_case}', *self._comparators])}"
 
@@ -248,11 +242,12 @@ class FactorWords(LevelWords):
         leads = [self._effect(other, best) for other in others]
         alone = f"{ALONE}, {self._pronoun} is {self.figure_alone}" if self.figure_alone else ""
         if len(self.levels) < len(self._places):
-            return [self._beside_pivot(), f"these are the largest of {len(self._places) - 1} changes", alone]
+            quoted = "these are" if len(self.judged) > 1 else "this is"
+            return [self._beside_pivot(), f"{quoted} the largest of {len(self._places) - 1} changes", alone]
         if not any(effect.is_change for effect in self.judged) and not self.is_flat:
             levels = _against(self._entries(self.levels, is_named=False, unit=self._unit), self._comparators)
             return [f"{topic(self.factor)} makes no clear difference to {self.subject}: {levels}"]
-        if not all(is_firm(lead) and degree(lead) != "slightly " for lead in leads):
+        if not all(is_firm(lead) and degree(lead) != "slightly" for lead in leads):
             return [self._beside_pivot(), self._undecided_cases, alone]
         entries = [*self._entries(others, is_named=True, unit=""), *self._comparators]
         levels = _against([self._figure(best) + self._unit], entries)
@@ -263,10 +258,8 @@ class FactorWords(LevelWords):
         level = self._figure(self._pivot) + self._unit
         first = f"{subject} is {level}" if subject else self.stating(level)
         clauses = [f"{first} {(reminder if subject else introduction)(self.factor, self._pivot)}"]
-        decided = [
-            effect for effect in self.judged if subject or effect not in self._undecided
-        ] or self.judged
-        for comparative, effects in groupby(decided, key=self.comparative):
+        decided = [effect for effect in self.judged if subject or effect not in self._undecided]
+        for comparative, effects in groupby(decided or self.judged, key=self.comparative):
             cases = [
                 f"{reminder(self.factor, x.end) if subject else self._phrase(x.end, True)} ({self._figure(x.end)})"
                 for x in effects
@@ -353,21 +346,16 @@ class FactorWords(LevelWords):
         sizes = [self._words.percentage(effect) for effect in effects]
         if any(effect.is_change and not size for effect, size in zip(effects, sizes, strict=True)):
             return ""
+        is_evident = is_named and self.is_pair
         entries: list[str] = []
         for effect, size in zip(effects, sizes, strict=True):
             fraction = fraction_words(abs(effect.change.value) / effect.means[effect.start]) if size else ""
-            amount = (
-                fraction if self.factor.is_share else ""
-            ) or size  # two kinds of percentage would confuse
+            amount = fraction if fraction and self.factor.is_share else size  # two percentages would confuse
             change = f"{movement(effect)} by {amount}" if effect.is_change else movement(effect)
-            is_evident = is_named and self.is_pair
-            entries.append(
-                change if is_evident else f"{change} {self._phrase(effect.end, is_named or bool(entries))}"
-            )
+            case = self._phrase(effect.end, is_named or bool(entries))
+            entries.append(change if is_evident else f"{change} {case}")
         start = effects[0].start
-        is_usual_start = (
-            start == self.factor.reported or self.factor.has_reference or (is_named and self.is_pair)
-        )
+        is_usual_start = start == self.factor.reported or self.factor.has_reference or is_evident
         origin = "" if is_usual_start else f", compared with its level {reminder(self.factor, start)}"
         return f"{self.subject} {listed(entries)}{origin}"
 
@@ -376,14 +364,12 @@ class FactorWords(LevelWords):
         """Whether the change along a scale, or between two cases, clearly moves Ukraine alone too."""
         effect = self.judged[0]
         old, new = (self._values(level, source=self._alone) for level in (effect.start, effect.end))
-        if not (
-            self._alone and (self.is_scale or self.is_pair) and effect.is_change and 0 < len(old) == len(new)
-        ):
+        is_one_change = (self.is_scale or self.is_pair) and effect.is_change
+        is_visible = 0 < len(old) == len(new) and self.span(old) != self.span(new)
+        if not (self._alone and is_one_change and is_visible):
             return False
         change = self._alone.contrast(self._places[effect.end], self._places[effect.start])
-        return is_change(change.corrected(effect.comparisons), effect.small) and self.span(old) != self.span(
-            new
-        )
+        return is_change(change.corrected(effect.comparisons), effect.small)
 
     @cached_property
     def figure_alone(self) -> str:

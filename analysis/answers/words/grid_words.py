@@ -17,7 +17,7 @@ MOST_ROWS = 3
 
 
 class GridWords:
-    """The sentences on a quantity. The inner factor is one that can be chosen, or else the one with more effect.
+    """The sentences on a quantity. Of the factors with an effect, the inner one can be chosen, or else has more.
 
     An outer factor that does nothing gets one sentence. Any other gets a row of figures for each of its levels.
     The arguments are those of `FactorWords`.
@@ -29,11 +29,15 @@ class GridWords:
         self._scope = scope
         self._alone = alone
         self._is_plan = is_plan
-        comparisons = one_for_each_factor(factorial.stated)
-        inner, *outer = sorted(comparisons, key=lambda each: is_circumstance(self._factors[each[0].factor]))
+        inner, *outer = sorted(one_for_each_factor(factorial.stated), key=self._priority)
         self._inner_effects = inner
         self._outer_effects = outer[0] if outer else []
         self._outer_index = 1 - inner[0].factor
+
+    def _priority(self, effects: list[Effect]) -> tuple[bool, bool]:
+        factor = self._factors[effects[0].factor]
+        matters = factor.has_reference or any(each.is_change or each.turn for each in effects)
+        return not matters, is_circumstance(factor)
 
     def _row(self, within: Mapping[int, int]) -> FactorWords:
         """Return the words for the inner factor at a level of the outer one, or over all its levels."""
@@ -104,10 +108,15 @@ class GridWords:
         sentences: list[str] = []
         for level, row in zip(self._outer_levels[1:], others, strict=True):
             clause = row.in_brief(is_row=True, has_comparator=row.figure_alone != first.figure_alone)
-            sentences.append(sentence(reminder(outer, level), clause))
+            sentences.append(sentence(self._outer_case(level), clause))
         return sentences
+
+    def _outer_case(self, level: int) -> str:
+        """Return the phrase for a row, in full if the short ones of both factors end alike: "with a 20% chance"."""
+        first, second = ({re.split(r"[ \d]", x)[-1] for x in factor.reminders} for factor in self._factors)
+        return (introduction if first & second else reminder)(self._factors[self._outer_index], level)
 
     @property
     def first_case(self) -> str:
         """The phrase for the outer factor's level in the first row, if there are several rows."""
-        return reminder(self._factors[self._outer_index], self._outer_levels[0]) if self._outer_levels else ""
+        return self._outer_case(self._outer_levels[0]) if self._outer_levels else ""
