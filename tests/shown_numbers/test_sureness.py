@@ -13,7 +13,7 @@ import pytest
 import ceasefire
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.documents.stored_answer.single_file import answer_file
-from analysis.wording.setting_words import setting_name
+from analysis.wording.setting_words import setting_topic
 from ceasefire.commands.sweep_results import changes_json
 from environment.errors import BadInput
 from experiments.designs.study import stored_study
@@ -97,11 +97,10 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert (
-            "this loss persists: it averages 7 percentage points, and usually lies between 4 and 10" in text
-        )
-        assert f"The result depends most on {setting_name('army_exponent')}" in text
-        assert "With Ukraine alone, the share falls from 38% to 34%" in text
+        assert "The loss persists when" in text
+        assert "it averages 7 percentage points, and usually lies between 4 and 10" in text
+        assert f"The result depends most on {setting_topic('army_exponent')}" in text
+        assert "and from 38% to 34% with Ukraine alone" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
@@ -186,12 +185,14 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     """With 400,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
     grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
-    assert "With Ukraine alone, the share rises from 31% to 38% as" in results.answer().paragraph
-    assert "With Ukraine alone, this figure falls from" in results.about("major_attacks").answer().paragraph
+    cause = ", depending on the size of Ukraine's army."
+    assert f"With Ukraine alone, it is 31 to 38%{cause}" in results.answer().paragraph
+    assert cause in results.about("major_attacks").answer().paragraph
     moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 400_000})
-    assert "With Ukraine alone, the share rises" not in unmoved.answer().paragraph
+    assert unmoved.answer().paragraph.count("Ukraine alone") == 1
+    assert "against 31% with Ukraine alone" in unmoved.answer().paragraph
 
 
 def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):

@@ -123,13 +123,13 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
     results = with_outcomes(
         design, lambda x: (0.5 + slopes[x["russia"]] * x["reliability"], 1, 0.05), runs=1000
     )
-    rows = results.answer().sentences[1].split("; ")
+    rows = results.answer().sentences
     survival = results.tidy("survival").sort_values("reliability")
-    for name, row in zip(russias, rows, strict=True):
-        levels = re.findall(r"(?<!at )\b(\d+)%", row)
-        assert name in row and levels == [
-            f"{100 * x:.0f}" for x in survival.query("russia == @name")["estimate"]
-        ]
+    for name in russias:
+        [row] = [row for row in rows if f"“{name}”" in row]
+        levels = re.findall(r"\b(\d+)% (?:if|with an?) ", row)
+        low, middle, high = (f"{100 * x:.0f}" for x in survival.query("russia == @name")["estimate"])
+        assert levels == ([low, middle, high] if row is rows[0] else [low, high])
 
 
 HIDDEN = {"schedule.secret.day": 0, "schedule.secret.public": 0}
@@ -167,5 +167,6 @@ def test_an_answer_says_what_russia_knows_and_how_the_partners_vote(fields, chan
     [("signature_day", SIGNATURE_TRANSLATION), ("us_signature_day", US_SIGNATURE_TRANSLATION)],
 )
 def test_a_late_signature_says_what_russia_foresees_and_that_firmer_can_be_worse(key, note):
-    paragraph = with_outcomes({"parameters": {key: [0, 90]}}, lambda _: (0.7, 1, 0.05)).answer().paragraph
-    assert note.brief in paragraph and "foresee" in paragraph and "firmer late guarantee" in paragraph
+    answer = with_outcomes({"parameters": {key: [0, 90]}}, lambda _: (0.7, 1, 0.05)).answer()
+    assert note.brief in answer.paragraph and "foresee" in answer.paragraph
+    assert "firmer late guarantee can be worse" in " ".join(answer.footnotes())

@@ -86,7 +86,7 @@ def test_an_undecided_factor_is_not_said_to_have_no_effect(baseline):
     design = {"parameters": {"framework": FRAMEWORKS[:2]} | ({} if baseline else {"reliability": [0.2, 0.8]})}
     results = toy_results(design, lambda case: 10 + 10 * case.get("reliability", 0), noise=2)
     text = results.about("cost", baseline).answer().paragraph
-    assert ("in every case" if baseline else "framework makes no detectable difference") in text
+    assert ("in every case" if baseline else "framework makes little or no difference") in text
     assert "regardless" not in text
 
 

@@ -5,6 +5,7 @@ import pickle
 import random
 import re
 import textwrap
+from dataclasses import replace
 
 import pytest
 from docx import Document
@@ -92,7 +93,10 @@ def squeezed(text):
 
 def check_outputs(result, warning):
     answer = result.answer()
-    assert not answer.is_long
+    if answer.is_long:  # the user's settings must stay, even after all that may go has gone
+        assert not replace(answer, settings="").is_long and not any(
+            x.rank == Rank.BASIS for x in answer.notes
+        )
     assert len(textwrap.wrap(answer.footnotes()[-1], 100)) <= 2 and NO_FORECAST in answer.footnotes()[-1]
     assert not re.search(r"\d\d\.\d\d%", answer.text())
     warnings = [note for note in answer.notes if note.rank == Rank.WARNING or note == warning]
@@ -197,7 +201,7 @@ def test_an_answer_says_when_outcomes_disagree(after, to_explain):
         assert ("violence during" in words) == bool(to_explain), words
     if to_explain:
         size = re.search(
-            r"violence during the cease-fire, .*?, (rises|falls) by (\d+)%", " ".join(str(results).split())
+            r"violence during the cease-fire (rises|falls) by (\d+)%", " ".join(str(results).split())
         )
         assert size[1] == ("rises" if after[2] > 0.05 else "falls") and abs(int(size[2]) - 20) <= 1
         assert answer_table(results.answer())["quantity"].str.contains("intensity of fighting").any()
@@ -239,7 +243,7 @@ def test_changes_are_listed_from_the_plan_as_reported():
         {"frameworks": ["snapback", "multi-tier"]}, lambda x: (0.7, len(x["framework"]) / 3, 0.05)
     )
     assert re.search(
-        "lower under sanctions snapback.*, against .* under the plan",
+        "lower with a snapback of sanctions.*, against .* under the plan",
         rivals.about("major_attacks").sentences()[0],
     )
 

@@ -61,7 +61,7 @@ def test_a_change_between_two_rare_cases_names_the_rarer():
 
 def test_an_undecided_change_claims_nothing_and_has_no_flag():
     text = counted({INCURSIONS: having(5)}, {INCURSIONS: having(6)}).about("incursions").answer().paragraph
-    assert "no detectable change" in text and "had any" not in text
+    assert "no clear difference" in text and "had any" not in text
 
 
 @pytest.mark.quick_cases(1)
@@ -91,7 +91,7 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
     results = counted({INCURSIONS: before}, {INCURSIONS: before + 1})
     about = results.about("incursions")
     assert (about._subject.words.percentage(about.factorial.stated[0][0]) == "100%") == is_percentage
-    levels = re.findall(r": (\S+) a year at 20% reliability and (\S+) at", about.sentences()[0])
+    levels = re.findall(r": (\S+) a year if .* a 20% chance .* and (\S+) with an 80%", about.sentences()[0])
     assert np.allclose(np.array(levels, float), [[count / 10, count / 10 + 1]])
     assert LeadingEffect.of(about._experiment, "incursions", "").is_relative == is_percentage
     rise = results.estimate("incursions-change", 1, versus=0)
@@ -125,8 +125,10 @@ RISE = "local incursions rise from 10 to 11 a year"
 @pytest.mark.parametrize("quantity", ["major_attacks", "survival", ["cost", "major_attacks"]])
 def test_a_rise_in_incursions_is_stated_beside_a_fall_in_attacks(quantity):
     answer = counted(MORE_ATTACKS, FEWER_ATTACKS).about(quantity).answer()
-    assert re.search(r"major attacks [^.]*fall", answer.paragraph)
-    assert RISE in answer.paragraph and "deep strikes" not in answer.paragraph
+    # A long paragraph on survival gives up both sides at once, and they become its first note.
+    text = answer.footnotes()[0] if quantity == "survival" else answer.paragraph
+    assert re.search(r"major attacks [^.]*fall", text) and RISE in text and "deep strikes" not in text
+    assert ("major attacks" in answer.paragraph) == (RISE in answer.paragraph)
     changes = answer_table(answer).set_index("quantity")["estimate"]
     assert changes["change in the number of Russia's local incursions"] == pytest.approx(1)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from types import SimpleNamespace
 
 import pytest
@@ -16,14 +17,17 @@ from tests.support.invented_results import exact_sweep
 @pytest.mark.parametrize(
     ("exact", "ending"),
     [
-        ([96, 98], "96% at 0% reliability and 98% at 100%."),
-        ([97.4, 97.6], "it stays at 97 to 98%."),
-        ([97.12, 97.08], "it stays at 97%."),
+        ([96, 98], "slightly more .*: 96% if the partners never respond and 98% if .* always respond"),
+        (
+            [97.4, 97.6],
+            "almost no difference .*: 97% if the partners never respond and 98% if .* always respond",
+        ),
+        ([97.12, 97.08], "almost no difference .*: 97% whether the partners never or always respond"),
     ],
 )
-def test_a_sweep_gives_two_levels_of_survival_only_for_a_change(exact, ending):
+def test_a_sweep_claims_no_more_than_its_levels_of_survival_show(exact, ending):
     results = exact_sweep(*(percent / 100 for percent in exact))
-    assert results.answer().sentences[0].endswith(ending)
+    assert re.search(rf"{ending}\.$", results.answer().sentences[0])
 
 
 def test_a_shortfall_reads_as_less_than_what_is_required():

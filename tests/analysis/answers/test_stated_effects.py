@@ -148,8 +148,12 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     runs["responder_cost"] += (runs["point"] == 2) * (runs["replication"] % 2 * 30 - 14)
     about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
-    assert "rises" in about.finding() and "no detectable" not in about.answer().paragraph
-    assert re.search("is 20 deliveries a year at 0% reliability, 2[12] at 50%", about.answer().paragraph)
+    assert "rises" in about.finding() and not re.search(
+        "no clear|no difference|barely", about.answer().paragraph
+    )
+    assert re.search(
+        "rises by about a tenth if .* a 50% chance .* if they never respond", about.answer().paragraph
+    )
 
 
 @pytest.mark.parametrize(

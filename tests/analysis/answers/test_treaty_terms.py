@@ -32,7 +32,7 @@ def one_line(text):
     ("settings", "expected"),
     [
         ({"troops": 22_500, "army": 800_000, "signature_day": 0}, []),
-        ({"troops": "10k..60k"}, [limits.TROOPS_TRANSLATION]),
+        ({"troops": "10k..60k"}, [limits.TROOPS_TRANSLATION, limits.NO_SUFFICIENT_FORCE]),
         ({"army": 600_000}, [limits.ARMY_ONLY_HALTS]),
         ({"army": 600_000, "army_exponent": 0}, [limits.ARMY_ONLY_HALTS]),
         ({"army": 600_000, "army_exponent": "0.1..0.9"}, [limits.ARMY_DETERS]),
@@ -40,8 +40,11 @@ def one_line(text):
         ({"guarantee_years": "2..30"}, [limits.TERM_TRANSLATION, limits.POSTPONED_WAR]),
         ({"guarantee_years": 0.5}, [limits.TERM_TRANSLATION]),
         ({"guarantee_years": 0.5} | UNCORRECTED, [limits.TERM_TRANSLATION, limits.EARLY_EXPIRY]),
-        ({"signature_day": 180}, [limits.SIGNATURE_TRANSLATION]),
-        ({"signature_day": 180} | UNCORRECTED, [limits.SIGNATURE_TRANSLATION, limits.EARLY_EXPIRY]),
+        ({"signature_day": 180}, [limits.SIGNATURE_TRANSLATION, limits.PREVENTIVE_WAR]),
+        (
+            {"signature_day": 180} | UNCORRECTED,
+            [limits.SIGNATURE_TRANSLATION, limits.PREVENTIVE_WAR, limits.EARLY_EXPIRY],
+        ),
     ],
 )
 def test_each_term_brings_its_translation(settings, expected):

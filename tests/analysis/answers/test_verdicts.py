@@ -25,6 +25,7 @@ from experiments.designs.study import parse_study
 from experiments.designs.study_commands import command_in_folder, command_with_runs
 from tests.support.command_line import printed
 from tests.support.invented_results import exact_sweep, invented
+from tests.support.stated_numbers import percentages
 from tests.support.toy_designs import with_outcomes
 
 SCALE = {"parameters": {"reliability": [0.2, 0.8]}}
@@ -77,7 +78,7 @@ def test_each_quantity_declares_what_is_small(name, level, size):
 
 def test_a_small_but_certain_change_is_called_small_and_stays_clear_in_tables():
     results = invented(SCALE, UNCHANGED, (20, 0, 0.004))  # 20 of 4,000 runs are half a point
-    assert "barely changes" in results.answer().sentences[0]
+    assert "makes almost no difference" in results.answer().sentences[0]
     assert results.about("survival").main_effects()["clear"].tolist() == [True]
     assert not advice_of(results)
 
@@ -85,15 +86,15 @@ def test_a_small_but_certain_change_is_called_small_and_stays_clear_in_tables():
 def test_a_fall_in_every_lasting_pair_is_a_fall():
     results = invented(SCALE, (32, 0, 0.004), (0, 40, 0.004), runs=80)
     first_sentence = results.answer().sentences[0]
-    assert "fewer cease-fires" in first_sentence and "90% at 20% reliability and 0% at 80%" in first_sentence
+    assert "fewer cease-fires" in first_sentence and percentages(first_sentence) == [90, 20, 0, 80]
 
 
 def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
     results = invented(SCALE, UNCHANGED, (6, 2, 0.004), runs=40)  # 20 and 24 of 40 runs last
     levels, doubt = results.answer().sentences
-    assert "no detectable change" in levels and "50 to 60%" in levels
+    assert "no clear difference" in levels and percentages(levels) == [50, 20, 60, 80]
     [effect] = results.about("survival").main_effects().itertuples()
-    assert f"up to {100 * effect.high:.0f} percentage points cannot be ruled out" in doubt
+    assert f"up to {100 * effect.high:.0f} percentage points could have gone undetected" in doubt
     [advice] = advice_of(results)
     assert advice.command.startswith("ceasefire sweep --vary reliability=0.2,0.8 --runs ")
     assert f"  {advice.command}" in str(results).splitlines()

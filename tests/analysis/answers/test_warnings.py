@@ -15,6 +15,7 @@ from analysis.wording.limits import (
     FEW_STATES,
     FORCE_ON_LINE,
     POSTPONED_WAR,
+    PREVENTIVE_WAR,
     SHARED_STRENGTH,
     SIGNATURE_TRANSLATION,
     SMALL_COALITION,
@@ -74,10 +75,13 @@ def test_built_in_frameworks_and_scenarios_have_no_warning():
         ({TERM: 730, "scenario.days": 1095}, [EARLY_EXPIRY]),
         ({TERM: 730, "payoff.peace_ends": 0}, []),
         ({TERM: "100..900"}, [EARLY_EXPIRY, POSTPONED_WAR]),
-        ({TERM: 300, "signature_day": 100, "entry.partners_only": 1}, [SIGNATURE_TRANSLATION, POSTPONED_WAR]),
+        (
+            {TERM: 300, "signature_day": 100, "entry.partners_only": 1},
+            [SIGNATURE_TRANSLATION, PREVENTIVE_WAR, POSTPONED_WAR],
+        ),
         (
             {"framework.entry.condition": "signature", "entry.signature_day": 100},
-            [SIGNATURE_TRANSLATION, EARLY_EXPIRY],
+            [SIGNATURE_TRANSLATION, PREVENTIVE_WAR, EARLY_EXPIRY],
         ),
         ({"scenario.days": 18000}, []),
     ],

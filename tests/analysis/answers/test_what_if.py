@@ -114,7 +114,7 @@ def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
     draw = np.random.default_rng(seed)
     set_effects = draw.normal(draw.uniform(-0.1, 0.1), 0.05, (200, 1)) + draw.normal(0, 0.01, (200, 4))
     varied = replace(what_if, over_assumptions=OverAssumptions(9, set_effects, {}, {}))
-    [sentence] = [each for each in varied.answer().sentences if "plausible assumptions" in each]
+    [sentence] = [each for each in varied.answer().sentences if "assumptions are varied" in each]
     sizes = re.compile(r"\d+(?:\.\d+)?").findall
     _, panel = varied.plot(Figure((7.4, 3), layout="constrained").subplots()).figure.axes
     lines = [segment[:, 0] for each in panel.collections for segment in each.get_segments()]

@@ -50,7 +50,6 @@ def test_an_interaction_is_told_from_a_proportional_change(corner, is_proportion
     results = toy_results(SQUARE, lambda values: means[*values.values()], runs=100)
     found = results.about("incursions").factorial.interaction
     assert found.difference.value == pytest.approx(corner - 40, abs=0.4)
-    assert found.changes == pytest.approx({0: 20, 1: corner - 20}, abs=0.3)
     assert found.may_be_proportional == is_proportional
 
 

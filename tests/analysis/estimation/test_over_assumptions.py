@@ -82,18 +82,18 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
 @pytest.mark.parametrize(
     ("effect", "at_defaults", "verdict"),
     [
-        (sloping(-0.03, -0.1), -0.06, "this loss persists"),
-        (sloping(-0.08, 0.12), 0.02, "this gain can reverse"),
-        (constant(-0.05), 0.02, "this result reverses: the loss averages 5"),
-        (constant(0.0), 0.02, "between a loss of"),
-        (sloping(-0.1, 0.1), 0.0, "assumptions, the change averages"),
-        (constant(0.08), 0.0, "assumptions, the change averages a gain of"),
+        (sloping(-0.03, -0.1), -0.06, "The loss persists"),
+        (sloping(-0.08, 0.12), 0.02, "The gain can reverse"),
+        (constant(-0.05), 0.02, "The result reverses .*: the loss averages 5"),
+        (constant(0.0), 0.02, "The effect disappears .*-point loss and"),
+        (sloping(-0.1, 0.1), 0.0, "The effect can be larger .* 9.8-point loss and an 8.5-point gain"),
+        (constant(0.08), 0.0, "The effect can be larger .*: it averages a gain of"),
     ],
 )
 def test_the_first_words_say_whether_the_sign_can_be_trusted(effect, at_defaults, verdict):
     varied = trial(effect, seed=2)
     sentence = sentences(varied, at_defaults)
-    assert verdict in sentence and "sets" not in sentence
+    assert re.match(verdict, sentence) and "sets" not in sentence
     mean, *ends = map(float, re.findall(r"\d+(?:\.\d)?", sentence))
     exact_ends = sorted(abs(100 * end) for end in (varied.effect.p05, varied.effect.p95))
     assert [mean, min(ends), max(ends)] == pytest.approx(

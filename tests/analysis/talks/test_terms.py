@@ -94,7 +94,7 @@ def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguarantee
     runs = pd.concat([baselines.assign(arm="observe-only"), full], ignore_index=True)
     runs["baseline"] = runs["point"]
     paragraph = answer_about(talks_experiment(study, runs), "agreed", "").answer().paragraph
-    assert ("the order is reversed" in paragraph) == is_reversed
+    assert ("That order is reversed" in paragraph) == is_reversed
 
 
 def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
@@ -132,9 +132,8 @@ def test_an_issue_that_moves_only_in_another_comparison_is_named_in_a_note():
 
 def test_few_talks_decide_nothing_and_have_no_interval_of_zero_width():
     answer = about_line([CEDED] * 2, [CEDED] * 2, size=4).answer()
-    assert (
-        all("no detectable change" in text for text in answer.sentences[:2]) and TOO_FEW in answer.sentences
-    )
+    assert all("no clear" in text for text in answer.sentences[:2]), answer.sentences
+    assert TOO_FEW in answer.sentences
     numbers = answer_table(answer)
     assert not (numbers["monte_carlo_low_95"] == numbers["monte_carlo_high_95"]).any()
 
@@ -206,7 +205,7 @@ def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
 @pytest.mark.parametrize(
     ("settings", "used", "other"),
     [
-        ({}, "accept the final offer", "start"),
+        ({}, "cannot change the terms", "start"),
         ({"talks.pressure_from": "start"}, "from the first round", "final"),
     ],
 )
