@@ -90,7 +90,9 @@ class ChoiceWords(LevelWords):
             verb = "cannot" if shortfall.is_change else "can nearly" if is_close(shortfall) else "may not"
         places = [origin, self._place(setback, setback.end, start), remedied_place]
         old, new, remedied = (self.level(self._factorial.known[place]) for place in places)
-        recovery = "recovers to" if suffices else "is still" if remedied == new else "then reaches only"
+        recovery = (
+            "is still" if remedied == new else "then reaches only" if verb == "cannot" else "then reaches"
+        )
         harm = self._case(setback.factor, setback.start, setback.end)
         clauses = [
             f"{opening}, {label_of(remedy.key).remedy} {verb} make up for {label_of(factor.key).setback}",

@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Mapping, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import groupby
 from statistics import fmean
 
@@ -259,7 +259,9 @@ class FactorWords(LevelWords):
         first = f"{subject} is {level}" if subject else self.stating(level)
         clauses = [f"{first} {(reminder if subject else introduction)(self.factor, self._pivot)}"]
         decided = [effect for effect in self.judged if subject or effect not in self._undecided]
-        for comparative, effects in groupby(decided or self.judged, key=self.comparative):
+        for comparative, effects in groupby(
+            decided or self.judged, key=partial(self.comparative, may_count=not subject)
+        ):
             cases = [
                 f"{reminder(self.factor, x.end) if subject else self._phrase(x.end, True)} ({self._figure(x.end)})"
                 for x in effects

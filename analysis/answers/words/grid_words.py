@@ -34,10 +34,10 @@ class GridWords:
         self._outer_effects = outer[0] if outer else []
         self._outer_index = 1 - inner[0].factor
 
-    def _priority(self, effects: list[Effect]) -> tuple[bool, bool]:
+    def _priority(self, effects: list[Effect]) -> tuple[bool, ...]:
         factor = self._factors[effects[0].factor]
         matters = factor.has_reference or any(each.is_change or each.turn for each in effects)
-        return not matters, is_circumstance(factor)
+        return not matters, is_circumstance(factor), is_circumstance(factor) and not factor.has_own_labels
 
     def _row(self, within: Mapping[int, int]) -> FactorWords:
         """Return the words for the inner factor at a level of the outer one, or over all its levels."""
