@@ -6,7 +6,7 @@ Both comparisons begin at one case, the *origin*, and change one factor and then
 from __future__ import annotations
 
 from analysis.answers.words.effect_words import weightiest
-from analysis.answers.words.factor_words import ALONE, introduction, is_circumstance
+from analysis.answers.words.factor_words import ALONE, introduction, is_circumstance, reminder
 from analysis.answers.words.level_words import CLOSE, LevelWords, is_close, reverse, topic
 from analysis.answers.words.moved_baseline import MovedBaseline
 from analysis.answers.words.statements import sentence
@@ -61,7 +61,9 @@ class ChoiceWords(LevelWords):
         return effect._replace(change=self._factorial.contrast([new], [old]).corrected(effect.comparisons))
 
     def _case(self, index: int, old: int, new: int) -> str:
-        return in_place_of(introduction(self._factors[index], new), introduction(self._factors[index], old))
+        factor = self._factors[index]
+        case = in_place_of(introduction(factor, new), introduction(factor, old))
+        return case if "rather than" in case else f"{case} rather than {reminder(factor, old)}"
 
     def _with_alone(self, clauses: list[str], places: list[Place]) -> list[str]:
         """Return the sentences of some clauses, and one on Ukraine alone that names any factor that moves it."""

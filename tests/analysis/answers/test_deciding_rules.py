@@ -12,7 +12,10 @@ from environment.parameters import DATA, schema
 from experiments.designs.study import load_study
 from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
-US_LEADS = "The model assumes that no other partner joins the US-led response without the United States."
+US_LEADS = (
+    "The model assumes that the other partners join the US-led part of the response "
+    "only if the United States does."
+)
 BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom").replace("US-led", "third-tier")
 PLAN = {"frameworks": ["plan"]}
 
