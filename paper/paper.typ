@@ -57,7 +57,7 @@
 #include "sections/discussion.typ"
 
 #[
-  #set par(first-line-indent: 0pt, justify: false)
+  #set par(first-line-indent: 0pt, justify: false, leading: .55em, spacing: .55em)
   #set text(size: 8.2pt)
   #bibliography("references.bib", style: "american-psychological-association", title: "References")
 ]

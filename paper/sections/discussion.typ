@@ -5,16 +5,16 @@
 #if supported("argument") [
   == Three hypotheses
 
-  #claim("argument") The two views of why cease-fires fail (@sec-literature) are both built into the model, which therefore cannot decide between them. Data could.
+  #claim("argument") Both views of why cease-fires fail (@sec-literature) are built in, so only data could decide between them.
 
   *Provisions act on particular endings.* This is a premise of the model more than a result, but it can be tested. A timely response matters, as #cite(<fortna2003>, form: "prose") argues, where an opportunistic attack would otherwise run its course.
   It does little where a government has come to prefer war, as #cite(<werner2005>, form: "prose") argue. Studies of duration that pool both endings may therefore average a large effect
   with none. A collapse grows from a local attack, whereas a renunciation is declared or opens on a broad front. If the two are coded as competing risks, rapid enforcement should lower only the first, and guarantees only the second.
 
-  *Enforcement changes the composition of violations more than their number.* Enforced cease-fires should have fewer large attacks and about as much shelling, and more small incursions where these were already common. Continued shelling would then not show that a plan had failed,
+  *Fast enforcement changes the composition of violations more than their number.* If forces arrive within a few days and seldom act against fire, there should be fewer large attacks and about as much shelling. Small incursions should rise only if the attacker can keep firing during them, a payoff that we chose after seeing results. Continued shelling would then not show that a plan had failed,
   nor would survival show that people near the line were safe. Monitors should report major attacks, violence and survival separately.
 
-  *Unanswered lesser breaches reveal whether reputations carry over.* If they do, as #cite(<weisiger2015>, form: "prose") would expect, such breaches should foretell major attacks and renunciations, and a tier that partners will not honour undermines the guarantee behind it.
+  *Unanswered lesser breaches reveal whether reputations carry over.* Our support is exploratory, and confined to the favourable case. If they do carry over, as #cite(<weisiger2015>, form: "prose") would expect, such breaches should foretell major attacks and renunciations, and a tier that partners will not honour should undermine the guarantee behind it.
   If each threat is judged separately, as #cite(<press2005>, form: "prose") would expect, they should foretell little.
 
   For those who draft a guarantee, the two parts make different demands. The timely response must be fast and real. Help in an open war is assumed to count even if it is slow, but Russia must believe in it.
@@ -26,9 +26,9 @@
 = Conclusion
 
 #if supported("argument") [
-  In our model, an agreed response to cease-fire violations works through three mechanisms. Forces that arrive in time halt attacks before the cease-fire collapses. The expectation of such forces deters some major attacks, and can turn them into incursions, while the daily fire continues.
-  And the expectation of help in a new war makes a return to war less attractive, by a route that we largely assume to be separate. The last two need only belief, and conduct matters for them as far as Russia learns from it. #if supported("abstract-robust") [These directions hold on average across the baselines, rules and parameter ranges that we tried.]
-  Their sizes do not: the gain is substantial if partners are fast and believed, and small if they behave as recent allies have. Either way it comes with a risk of direct war.
+  In our model, if Russia signs in good faith, an agreed response to cease-fire violations works through three mechanisms. Forces that arrive in time halt attacks before the cease-fire collapses. The expectation of such forces deters some major attacks, and turns some into incursions where those pay, while the daily fire continues.
+  And the expectation of help in a new war makes a return to war less attractive, by a route that we largely assume to be separate. The last two need only belief. #if supported("abstract-robust") [These directions hold on average across the baselines, rules and parameter ranges that we tried, but not in every parameter set.]
+  The gain is substantial if partners are fast and believed, and small if they are as slow and unreliable as an analogy with recent allies suggests. Either way it comes with a risk of direct war. That an empty promise fades over five years if Russia learns is an exploratory result of the favourable case.
   Evidence on how cease-fires end, how fast partners act and how adversaries learn would be worth more than further precision in the simulation.
 ] else [#claim("argument")]
 

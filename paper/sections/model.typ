@@ -49,7 +49,6 @@ $ V_j (ell) = (m g_ell - k_ell) (1 - e^(-eta T)) / eta + (1 - e^(-eta T)) thin S
 where $S$ is the value of a violation that has ended but may still draw a response. The violator expects the next tier to arrive with probability $p$, at a cost $C$:
 the punishments of its measures, plus the probability of direct war times that war's cost. $W$ is the value of its best next option (stop, continue or escalate), and $W^+$ is that value after the tier has arrived. Governments
 make mistakes, so choices follow a quantal response @mckelvey1995 @signorino1999: better options are more likely, but none is certain.
-
 Monitoring restrains a violator because being identified has a cost. Severe violations also reduce the value of the peace, and Russia expects
 Ukraine to retaliate.
 
@@ -61,7 +60,7 @@ with a median of #data.violators.marginally units, so attacks pay only at unusua
 At each review, Russia compares a new war with the peace. It renounces the cease-fire with probability $Q_t$, where
 $ "logit" Q_t = lambda [ (1 - delta) thin w thin rho_t - (D_t - F_t) - Omega_t ], quad D_t = sum_n b_(n t) thin K_n . $ <eq-renounce>
 The value of war $w$ is a hidden trait, drawn uniformly in each run from an assumed range (#prange("abrogation.war_value")). The army's readiness $rho_t$ falls with fighting and recovers with rest. Ukraine's strength denies Russia the
-share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, made up like $C$. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations. It starts at a calibrated share of its full value, and the gap halves every #p("payoff.peace_half_life_days") as the cease-fire consolidates. The precision $lambda$ is assumed.
+share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, made up like $C$ from payoffs such as those in @tab-parameters. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations. It starts at a calibrated share of its full value, and the gap halves every #p("payoff.peace_half_life_days") as the cease-fire consolidates. The precision $lambda$ is assumed.
 $F_t$ is a _closing window_ @powell2006, the cost that Russia avoids by going to war before the protection is complete:
 $ F_t = h / (h + d) dot e^(-(h + d) tau) / (1 + (h + d) \/ gamma) dot (D^* - D_t). $ <eq-window>
 Here $h$ is the rate at which Russia expects an unenforced peace to end, $d$ is its discount rate, $tau$ is the time until the guarantee is signed, $gamma$ is the rate at which the force builds up, and $D^*$ is the deterrent of the full force.
@@ -81,8 +80,7 @@ circumstances can raise its probability but not lower it.
 
 A coalition state that responds sends combat forces with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
 probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody sends them unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
-#cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who did what their treaty required, and these partners have pledged a response
-whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones. In that study's data, one in seven of the later defence pacts was honoured, and #sourced("later-alliances") of later alliances of all kinds. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. 
+#cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). This is an analogy. That study counts allies who did in a war what their treaty required, which was mostly to fight, whereas $r$ concerns any response to a lesser breach. The value also pools early pacts, most of which were honoured, with later ones. In that study's data, six of forty-three later defence pacts were honoured, and #sourced("later-alliances") of later alliances of all kinds. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. 
 
 The stance of the United States is public, and follows a Markov chain. It starts _conditional_, and leaves that state at a rate of #p("us.changes_per_year"), to become _committed_ with a probability of #ppct("us.lean") and otherwise _disengaged_. It returns at a rate of #p("us.returns_per_year"). A disengaged United States blocks the third tier. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
@@ -92,7 +90,7 @@ A response arrives after #p("response.preagreed_minimum_hours") plus a random de
 
 Russia's initial belief in a response does not come from the plan's text. By default it knows the partners' reliability, and expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
 The shorter wait is the time from the third tier's call to a collapse, and we use it for the second tier too.
-Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives.
+Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives. This threshold is Russia's own; those of Appendix B record whether a tier was delivered.
 
 By default, Russia _learns by tier_. It multiplies its forecast by $(N + a) \/ (N + e)$, where $a$ counts that tier's responses, $e$ those that it expected, and $N$ is #p("beliefs.strength"). Both counts fade with a half-life of #p("beliefs.half_life_days"). The third tier supplies most of the deterrent but is seldom called, so refusals at the second hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
 Two optional rules depart from it. Russia may start with a mistaken belief about $r$. And it may _learn a reputation_, as #cite(<weisiger2015>, form: "prose") would expect, which multiplies its initial forecast for every tier and for an open war:
@@ -101,7 +99,7 @@ Here $A_t$ counts the responses that have arrived at any of the partners' tiers,
 
 == Design of the experiments <sec-design>
 
-We report _one-year survival_ (the share of cease-fires still in force after a year), violations per year in force, and the yearly risk of direct war. Unless stated otherwise, Russia signs in good faith.
+We report _one-year survival_ (the share of cease-fires still in force after a year, even amid major attacks), violations per year in force, and the yearly risk of direct war. Unless stated otherwise, Russia signs in good faith.
 All comparisons are paired: the plan and its baselines get the same parameters and random numbers @salmon2011. Each experiment removes or changes one part of the partners' commitment, and we examine its result at three levels.
 
 First, runs are spread over _calibrated parameter sets_, which are posterior draws of the #count("fitted") calibrated parameters, with four runs of each set. This gives the sizes in @sec-findings. Round brackets give their _#(data.interval)_ over the sets, from which we remove the variance that is due to the noise of the runs. Where four runs are too few for that, square brackets give the

@@ -14,11 +14,11 @@ the prospect of _help in an open war_, which is a guarantee in the usual sense. 
 
 Historical data cannot answer this directly. We know of no cease-fire with such a plan, and similar arrangements were not
 assigned at random, since peacekeepers are sent where peace is hard to keep @fortna2004. We therefore use a simulation to build theory. It joins mechanisms that the literature treats separately, and lets us remove one while holding the others constant.
-Most of its inputs cannot be measured, so it cannot estimate the plan's effect. Our claims are instead about mechanisms and directions, and we make them only where they survive wide variation of those inputs. Every size is an illustration for a stated case.
+Most of its inputs cannot be measured, so it cannot estimate the plan's effect. Our claims are instead about mechanisms and directions, and we call them exploratory unless they survive wide variation of those inputs. Every size is an illustration for a stated case.
 
-Three results emerge. #strong(claim("helps-message")) The timely response prevents collapses, and expected help in a war prevents renunciations.
-#strong(claim("violence-message")) Where small incursions pay, part of what they deter returns in that form.
-*Belief and conduct prevent different failures:* what Russia expects deters attacks and renunciations, whereas what the partners do chiefly prevents collapses. #claim("belief-message") That holds with the default assumptions, but is less general: conduct matters as much where attacks are cheap, and it shapes belief if reputations carry over from small tests to large ones.
+Three results emerge if Russia signs in good faith. #strong(claim("helps-message"))
+#strong(claim("violence-message")) Slow partners prevent far fewer, and where small incursions pay, part of what is deterred returns in that form.
+*Belief and conduct prevent different failures:* what Russia expects deters attacks and renunciations, whereas what the partners do chiefly prevents collapses. #claim("belief-message") That holds with our favourable default assumptions, and only because help in a war can affect survival in no other way. Belief has no clear lead within the timely response, or where attacks are cheap.
 
-That a believed threat deters is an assumption of the model, and it is largely assumed that each part prevents its own ending. The rules leave open whether violence falls or only changes form, whether speed matters for survival or only for attacks, whether conduct adds anything to belief, and how long a promise outlives the refusals that expose it.
-We draw three hypotheses that data on other cease-fires could refute (@sec-discussion). @sec-findings gives the mechanisms, @sec-robustness tests their directions under other assumptions, and @sec-validation describes the calibration and where the model fails.
+That a believed threat deters is an assumption of the model, not a discovery. So, largely, is the separation by which the timely response prevents collapses and expected help prevents renunciations. The rules leave open whether violence falls or only changes form, whether speed matters for survival or only for attacks, whether conduct adds anything to belief, and how long a promise outlives the refusals that expose it. Our answer to the last is exploratory.
+We draw three hypotheses that data on other cease-fires could refute (@sec-discussion).

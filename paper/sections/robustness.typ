@@ -6,7 +6,7 @@
 That is the share of serious disputes between neighbouring states since the Second World War after which no new one began within a year, by our count from the data of #cite(<gibler2016>, form: "prose"). _Fragile peace_ makes attacks cheap, so that collapses are common.
 The others let Russia's motives vary between cease-fires; double both its wait for a force and the time to a collapse; replace that wait's cutoff by a steep, smooth discount on delay; give Russia the loss aversion and probability weights of prospect theory @tversky1992; or make the partners share every random draw. None is recalibrated.
 
-@tab-joint draws over two hundred numerical assumptions from their ranges at once, including both time limits and the time between reviews. Good faith, the initial US stance, the range of Russia's value of war, Ukraine's inability to deter a war, the plan's clauses and the decision rules stay fixed. The ranges are mostly assumed, so the draws test a direction but do not say how likely it is. The first row is a separate sample. All other rows share their sets, and fix only what their label names.
+@tab-joint draws over two hundred numerical assumptions from their ranges at once, including both time limits and the time between reviews. Good faith, the initial US stance, the range of Russia's value of war, Ukraine's inability to deter a war, the plan's clauses and the decision rules stay fixed. The range of reliability lies above that of typical partners. The ranges are mostly assumed, so the draws test a direction but do not say how likely it is. All rows but the first share their sets, and fix only what their label names.
 
 #grouped(
   "finding-variants",
@@ -20,7 +20,7 @@ The others let Russia's motives vary between cease-fires; double both its wait f
   "finding-joint",
   ((1, []), (1, []), (2, [Survival, points]), (2, [Major attacks, %]), (2, [Collapses, points]), (2, [Renunciations, points])),
   ([Case], [Sets], ..([Mean], [Sign, %]) * 4),
-  [Changes from Ukraine alone with nearly all assumptions varied. Round brackets give #(data.interval)s over the sets, and square ones #data.confidence Monte Carlo intervals of the mean. _Sign_ is the estimated share of sets whose change has the sign of the mean. It and the interval are unavailable (n/a) where a set's runs are too noisy; dashes were not computed.],
+  [Changes from Ukraine alone with nearly all assumptions varied. Round brackets give #(data.interval)s over the sets, and square ones #data.confidence Monte Carlo intervals of the mean. Means in points have Monte Carlo margins of up to two points for survival and renunciations, and one for collapses. _Sign_ is the share of sets whose change has the sign of the mean, averaged over draws of each set's true change given its noisy runs. It and the interval are unavailable (n/a) where a set's runs are too noisy; dashes were not computed.],
 ) <tab-joint>
 
 *What holds.* #claim("robust-survival") #claim("robust-violence") #claim("robust-endings") #claim("robust-belief")
@@ -30,6 +30,6 @@ The others let Russia's motives vary between cease-fires; double both its wait f
 
 #if there("all-assumptions") [*A gain is not assured.* Every direction whose share we can estimate fails in some sets of assumptions (@tab-joint). #claim("samples") #claim("joint-violence") #claim("whole-shares") #claim("screened")]
 
-*Which results need the agents?* None of the directions needs separate decisions. If all partners share every random draw, they decide almost as one defender, and every entry of @tab-variants keeps its direction. #if supported("separate") [Separate decisions only lower the gain a little.] That variant keeps the US stance and states that differ in will; we have not built a game of two players. The agents are needed for questions about who takes part, such as a smaller coalition or a late US signature, which the supplement reports. What the directions do use is the course of a violation in time: its levels, its race with the response, and repeated calls from which Russia learns.
+*Which results need the agents?* None of the directions needs separate decisions. If all partners share every random draw, they decide almost as one defender, and every entry of @tab-variants keeps its direction. #if supported("separate") [Separate decisions only lower the gain a little.] That variant keeps the US stance and states that differ in will; we have not built a game of two players. The supplement uses the agents to ask who takes part. What the directions do use is the course of a violation in time: its levels, its race with the response, and repeated calls from which Russia learns.
 
-*Other checks.* #if there("learning") [#claim("learning") #claim("learning-change")] The supplement has a global sensitivity analysis.
+*Other checks.* #if there("learning") [#claim("learning") #claim("learning-change")] The supplement has a global sensitivity analysis of a few settings. #claim("drivers-lead")
