@@ -59,7 +59,8 @@ def test_the_lost_part_of_the_benefit_is_that_of_the_quoted_levels(cases):
         )
         text = text_of(ChangeResults(before, after.table, [{"state.DEU.takes_part": 0}]))
         if claim := re.search(r", ([^,]+) of the plan's benefit is lost", text):
-            new, old, alone = percentages(text)[:3]
+            new, old = percentages(text)[:2]
+            alone = int(re.search(r"(\d+)(?: to \d+)?% with Ukraine alone", text)[1])
             low, high = MEANINGS[claim[1]]
             assert low <= (old - new) / (old - alone) <= high, text
             parts.add(claim[1])
@@ -139,7 +140,8 @@ def test_the_factor_that_matters_more_gains_more_from_the_worst_case(cases):
         text = text_of(results)
         gains = {topic: table[case] - table[10_000, 0.2] for topic, case in topics.items()}
         if ranked := re.search(r", ([^,]+) matters more than ([^.]+)", text):
-            assert gains[ranked[1]] - 0.02 > gains[ranked[2]] > 0, text
+            lead = results.about("survival").factorial.contrast([(1, 0)], [(0, 1)])
+            assert gains[ranked[1]] > gains[ranked[2]] > 0 and lead.low * lead.high > 0, text
         elif " matter." in text:
             assert min(gains.values()) > 0 and max(gains.values()) - min(gains.values()) < 0.06, text
         else:

@@ -117,7 +117,7 @@ def test_the_answers_on_a_setting_have_no_jargon(key):
         text = " ".join(" ".join(words_of(answer)).split())
         assert not JARGON.search(text), text
         if place_words(key, values_of(key)[-1]) and "not test" not in answer.paragraph:
-            assert re.search("usual|assumed level|normally assumes|twice as", answer.paragraph), text
+            assert re.search("usual|assumed level|normally assumes|(twice|half) as", answer.paragraph), text
             assert "model's scale" not in text and "war-year" not in text
             assert any(note.startswith("Here") for note in answer.notes)
 
