@@ -8,6 +8,7 @@ from itertools import product
 import pytest
 
 from analysis.answers.changes import ChangeResults
+from tests.support.invented_results import invented
 from tests.support.stated_numbers import percentages
 from tests.support.tiers import long_except
 from tests.support.toy_designs import toy_results, with_outcomes
@@ -150,21 +151,15 @@ def test_the_factor_that_matters_more_gains_more_from_the_worst_case(cases):
     assert len(claims) == 3
 
 
-@pytest.mark.parametrize("cases", SIZES)
-def test_the_direction_in_a_row_is_that_of_its_own_levels(cases):
-    """The runs are so few that a row can go against the mean effect without a clear interaction."""
-    draw, directions = random.Random(cases), set()
-    parameters = {"troops": [10_000, 60_000], "incentive": ["low", "medium", "high"]}
-    for seed in range(cases):
-        shares = {(10_000, name): 0.8 - 0.2 * k for k, name in enumerate(parameters["incentive"])}
-        shares |= {
-            (60_000, x): share + (-0.03 if x == "medium" else 0.14) for (_, x), share in shares.items()
-        }
-        text = text_of(survival_grid(parameters, shares, seed, runs=draw.choice([60, 100]))[0])
-        if claim := re.search(r"(more|fewer) cease-fires last .*?: (\d+)% .*? and (\d+)% with 60,000", text):
-            assert (int(claim[3]) > int(claim[2])) == (claim[1] == "more"), text
-        directions.add(bool(claim))
-    assert False in directions
+def test_the_direction_in_a_row_is_that_of_its_own_levels():
+    """The first row goes against the mean effect, but is too noisy for a clear interaction."""
+    design = {"parameters": {"bad_faith": [0, 0.3, 0.6], "troops": [10_000, 60_000]}}
+    saved_and_lost = [(0, 0), (100, 104), (0, 80), (0, 52), (0, 160), (0, 132)]
+    results = invented(design, *((saved, lost, 0.004) for saved, lost in saved_and_lost), runs=400)
+    factorial = results.about("survival").factorial
+    assert all(effect.is_change for effect in factorial.effects) and not factorial.interaction
+    first, *_ = results.about("survival").form().sentences
+    assert {50, 49} <= {*percentages(first)} and "no clear difference" in first, first
 
 
 def test_two_factors_with_alike_short_phrases_are_told_apart():

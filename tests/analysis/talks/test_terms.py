@@ -218,6 +218,11 @@ def test_an_answer_about_pressure_names_both_rules_and_the_assumption_once(setti
     assert text.count("always believed") == text.count(used) == 1
 
 
+def test_a_paragraph_names_the_case_to_which_the_question_is_restricted():
+    experiment = experiment_of([ZONE] * 20, [ZONE] * 50)._replace(scope="for “a firm Russia”")
+    assert "for “a firm Russia”" in answer_about(experiment, "agreed", "").answer().sentences[0]
+
+
 def test_an_answer_about_something_else_says_nothing_of_pressure():
     assert "pressure" not in str(about_line([ZONE] * 20, [ZONE] * 50, key="reliability"))
 
