@@ -113,7 +113,8 @@ def _clause_faults(kind, clause, quantity, stored):
             yield f"answer.csv has no {interval}% interval {ends}"
     cases = r"Ukraine alone|monitoring only|the plan|snapback|\d+% reliability"
     placed = re.findall(
-        rf"(?<!against )({NUMBER})%?(?: of cease-fires last)?(?: a year)? (?:under|with|at) ({cases})", clause
+        rf"(?<!against )(?<!by )({NUMBER})%?(?: of cease-fires last)?(?: a year)? (?:under|with|at) ({cases})",
+        clause,
     )
     placed += [
         (value, case) for case, value in re.findall(rf"(?:with|under) ({cases}) is ({NUMBER})", clause)

@@ -113,7 +113,7 @@ KINDS = {
         quantities=("cost",),
         about="major_attacks",
         comparisons=2,
-        stated=(630, 1365),
+        stated=(1365, 630),
         units=400,
     ),
     "difference from a baseline": Kind(
@@ -174,7 +174,7 @@ KINDS = {
     "posterior": Kind(
         sweep(sample={"method": "posterior", "size": 20}),
         "UsualAnswer",
-        stated=(58.135, 37.7, 31),
+        stated=(58.135, 37.7, 3.3615),
         runs=4,
         units=20,
     ),
