@@ -206,7 +206,8 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
     file.write_text(
         "reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)), "utf-8"
     )
-    ordered_draws()  # cached now, so that later tests get the built-in draws
+    ordered_draws()  # cached now, so that the answer and later tests get the built-in draws
+    ordered_draws(None)  # the cache keeps this call apart
     monkeypatch.setattr(posterior, "POSTERIOR", file)
     sampling._drawn.cache_clear()
     out = tmp_path / "out"
