@@ -6,8 +6,8 @@ from functools import cached_property
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.range_results import RangeResults, ranged_points
+from analysis.answers.words.effect_words import EffectWords
 from analysis.answers.words.factor_tables import FactorTables
-from analysis.answers.words.gap_words import words_for
 from analysis.answers.words.paragraph import Paragraph
 from environment.errors import BadInput
 
@@ -41,7 +41,7 @@ class QuantitySubject:
         self.framework = "" if self.measure.selection.arm else self.facts.only_subject
         framework_phrase = f"under {self.framework}" if self.framework else ""
         self.scope = " ".join(filter(None, [framework_phrase, experiment.scope]))
-        self.words = words_for(self.factorial, self.scope)
+        self.words = EffectWords(self.factorial)
         self.tables = FactorTables(self.factorial, self.words, self.case_name)
 
     @property

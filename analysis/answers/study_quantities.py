@@ -28,6 +28,7 @@ def study_answer(experiment: Experiment, quantities: Sequence[str], baseline: st
         f"These runs allow no estimate of {experiment.factorial(name).measure.noun}." for name in missing
     ]
     experiment = experiment._replace(notes=[*experiment.notes, *notes]).ranked_by(first, baseline)
+    experiment = experiment._replace(has_several_quantities=any(name not in missing for name in further))
     leading = QuantityResults(experiment, first, baseline, also=further)
     parts = [leading]
     for name in further:

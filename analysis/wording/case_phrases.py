@@ -32,6 +32,7 @@ UNITS = {"y": "year", "d": "day", "day": "day", "h": "hour"}
 ROUNDING = 0.015
 """The relative error with which a period may be given in months or years: 180 days are six months."""
 WITHOUT_CHANGE = "without that change"
+WITHOUT_CHANGES = "without these changes"
 STANDARD = "at the assumed level"
 MOST_DIFFERENT_WORDS = 3
 """The length up to which the differing parts of several phrases are listed within one."""
@@ -96,8 +97,17 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
     return CasePhrases(introduction, f"with {label}" if is_amount and wording.unit else introduction)
 
 
-def either(phrases: Sequence[str], link: str = "or") -> str:
+def case_clauses(settings: Mapping[str, Any]) -> dict[str, str]:
+    """Return the cases of some settings as clauses, where their labels would only say "the setting is the value"."""
+    labels = {key: label_of(key) for key in settings if unscheduled(key) == key}
+    cases = {key: _worded(x.cases, key, settings[key]) for key, x in labels.items() if not x.clauses}
+    return {key: case.removeprefix("if ") for key, case in cases.items() if case.startswith("if ")}
+
+
+def either(phrases: Sequence[str], link: str = "or", shared_words: int = 3) -> str:
     """Return the phrases for some cases as alternatives. Words that all of them share are written once.
+
+    Long alternatives need at least some `shared_words` at their start.
 
     >>> either(["with 10,000 troops", "with 25,000 troops"]), either(["with no delay", "if it is signed late"])
     ('with 10,000 or 25,000 troops', 'with no delay or if it is signed late')
@@ -110,20 +120,20 @@ def either(phrases: Sequence[str], link: str = "or") -> str:
     is_short = max(map(len, words)) - start - end <= MOST_DIFFERENT_WORDS
     end = end if is_short else 0
     parts = [each[start : len(each) - end] for each in words]
-    if not (all(parts) and (is_short or start > 2)):
+    if not (all(parts) and (is_short or start >= shared_words)):
         return listed(phrases, link)
     first = words[0]
     return " ".join([*first[:start], listed([*map(" ".join, parts)], link), *first[len(first) - end :]])
 
 
-def in_place_of(new: str, old: str) -> str:
-    """Return the phrase for a case with the value that it replaces, if both phrases differ in little else.
+def in_place_of(new: str, old: str, short_old: str) -> str:
+    """Return the phrase for a case with the value that it replaces, or else with `short_old`.
 
-    >>> in_place_of("with 10,000 troops", "with 25,000 troops")
+    >>> in_place_of("with 10,000 troops", "with 25,000 troops", "with more")
     'with 10,000 rather than 25,000 troops'
     """
     phrase = either([new, old], "rather than")
-    return new if phrase.endswith(f" {old}") else phrase
+    return f"{new} rather than {short_old}" if phrase.endswith(f" {old}") else phrase
 
 
 def _shared_length(phrases: Sequence[Sequence[str]]) -> int:
@@ -153,9 +163,12 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
     schedules = {key.split(".")[1] for key in settings if key != unscheduled(key)}
     if len(values) != 1 or len(schedules) != len(days) or (days and values[0][0] in settings):
         usual, *others = {label_of(key).places.get("usuals") for key in settings}
-        original = usual if usual and not (others or old) else "without these changes"
+        original = usual if usual and not (others or old) else WITHOUT_CHANGES
         cases = {key: _worded(label_of(key).cases, key, value) for key, value in settings.items()}
-        if _shared_length([case.split() for case in cases.values()]) > MOST_DIFFERENT_WORDS:  # one subject
+        joint_cases = [_joint_case(key, value, settings) for key, value in settings.items()]
+        if len(settings) == 2 and any(joint_cases):
+            phrase = max(joint_cases)
+        elif _shared_length([case.split() for case in cases.values()]) > MOST_DIFFERENT_WORDS:  # one subject
             phrase = either([*cases.values()], "and")
         elif all(case.startswith("if ") for case in cases.values()) and phrase.startswith("if "):
             phrase = f"if {describe_settings(settings, {key: case.removeprefix('if ') for key, case in cases.items()})}"
@@ -169,6 +182,13 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
         changed = CasePhrases(introduction, "with that change")
     is_redundant = "instead of" in changed.introduction or unchanged.reminder == changed.reminder
     return [_only(WITHOUT_CHANGE) if is_redundant else unchanged, changed]
+
+
+def _joint_case(key: str, value: Any, settings: Mapping[str, Any]) -> str:
+    """Return the phrase for a value together with that of another setting, if its label has one."""
+    templates = label_of(key).cases
+    others = [f"with {other}" for other in settings.values() if f"with {other}" in templates]
+    return _worded({"*": templates[others[0]]}, key, value) if others else ""
 
 
 def _unchanged(key: str, value: Any) -> CasePhrases:

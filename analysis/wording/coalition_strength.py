@@ -6,7 +6,6 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from analysis.wording.notes import Note, Rank
-from analysis.wording.phrases import capital
 from environment.data import tables
 from environment.support.formatting import format_percent, listed, who
 from experiments.settings.combining import merged
@@ -36,16 +35,14 @@ def strength_notes(scenarios: Iterable[Scenario]) -> list[Note]:
         return []
 
     span = " to ".join(dict.fromkeys(map(format_percent, (min(shares), max(shares)))))
-    strength = f"These members have {span} of the whole coalition's strength."
+    strength = f"These members have {span} of the whole coalition's strength"
     if not passive_names:
-        return [Note(strength, Rank.WARNING)]
+        return [Note(f"{strength}.", Rank.WARNING)]
     names = listed([who(name) for name in sorted(passive_names)])
     verb = "is" if len(passive_names) == 1 else "are"
-    text = f"{strength} {capital(names)} {verb} assumed never to send combat forces."
-    if len(passive_names) <= MOST_NAMES:
-        return [Note(text, Rank.WARNING)]
-    brief = f"{strength} Of them, {len(passive_names)} are assumed never to send combat forces."
-    return [Note(text, Rank.WARNING, brief=brief)]
+    text = f"{strength}, and {names} {verb} assumed never to send combat forces."
+    brief = f"{strength}, and {len(passive_names)} of them are assumed never to send combat forces."
+    return [Note(text, Rank.WARNING, brief=brief if len(passive_names) > MOST_NAMES else "")]
 
 
 def _strength(states: Iterable[tables.State], scenario: Scenario) -> float:

@@ -42,6 +42,8 @@ class Label:
     """How its kind of value is shown."""
     trend: str = ""
     """A clause that says that the setting increases: "the partners take longer to arrive". Most have none."""
+    decline: str = ""
+    """The opposite of the `trend`, for a setting that is often lowered: "Ukraine's army shrinks"."""
     topic: str = ""
     """The name in a paragraph, if `phrase` would puzzle a reader who does not know the model."""
     remedy: str = ""
@@ -105,6 +107,7 @@ def label_of(key: str, as_released: bool = False) -> Label:
                 clauses=_clauses("clauses", form),
                 comparisons=_clauses("comparisons", form),
                 trend=wording["trends"].get(form, "").format(**parts),
+                decline=wording["declines"].get(form, "").format(**parts),
                 topic=wording["topics"].get(form, "").format(**parts),
                 remedy=wording["remedies"].get(form, "").format(**parts),
                 setback=wording["setbacks"].get(form, "").format(**parts),

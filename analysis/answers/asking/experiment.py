@@ -38,6 +38,8 @@ class Experiment(NamedTuple):
         The names of the quantities that these runs could also compare on the same days.
     scope
         The cases to which the layout is restricted, as a phrase: "at 50% reliability".
+    has_several_quantities, varies_assumptions
+        Whether the paragraph has further quantities, and whether it says how the result fares under other assumptions.
     """
 
     facts: StudyNotes
@@ -51,6 +53,8 @@ class Experiment(NamedTuple):
     same_days: bool = False
     same_days_for: Collection[str] = ()
     scope: str = ""
+    has_several_quantities: bool = False
+    varies_assumptions: bool = False
 
     @classmethod
     def of(cls, facts: StudyNotes) -> Experiment:

@@ -13,9 +13,17 @@ from analysis.answers.without_effect import unused_change, unused_factors
 from analysis.effects.factorial import DesignCell, Factor, Layout
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.wording.assumptions import long_list
-from analysis.wording.case_phrases import CasePhrases, change_phrases, setting_phrases
+from analysis.wording.case_phrases import (
+    WITHOUT_CHANGE,
+    WITHOUT_CHANGES,
+    CasePhrases,
+    change_phrases,
+    setting_phrases,
+)
 from analysis.wording.setting_words import axis_label, describe_settings, is_share, value_words
+from experiments.settings.labels import label_of
 
+CURRENT_PLAN = "under the current plan"
 RANKING_REFERENCE = 0
 """The design point with which a ranking compares the others."""
 
@@ -112,7 +120,10 @@ def what_if_layout(
     change = _change_factor(facts, changes, reworded)
     if len(changes) == 1:
         [settings] = changes.values()
-        change = _with_phrases(facts, change, change_phrases(settings, old_values or {}, change.phrases[1]))
+        unchanged, changed = change_phrases(settings, old_values or {}, change.phrases[1])
+        if unchanged.reminder in (WITHOUT_CHANGE, WITHOUT_CHANGES) and facts.only_subject == "the plan":
+            unchanged = CasePhrases(CURRENT_PLAN, CURRENT_PLAN)
+        change = _with_phrases(facts, change, [unchanged, changed])
     cells = {}
     for place, cell in before.cells.items():
         # For each unchanged design point, `after` has consecutive points: one per change.
@@ -230,7 +241,11 @@ def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> F
     )
     swept = [facts.told_apart(key, value) for value in values]
     cases = zip(swept, factor.phrases, labels, strict=True)
-    factor = _with_phrases(facts, factor, [setting_phrases(key, *case) for case in cases])
+    phrases = [setting_phrases(key, *case) for case in cases]
+    for level, other in enumerate(values[::-1] if len(values) == 2 else ()):
+        if reminder := label_of(key).places.get(f"{values[level]} beside {other}"):
+            phrases[level] = phrases[level]._replace(reminder=reminder)
+    factor = _with_phrases(facts, factor, phrases)
     if factor.axis:  # a scale keeps its numerical order
         return factor
     if reported is None:  # no level is the plan as reported

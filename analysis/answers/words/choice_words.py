@@ -1,137 +1,149 @@
-"""Weigh two factors that can both be chosen: say whether one makes up for the other, or which matters more.
-
-Both comparisons begin at one case, the *origin*, and change one factor and then both.
-"""
+"""Weigh two factors against each other: say whether one makes up for the other, or which of them matters."""
 
 from __future__ import annotations
 
-from analysis.answers.words.effect_words import weightiest
-from analysis.answers.words.factor_words import ALONE, introduction, is_circumstance, reminder
-from analysis.answers.words.level_words import CLOSE, LevelWords, is_close, reverse, topic
-from analysis.answers.words.moved_baseline import MovedBaseline
-from analysis.answers.words.statements import sentence
-from analysis.effects.factorial import Effect, Factorial, Place, one_for_each_factor
-from analysis.wording.case_phrases import in_place_of
-from analysis.wording.phrases import direction
+from analysis.answers.words.factor_levels import (
+    LITTLE,
+    MOST,
+    FactorLevels,
+    as_circumstance,
+    introduction,
+)
+from analysis.answers.words.level_words import (
+    CLOSE,
+    LevelWords,
+    fraction_words,
+    no_difference,
+    reverse,
+    topic,
+)
+from analysis.effects.factorial import Effect, Factor, Factorial, Place
 from experiments.settings.labels import label_of
+
+CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
+"""The settings that nobody can choose, besides those on the model's own scales."""
+
+
+def is_circumstance(factor: Factor) -> bool:
+    """Return whether a factor describes the world or whole cases, rather than a choice."""
+    label = label_of(factor.key)
+    is_set_of_cases = factor.has_own_labels or factor.key == "framework"
+    return not factor.has_reference and (is_set_of_cases or label.is_abstract or label.form in CIRCUMSTANCES)
 
 
 class ChoiceWords(LevelWords):
-    """The sentences on a full grid of two factors. `alone` has the quantity with Ukraine alone, if that is given."""
+    """The words that weigh the two factors of a full grid."""
 
-    def __init__(self, factorial: Factorial, scope: str, alone: Factorial | None) -> None:
+    def __init__(self, factorial: Factorial, scope: str) -> None:
         super().__init__(factorial, scope)
         self._factors = factorial.layout.factors
-        self._alone = alone
-        self._sign = -1 if self._measure.better == "lower" else 1
-        self._effects = [*map(weightiest, one_for_each_factor(factorial.stated))]
+        self._goal = -1 if self._measure.better == "lower" else 1
 
-    def sentences(self, opening: str) -> list[str]:
-        """Return the verdict, the levels and Ukraine alone; nothing unless the factors can be weighed."""
-        are_choices = not any(is_circumstance(factor) or factor.key == "case" for factor in self._factors)
-        if not are_choices or len(self._effects) != 2 or self._measure.selection.baseline:
+    def clauses(self) -> list[str]:
+        """Return the claim on both factors, and then its evidence; nothing unless they can be weighed."""
+        has_turn = any(effect.turn is not None for effect in self._factorial.listed)
+        if len(self.judged) != 2 or has_turn or any(factor.key == "case" for factor in self._factors):
             return []
-        if any(effect.turn is not None for effect in self._effects):
+        if any(map(is_circumstance, self._factors)) or self._measure.selection.baseline:
             return []
-        if self._measure.better and (setback := next(filter(None, map(self._setback, self._effects)), None)):
-            return self._on_remedy(opening, setback)
-        return self._on_weights(opening) if all(effect.is_change for effect in self._effects) else []
+        setbacks = [*filter(None, map(self._setback, self.judged))]
+        return self._on_remedy(setbacks[0]) if self._measure.better and setbacks else self._on_weights()
 
     def _setback(self, effect: Effect) -> Effect | None:
-        """Return an effect from the plan as reported, if it does harm and more of the other factor is a remedy.
+        """Return an effect that does harm, if it has a name and more of the other factor is a remedy.
 
+        It starts from the plan as reported or, if the remedy was tried at more levels, from the best level.
         On a scale, a setback is less of what can be a remedy, or more of anything else.
         """
         factor, remedy = self._factors[effect.factor], self._factors[1 - effect.factor]
         label = label_of(factor.key)
-        setback = effect if effect.start == factor.reported else reverse(effect)
+        setback = reverse(self._improvement(effect))
+        is_start = setback.start == factor.reported or len(remedy.levels) > len(factor.levels)
         is_named = label.setback and (not factor.axis or (setback.end < setback.start) == bool(label.remedy))
-        if setback.start != factor.reported or not is_named:
-            return None
-        places = (self._place(effect, level, remedy.reported or 0) for level in (setback.start, setback.end))
+        places = (_place(effect, level, remedy.reported or 0) for level in (setback.start, setback.end))
         unremedied = self._between(setback, *places)
-        is_harm = effect.is_change and unremedied.change.is_clear and self._sign * unremedied.change.value < 0
+        is_harm = effect.is_change and unremedied.change.is_clear and self._goal * unremedied.change.value < 0
         has_remedy = remedy.axis and label_of(remedy.key).remedy and remedy.reported != remedy.levels[-1]
-        return unremedied if is_harm and has_remedy else None
-
-    def _place(self, effect: Effect, level: int, other_level: int) -> Place:
-        return (other_level, level) if effect.factor else (level, other_level)
+        return unremedied if is_start and is_named and is_harm and has_remedy else None
 
     def _between(self, effect: Effect, old: Place, new: Place) -> Effect:
         return effect._replace(change=self._factorial.contrast([new], [old]).corrected(effect.comparisons))
 
-    def _case(self, index: int, old: int, new: int) -> str:
-        factor = self._factors[index]
-        case = in_place_of(introduction(factor, new), introduction(factor, old))
-        return case if "rather than" in case else f"{case} rather than {reminder(factor, old)}"
+    def _recovery(self, setback: Effect, origin: Place, harmed: Place, remedied: Place) -> str:
+        """Return how far a remedy makes up for a setback from the `origin`, as a verb."""
+        shortfall = self._between(setback, origin, remedied)
+        old, new, recovered = map(self._score, (origin, harmed, remedied))
+        fraction = (recovered - new) / (old - new)
+        worst_end = min(self._goal * shortfall.change.low, self._goal * shortfall.change.high)
+        if fraction >= 1 and worst_end > -CLOSE * shortfall.small.size:
+            return "can make up for"
+        if fraction >= 1 or not shortfall.is_change:
+            return "might make up for" if fraction > MOST else "may not make up for"
+        if fraction < LITTLE:
+            return "would not make up for"
+        return f"would make up for only {fraction_words(fraction) or 'part'} of the harm from"
 
-    def _with_alone(self, clauses: list[str], places: list[Place]) -> list[str]:
-        """Return the sentences of some clauses, and one on Ukraine alone that names any factor that moves it."""
-        known = self._alone.known if self._alone else {}
-        values = [known[place] for place in places if place in known]
-        moved = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
-        if values:
-            cause = f", depending on {topic(self._factors[moved.effect.factor])}" if moved else ""
-            clauses = [*clauses, f"{ALONE}, it is {self.span(values)}{cause}"]
-        return [*map(sentence, clauses)]
-
-    def _on_remedy(self, opening: str, setback: Effect) -> list[str]:
-        """Return the sentences on the least remedy that makes up for a setback, or else on the most."""
+    def _on_remedy(self, setback: Effect) -> list[str]:
+        """Return the clauses on what a remedy does with a setback, and without it."""
         factor, remedy = self._factors[setback.factor], self._factors[1 - setback.factor]
-        start = remedy.reported or 0
-        origin = self._place(setback, setback.start, start)
-        for level in remedy.levels[start + 1 :]:
-            remedied_place = self._place(setback, setback.end, level)
-            shortfall = self._between(setback, origin, remedied_place)
-            if suffices := self._sign * shortfall.change.value >= 0:
-                break
-        if suffices:
-            worst_end = min(self._sign * shortfall.change.low, self._sign * shortfall.change.high)
-            verb = "can" if worst_end > -CLOSE * shortfall.small.size else "may"
-        else:
-            verb = "cannot" if shortfall.is_change else "can nearly" if is_close(shortfall) else "may not"
-        places = [origin, self._place(setback, setback.end, start), remedied_place]
-        old, new, remedied = (self.level(self._factorial.known[place]) for place in places)
-        recovery = (
-            "is still" if remedied == new else "then reaches only" if verb == "cannot" else "then reaches"
-        )
-        harm = self._case(setback.factor, setback.start, setback.end)
-        clauses = [
-            f"{opening}, {label_of(remedy.key).remedy} {verb} make up for {label_of(factor.key).setback}",
-            f"{self.subject} {direction(setback.change)} from {old} to {new}{self._unit} {harm}",
-            f"it {recovery} {remedied} {self._case(1 - setback.factor, start, level)}",
+        levels = remedy.levels[remedy.reported or 0 :]
+        usual = [_place(setback, setback.start, level) for level in levels]
+        harmed = [_place(setback, setback.end, level) for level in levels]
+        verb = self._recovery(setback, usual[0], harmed[0], max(harmed[1:], key=self._score))
+        effect = next(each for each in self.judged if each.factor != setback.factor)
+        row = FactorLevels(self._factorial, self._scope.strip(), [effect], harmed[0])
+        usual_levels = self.span([self._factorial.known[place] for place in usual], with_unit=True)
+        return [
+            f"{label_of(remedy.key).remedy} {verb} {label_of(factor.key).setback}",
+            f"{as_circumstance(factor, setback.end)}, {row.listing(levels)}",
+            f"that compares with {usual_levels} {as_circumstance(factor, setback.start)}",
         ]
-        return self._with_alone(clauses, places)
 
-    def _ends(self, effect: Effect) -> tuple[int, int]:
-        """Return the worst and the best level of a factor."""
-        worst, *_, best = sorted(effect.means, key=lambda level: self._sign * effect.means[level])
-        return worst, best
+    def _figure(self, place: Place) -> str:
+        return self.level(self._factorial.known[place])
 
-    def _on_weights(self, opening: str) -> list[str]:
-        """Return the sentences on what each factor gains from the worst case; nothing unless each change gains."""
-        first, second = self._effects
-        (worst, best), (other_worst, other_best) = self._ends(first), self._ends(second)
-        origin, both = self._place(first, worst, other_worst), self._place(first, best, other_best)
-        gains = [
-            (self._place(first, best, other_worst), first.factor, worst, best),
-            (self._place(first, worst, other_best), second.factor, other_worst, other_best),
-        ]
-        known = self._factorial.known
-        gains.sort(key=lambda gain: -self._sign * known[gain[0]])
-        least = min(known[gains[1][0]], known[both], key=lambda value: self._sign * value)
-        if self._sign * (least - known[origin]) < 0 or self.level(least) == self.level(known[origin]):
+    def _score(self, place: Place) -> float:
+        return self._goal * self._factorial.known[place]
+
+    def _improvement(self, effect: Effect) -> Effect:
+        """Return an effect from the worst level of its factor to the best."""
+        worst, *_, best = sorted(effect.means, key=lambda level: self._goal * effect.means[level])
+        return effect._replace(start=worst, end=best)
+
+    def _on_weights(self) -> list[str]:
+        """Return the clauses on what each factor gains from the worst case; nothing if a clear gain is then absent."""
+        first, second = map(self._improvement, self.judged)
+        origin, both = _place(first, first.start, second.start), _place(first, first.end, second.end)
+        gains = {
+            _place(first, first.end, second.start): first,
+            _place(first, first.start, second.end): second,
+        }
+        smaller, larger = sorted(gains, key=self._score)
+        major, minor = gains[larger], gains[smaller]
+        factor, other = self._factors[major.factor], self._factors[minor.factor]
+        is_gain = min(self._score(smaller), self._score(both)) > self._score(origin)
+        are_both_gains = major.is_change and minor.is_change and is_gain
+        if not are_both_gains and (minor.is_change or self._factorial.interaction):
             return []
-        larger, smaller = (topic(self._factors[index]) for _, index, *_ in gains)
-        is_ranked = self._between(first, gains[1][0], gains[0][0]).is_change
-        claim = "{} matters more than {}" if is_ranked else "both {} and {} matter"
-        best_gain, other_gain = (
-            f"to {self.level(known[place])} {self._case(*change)}" for place, *change in gains
-        )
-        verb = "rises" if self._sign > 0 else "falls"
-        clauses = [
-            f"{opening}, {claim.format(larger, smaller)}",
-            f"{self.subject} {verb} from {self.level(known[origin], with_unit=True)} {best_gain}",
-            f"it {verb} {'only ' * is_ranked}{other_gain}, and to {self.level(known[both])} with both changes",
+        if not major.is_change:
+            claim = f"neither {topic(factor)} nor {topic(other)} makes a clear difference"
+        elif not minor.is_change:
+            claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"
+        elif not self._between(major, smaller, larger).is_change:
+            claim = f"both {topic(factor)} and {topic(other)} matter, and neither clearly matters more"
+        else:
+            claim = f"{topic(factor)} matters more than {topic(other)}"
+        cases = f"{as_circumstance(factor, major.start)} and {introduction(other, minor.start).removeprefix('if ')}"
+        level = self.stating(self._figure(origin) + self._unit)
+        return [
+            claim,
+            f"{cases}, {level}",
+            f"that becomes {self._figure(larger)} {introduction(factor, major.end)}",
+            f"it becomes {self._figure(smaller)} {introduction(other, minor.end)} instead, "
+            f"and {self._figure(both)} with both changes",
         ]
-        return self._with_alone(clauses, [origin, both])
+
+
+def _place(effect: Effect, level: int, other_level: int) -> Place:
+    """Return the design point with a level of an effect's factor, and one of the other factor."""
+    return (other_level, level) if effect.factor else (level, other_level)

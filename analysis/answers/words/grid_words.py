@@ -1,25 +1,27 @@
-"""Choose the sentences on a design with one or two factors. Of two, the *inner* one leads, and the other is *outer*."""
+"""Word a design with any number of factors. The *inner* factor leads, and a *row* has its levels at those of others."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping
+import math
 from functools import cached_property
 
+from analysis.answers.words.choice_words import ChoiceWords, is_circumstance
 from analysis.answers.words.effect_words import EffectWords, weightiest
-from analysis.answers.words.factor_words import FactorWords, introduction, is_circumstance, reminder
-from analysis.answers.words.level_words import ascending, no_difference, topic
+from analysis.answers.words.factor_levels import ALONE, against, as_circumstance
+from analysis.answers.words.factor_words import FactorWords
+from analysis.answers.words.level_words import ascending, doubt_sentence, movement, topic
+from analysis.answers.words.moved_baseline import MovedBaseline
 from analysis.answers.words.statements import sentence
-from analysis.effects.factorial import Effect, Factorial, one_for_each_factor
+from analysis.effects.factorial import Effect, Factorial, Place, evenly_chosen, one_for_each_factor
+from analysis.wording.phrases import flagged_in_brackets
+from environment.support.formatting import listed
 
 MOST_ROWS = 3
-"""The most levels of the outer factor that are all quoted."""
 
 
 class GridWords:
-    """The sentences on a quantity. Of the factors with an effect, the inner one can be chosen, or else has more.
+    """The sentences on a quantity: any `weighing` of two factors, the first `row`, and the other rows or factors.
 
-    An outer factor that does nothing gets one sentence. Any other gets a row of figures for each of its levels.
     The arguments are those of `FactorWords`.
     """
 
@@ -28,95 +30,128 @@ class GridWords:
         self._factors = factorial.layout.factors
         self._scope = scope
         self._alone = alone
-        self._is_plan = is_plan
-        inner, *outer = sorted(one_for_each_factor(factorial.stated), key=self._priority)
-        self._inner_effects = inner
-        self._outer_effects = outer[0] if outer else []
-        self._outer_index = 1 - inner[0].factor
+        self._is_plan = is_plan and all(factor.key != "framework" for factor in self._factors[:-1])
+        is_full = len(factorial.known) == math.prod(len(factor.levels) for factor in self._factors)
+        self._is_grid = len(self._factors) == 2 and is_full and not factorial.layout.wanted
+        self.has_rows = self._is_grid or len(self._factors) == 1
+        self.weighing = ChoiceWords(factorial, scope).clauses() if self._is_grid else []
+        self._comparisons = sorted(one_for_each_factor(factorial.stated), key=self._priority)
+        self._inner_effects = self._comparisons[0]
+        self._inner = self._inner_effects[0].factor
+        self._place = self._first_place()
+        self.row = self._row(self._place)
 
     def _priority(self, effects: list[Effect]) -> tuple[bool, ...]:
+        """Return a key that puts the inner factor of a grid first. It is one that matters and can be chosen."""
         factor = self._factors[effects[0].factor]
+        if not self._is_grid:
+            return ()
         matters = factor.has_reference or any(each.is_change or each.turn for each in effects)
         return not matters, is_circumstance(factor), is_circumstance(factor) and not factor.has_own_labels
 
-    def _row(self, within: Mapping[int, int]) -> FactorWords:
-        """Return the words for the inner factor at a level of the outer one, or over all its levels."""
-        factorial = self._factorial
+    def _first_place(self) -> Place:
+        """Return a point of the first row, which is nearest to the plan as reported or else has the largest effect."""
+        leading = weightiest(self._inner_effects)
+
+        def score(place: Place) -> tuple[int, bool]:
+            reported_count = sum(level == x.reported for x, level in zip(self._factors, place, strict=True))
+            return reported_count, place in leading.points[leading.start]
+
+        return max((place for each in self._inner_effects for place in each.points[each.start]), key=score)
+
+    def _row(self, place: Place) -> FactorWords:
+        """Return the words for the inner factor, with the other factors as at a design point."""
         effects = [
             effect
-            for effect in [*self._inner_effects, *factorial.listed]
-            if effect.factor == self._inner_effects[0].factor
-            and all(effect.within.get(index, level) == level for index, level in within.items())
+            for effect in [*self._inner_effects, *self._factorial.listed]
+            if effect.factor == self._inner and all(place[i] == level for i, level in effect.within.items())
         ]
         if len(self._factors) == 1:
-            effects.insert(0, EffectWords(factorial).leading_effect)
-        elif not within:
-            effects.insert(0, weightiest(self._inner_effects))
-        has_frameworks = any(factor.key == "framework" for factor in self._factors[:-1])
-        return FactorWords(
-            factorial, self._scope, effects, within, self._alone, self._is_plan and not has_frameworks
-        )
+            effects.insert(0, EffectWords(self._factorial).leading_effect)
+        effects = effects or self._inner_effects
+        return FactorWords(self._factorial, self._scope, effects, place, self._alone, self._is_plan)
 
-    @cached_property
-    def _outer_levels(self) -> list[int]:
-        """The levels of the outer factor that have a row, beginning with that of the plan as reported."""
-        if len(self._factors) == 1 or self.idle_effect:
-            return []
-        outer = self._factors[self._outer_index]
-        levels = [*outer.levels]
-        if len(levels) > MOST_ROWS:
-            effects = self._outer_effects
-            levels = sorted({effects[0].start, effects[0].end}) if effects else levels[:MOST_ROWS]
-        weightiest_level = weightiest(self._inner_effects).within.get(self._outer_index)
-        leading_level = outer.reported if outer.reported in levels else weightiest_level
-        return sorted(levels, key=lambda level: (level != leading_level, abs(level - (leading_level or 0))))
-
-    @cached_property
-    def rows(self) -> list[FactorWords]:
-        """The words for the inner factor at each quoted level of the outer one, or for all of them together."""
-        return [self._row({self._outer_index: level}) for level in self._outer_levels] or [self._row({})]
-
-    @cached_property
-    def idle_effect(self) -> Effect | None:
-        """The effect of the outer factor, if it has no clear one and leaves that of the inner factor as it is."""
-        outer = self._outer_effects
-        is_one_case = self._factors[self._inner_effects[0].factor].has_reference
-        is_idle = not any(effect.is_change or effect.turn for effect in outer)
-        if not (outer and is_idle) or is_one_case or self._factorial.interaction:
-            return None
-        verdicts = {
-            (effect.is_change and effect.change.value > 0, effect.is_change) for effect in self._inner_effects
-        }
-        return ascending(weightiest(outer), self._factors[self._outer_index]) if len(verdicts) == 1 else None
+    def _case(self, place: Place) -> str:
+        """Return the phrase for a row of a grid; empty in any other design."""
+        if not self._is_grid or self._factors[1 - self._inner].why_unused:
+            return ""
+        return as_circumstance(self._factors[1 - self._inner], place[1 - self._inner])
 
     def sentences(self, opening: str) -> list[str]:
-        """Return the sentences on the first row."""
-        if self._outer_levels:
-            case = introduction(self._factors[self._outer_index], self._outer_levels[0])
-            opening = f"{opening}, {re.sub('^if', 'when', case)}"
-        return self.rows[0].sentences(opening)
+        """Return the sentences on any weighing and on the first row, or on all factors of a design without rows."""
+        if not self.has_rows:
+            clauses = [f"{self.row.subject} {listed([*map(self._trend, self._comparisons)])}", self._extent]
+        elif self.weighing:
+            clauses = self.weighing
+        else:
+            clauses = self.row.clauses()
+            opening = ", ".join(filter(None, [opening, self._case(self._place)]))
+        return [sentence(opening, clauses[0]), *map(sentence, clauses[1:])]
 
-    def additions(self) -> list[str]:
-        """Return the sentence on an idle outer factor, or one for each row but the first."""
-        if len(self._factors) == 1:
-            return []
-        outer = self._factors[self._outer_index]
-        if effect := self.idle_effect:
-            extent = f" ({EffectWords(self._factorial).span(effect)})" if outer.axis else ""
-            return [sentence(f"{topic(outer)}{extent} makes {no_difference(effect)} to these figures")]
-        first, *others = self.rows
-        sentences: list[str] = []
-        for level, row in zip(self._outer_levels[1:], others, strict=True):
-            clause = row.in_brief(is_row=True, has_comparator=row.figure_alone != first.figure_alone)
-            sentences.append(sentence(self._outer_case(level), clause))
-        return sentences
+    def finding(self) -> str:
+        """Return the answer as a clause, for a title."""
+        if not self.has_rows:
+            return f"{self.row.subject} {self._trend(self._inner_effects)}"
+        if self.weighing:
+            return f"for {self.row.subject}, {self.weighing[0]}"
+        return ", ".join(filter(None, [self._case(self._place), self.row.finding()]))
 
-    def _outer_case(self, level: int) -> str:
-        """Return the phrase for a row, in full if the short ones of both factors end alike: "with a 20% chance"."""
-        first, second = ({re.split(r"[ \d]", x)[-1] for x in factor.reminders} for factor in self._factors)
-        return (introduction if first & second else reminder)(self._factors[self._outer_index], level)
+    def _trend(self, comparison: list[Effect]) -> str:
+        """Return what the quantity does in all cases of a comparison, as a predicate."""
+        factor = self._factors[comparison[0].factor]
+        effects = [ascending(self.row.as_shown(effect), factor) for effect in comparison]
+        effect = weightiest(effects)
+        verbs = {movement(each) for each in effects if each.is_change}
+        verb = "rises in some cases and falls in others" if len(verbs) > 1 else movement(effect)
+        if len(verbs) == 1 and not all(each.is_change for each in effects):
+            verb += " in some cases"
+        if effect.turn is not None:
+            verb = "varies unevenly"
+        return flagged_in_brackets(f"{verb} {EffectWords(self._factorial).course(effect)}", [effect.change])
 
     @property
-    def first_case(self) -> str:
-        """The phrase for the outer factor's level in the first row, if there are several rows."""
-        return self._outer_case(self._outer_levels[0]) if self._outer_levels else ""
+    def _extent(self) -> str:
+        """The clause on the lowest and the highest level of all."""
+        levels = self.row.span([self.row.shown(level) for level in self._factorial.known.values()], True)
+        return f"across all {len(self._factorial.known):,} cases, it is {levels}"
+
+    @property
+    def comparator(self) -> str:
+        """The sentence on Ukraine alone, unless the first row has that level."""
+        if not self._alone or not self._alone.known:
+            return ""
+        if self.weighing or not self.has_rows:
+            moved = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
+            cause = f", depending on {topic(self._factors[moved.effect.factor])}" if moved else ""
+            is_steady = not moved and self.row.level_alone is not None
+            levels = [self.row.level_alone or 0] if is_steady else [*self._alone.known.values()]
+            return sentence(ALONE, f"it is {self.row.span(levels)}{cause}")
+        figures = [] if self.row.comparators else self.row.figures(self.row.levels, self._alone)
+        case = ALONE if self._scope else f"{ALONE} instead of the plan"
+        return sentence(case, f"the corresponding figures are {listed(figures)}") if figures else ""
+
+    @property
+    def doubt(self) -> str:
+        """The sentence on how large an undetected difference could be, if the opening finds none."""
+        if self.has_rows and not self.weighing:
+            return self.row.doubt
+        effects = [*map(weightiest, self._comparisons)]
+        changes = [effect.change for effect in effects if not effect.is_change]
+        return doubt_sentence(changes, effects[0].small, self._factorial.measure)
+
+    @cached_property
+    def additions(self) -> list[str]:
+        """A sentence on each further row of a grid."""
+        if not self._case(self._place) or self.weighing:
+            return []
+        first_level = self._place[1 - self._inner]
+        levels = {*evenly_chosen(self._factors[1 - self._inner].levels, MOST_ROWS)} - {first_level}
+        sentences = []
+        for level in sorted(levels, key=lambda level: abs(level - first_level))[1 - MOST_ROWS :]:
+            place = (level, 0) if self._inner else (0, level)
+            row = self._row(place)
+            levels_alone = [each.level_alone for each in (row, self.row) if each.level_alone is not None]
+            is_known = len(levels_alone) == 2 and row.are_alike(levels_alone)
+            clause = against([row.in_short("the figure")], [] if is_known else row.comparators)
+            sentences.append(sentence(self._case(place), clause))
+        return sentences

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from analysis.answers.exports.number_rows import NumberRow, effect_rows
 from analysis.answers.words.effect_words import EffectWords
-from analysis.answers.words.level_words import ascending
+from analysis.answers.words.level_words import ascending, movement
 from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
@@ -44,10 +44,9 @@ class MovedBaseline(NamedTuple):
 
     @property
     def sentence(self) -> str:
-        """The sentence on the change, for a design that has too many cases to quote."""
+        """The sentence on the change, for an answer on a difference from that level."""
         effect = ascending(self.effect, self.alone.layout.factors[self.effect.factor])
-        words = EffectWords(self.alone)
-        clause = words.claim([effect], words.noun, words.course(effect))
+        clause = f"the level with {UKRAINE_ALONE} {movement(effect)} {EffectWords(self.alone).course(effect)}"
         return sentence(flagged(clause, [effect.change]))
 
     def numbers(self) -> Iterator[NumberRow]:

@@ -1,0 +1,60 @@
+"""The one form of a paragraph, and what it gives up to fit a memo."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from analysis.answers.answer import Answer
+from analysis.wording.notes import RESTS_ON_GOOD_FAITH, without_basis
+
+USUAL_WORDS = 70
+BASIS = "what the result rests on"
+"""Stands for the assumption with which a paragraph ends, among its sentences."""
+
+
+class Form(NamedTuple):
+    """The sentences of a paragraph, in their order. All but the `answer` may be empty.
+
+    `additions` are on further quantities or cases. A trade-off `warns` if it names a drawback, not a consolation.
+    """
+
+    answer: list[str]
+    comparator: str = ""
+    certainty: str = ""
+    additions: Sequence[str] = ()
+    trade_off: str = ""
+    warns: bool = False
+
+    @property
+    def sentences(self) -> list[str]:
+        """The sentences that are not empty."""
+        texts = [*self.answer, self.comparator, self.certainty, *self.additions, self.trade_off]
+        return [text for text in texts if text]
+
+
+def shortened(answer: Answer, form: Form) -> Answer:
+    """Return an answer whose paragraph fits a memo. What it gives up becomes its first notes.
+
+    Beyond the usual length, a paragraph gives up the assumption of good faith, which every answer has among its notes.
+    It keeps each of its other optional parts that still fits, in the order of their importance.
+    """
+    if RESTS_ON_GOOD_FAITH in answer.lead and len(answer.lead.split()) > USUAL_WORDS:
+        answer = _without(answer, [BASIS])
+    consolation, drawback = ("", form.trade_off) if form.warns else (form.trade_off, "")
+    parts = [*form.additions, drawback, BASIS, form.comparator, form.certainty, consolation]
+    omitted = [part for part in parts if part in (BASIS, *answer.sentences)]
+    for part in parts:
+        others = [other for other in omitted if other != part]
+        if not _without(answer, others).is_long:
+            omitted = others
+    return _without(answer, omitted)
+
+
+def _without(answer: Answer, parts: Sequence[str]) -> Answer:
+    """Return an answer that has some parts of its paragraph among its notes."""
+    moved = [text for text in answer.sentences if text in parts]
+    kept = [text for text in answer.sentences if text not in parts]
+    notes = without_basis(answer.notes) if BASIS in parts else answer.notes
+    return replace(answer, sentences=kept, notes=[*moved, *notes])
