@@ -18,6 +18,7 @@ from analysis.answers.words.level_words import (
     topic,
 )
 from analysis.effects.factorial import Effect, Factor, Factorial, Place
+from analysis.wording.case_phrases import either
 from experiments.settings.labels import label_of
 
 CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
@@ -126,14 +127,16 @@ class ChoiceWords(LevelWords):
         if not are_both_gains and (minor.is_change or self._factorial.interaction):
             return []
         if not major.is_change:
+            levels = self.span([*self._factorial.known.values()], with_unit=True)
             claim = f"neither {topic(factor)} nor {topic(other)} makes a clear difference"
-        elif not minor.is_change:
+            return [claim, f"across all cases, {self.stating(levels)}"]
+        if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"
         elif not self._between(major, smaller, larger).is_change:
             claim = f"both {topic(factor)} and {topic(other)} matter, and neither clearly matters more"
         else:
             claim = f"{topic(factor)} matters more than {topic(other)}"
-        cases = f"{as_circumstance(factor, major.start)} and {introduction(other, minor.start).removeprefix('if ')}"
+        cases = either([as_circumstance(factor, major.start), as_circumstance(other, minor.start)], "and", 1)
         level = self.stating(self._figure(origin) + self._unit)
         return [
             claim,

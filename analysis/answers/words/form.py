@@ -43,7 +43,7 @@ def shortened(answer: Answer, form: Form) -> Answer:
     if RESTS_ON_GOOD_FAITH in answer.lead and len(answer.lead.split()) > USUAL_WORDS:
         answer = _without(answer, [BASIS])
     consolation, drawback = ("", form.trade_off) if form.warns else (form.trade_off, "")
-    parts = [*form.additions, drawback, BASIS, form.comparator, form.certainty, consolation]
+    parts = [*reversed(form.additions), drawback, BASIS, form.comparator, form.certainty, consolation]
     omitted = [part for part in parts if part in (BASIS, *answer.sentences)]
     for part in parts:
         others = [other for other in omitted if other != part]
