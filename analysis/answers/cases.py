@@ -14,6 +14,7 @@ from analysis.estimation.reported import NORMAL_95, Estimate
 from analysis.estimation.verdicts import SMALL_RATE, SMALL_RISK, SMALL_SHARE, SmallAmount, is_change
 from analysis.figures.case_rows import Case
 from analysis.wording import phrases
+from environment.support.formatting import told_apart
 
 RANKING_DECIMALS = 8
 """Estimates are rounded to this many decimals for ranking, so that floating-point noise does not break ties."""
@@ -34,8 +35,6 @@ class Cases[Key]:
     order
         Whether the highest or the lowest estimate leads, or the largest in size. For "largest", `difference` returns
         the difference in size.
-    count
-        The number of cases that were ranked, if `cases` has only some of them.
     are_shares
         Whether the estimates are shares. A difference counts as small below one percentage point for shares, and
         otherwise below 5% of the leading estimate.
@@ -54,7 +53,6 @@ class Cases[Key]:
     difference: Callable[[Key, Key], Estimate]
     war_difference: Callable[[Key, Key], Estimate] | None = None
     order: Literal["highest", "lowest", "largest"] = "highest"
-    count: int = 0
     are_shares: bool = True
     small: SmallAmount | None = None
 
@@ -143,16 +141,12 @@ class Cases[Key]:
         if not self.riskiest_and_safest:
             return ""
         riskiest, safest = (self.cases[key] for key in self.riskiest_and_safest)
-        return phrases.higher_risk(
-            riskier=riskiest.in_sentence,
-            risk=riskiest.war_risk.value,
-            safer=safest.in_sentence,
-            other_risk=safest.war_risk.value,
-            period=period,
-        )
+        high, low = told_apart(riskiest.war_risk.value, safest.war_risk.value, 1)
+        unit = "" if period else " a year"
+        comparison = f"{riskiest.in_sentence} ({high}{unit}) than {safest.in_sentence} ({low})"
+        return f"the risk of direct war{period} is clearly higher {comparison}"
 
     @property
     def _comparisons(self) -> int:
         """The number of comparisons of the leader with another case; at least one."""
-        case_count = max(self.count, len(self.cases))
-        return max(case_count - 1, 1)
+        return max(len(self.cases) - 1, 1)

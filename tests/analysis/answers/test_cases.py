@@ -42,11 +42,26 @@ def test_the_rule_for_a_difference(difference, clear, substantial, level):
     )
 
 
+def test_tied_cases_that_differ_in_risk_get_a_clause_with_both_risks():
+    cases = {
+        "rival": Case("rival", Estimate(0.74), Estimate(0.009), phrase="under its rival"),
+        "plan": Case("plan", Estimate(0.73), Estimate(0.004), phrase="under the plan"),
+    }
+    tied = Cases(cases, lambda *_: Estimate(0.01, -0.01, 0.03), lambda *_: Estimate(0.005, 0.004, 0.006))
+    assert tied.war_clause() == (
+        "the risk of direct war is clearly higher under its rival (0.9% a year) than under the plan (0.4%)"
+    )
+
+
+def far_behind(count):
+    return {f"other {number}": Case("other", Estimate(0.10, error=0.01)) for number in range(count)}
+
+
 def test_a_lead_that_is_clear_between_two_cases_is_not_among_twenty():
     cases = {"a": Case("a", Estimate(0.74)), "b": Case("b", Estimate(0.70))}
     lead = Estimate(0.04, 0.005, 0.075, runs=400)
     assert Cases(cases, lambda *_: lead).best == "a"
-    assert Cases(cases, lambda *_: lead, count=20).best is None
+    assert Cases(cases | far_behind(18), lambda *_: lead).best is None
     assert lead.corrected(19).high == pytest.approx(0.04 + 0.035 * 3.008 / 1.960, abs=1e-4)
 
 
@@ -57,8 +72,8 @@ def test_a_case_beyond_the_runner_up_is_dismissed_only_after_allowing_for_all_ca
     def difference(first, second):
         return Estimate.around(levels[first] - levels[second], 0.035)
 
-    assert Cases(cases, difference, count=2).rivals == ["b"]
-    assert Cases(cases, difference, count=20).rivals == ["b", "c"]
+    assert Cases(cases, difference).rivals == ["b"]
+    assert Cases(cases | far_behind(17), difference).rivals == ["b", "c"]
 
 
 def test_an_amount_needs_no_lead_of_a_whole_point_and_is_never_level():
