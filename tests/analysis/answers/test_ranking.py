@@ -89,7 +89,7 @@ def test_a_change_of_less_than_three_runs_is_noise_whatever_its_interval(monkeyp
         monkeypatch.setattr(
             ranking.table, "get", lambda *_, runs=runs: Estimate(0.002, 0.001, 0.003, runs=runs)
         )
-        assert ranking.is_clear(1) is clear
+        assert ranking.change(1).is_clear is clear
 
 
 COUNTS = {"as agreed": 20, "Russia has a veto": 30, "drones patrol": 17, "the commander acts": 14}
