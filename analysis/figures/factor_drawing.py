@@ -28,7 +28,7 @@ from analysis.figures.change_rows import Forest
 from analysis.figures.colours import BLACK, GREY, SPARE, Colour
 from analysis.figures.factor_chart import MARKERS, FactorChart, split_source
 from analysis.figures.frame import BASELINE_LINES, in_percent, label_ends, plain
-from analysis.figures.heading import WIDTH, add_heading, heading_height
+from analysis.figures.heading import COLUMN_WIDTH, WIDTH, add_heading, heading_height
 from analysis.wording.phrases import capital
 from environment.support.formatting import unrounded
 
@@ -37,8 +37,6 @@ if TYPE_CHECKING:
     from matplotlib.lines import Line2D
 
 
-COLUMN_WIDTH = 3.4
-"""The width in inches of a column in a journal."""
 CHANGES_WIDTH = 3.0
 """The width in inches of the changes, if they are beside the levels."""
 CURVE_HEIGHT = 3.8

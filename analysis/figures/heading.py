@@ -23,6 +23,8 @@ if TYPE_CHECKING:
 
 WIDTH = 7.4
 """The usual width of a figure in inches."""
+COLUMN_WIDTH = 3.4
+"""The width in inches of a column in a journal."""
 NARROW = 5.0
 """The width in inches below which a chart has no room for labels beside its lines."""
 TEXT_SHARE = 0.96

@@ -13,9 +13,9 @@ from analysis.effects.factorial import evenly_chosen
 from analysis.estimation.reported import NOTHING
 from analysis.figures.axes import axes_or_new
 from analysis.figures.factor_chart import FactorChart
-from analysis.figures.factor_drawing import COLUMN_WIDTH, tick_label
+from analysis.figures.factor_drawing import tick_label
 from analysis.figures.frame import in_percent, plain
-from analysis.figures.heading import WIDTH, add_heading, heading_height
+from analysis.figures.heading import COLUMN_WIDTH, WIDTH, add_heading, heading_height
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from analysis.answers.asking.experiment import Experiment
 from analysis.answers.asking.shared_agreements import PointPair, SharedAgreements
-from analysis.effects.factorial import Effect, Factorial, Place
+from analysis.effects.factorial import Effect, Factorial, moved
 from analysis.estimation.talks_quantities import AGREED, NO_DEAL, option_key
 from analysis.talks.answer import standalone_label
 from environment.talks.packages import PARTIES, RUSSIA, UKRAINE, Issue, Option, issues
@@ -90,7 +90,7 @@ class Terms:
         for factor in factors:
             first_level = self.agreement.first_known(factor)
             for end in self.agreement.known:
-                start: Place = (*end[:factor], first_level, *end[factor + 1 :])
+                start = moved(end, {factor: first_level})
                 if start != end and start in self.agreement.known:
                     pairs.append(PointPair(factor, start, end))
         return pairs
@@ -162,5 +162,5 @@ class Terms:
     def traded_issues(self) -> list[Issue]:
         """The other issues that clearly move in any pair, beginning with those of the `leading_pair`."""
         pairs = sorted(self.pairs, key=lambda pair: pair != self.leading_pair)
-        moved = {trade.share.issue.name: trade.share.issue for pair in pairs for trade in self.trades[pair]}
-        return list(moved.values())
+        traded = {trade.share.issue.name: trade.share.issue for pair in pairs for trade in self.trades[pair]}
+        return list(traded.values())

@@ -14,7 +14,7 @@ from matplotlib.patches import Patch
 from analysis.figures.axes import axes_or_new
 from analysis.figures.colours import BLACK, COMPROMISE, Colour
 from analysis.figures.frame import in_percent, plain
-from analysis.figures.heading import NARROW, WIDTH, add_heading, heading_height
+from analysis.figures.heading import COLUMN_WIDTH, NARROW, WIDTH, add_heading, heading_height
 from analysis.talks.terms import OptionShare, Terms, advantage_to_russia
 from environment.support.formatting import format_points
 
@@ -31,8 +31,6 @@ ENDS_OF_SCALE = {0.0: " (best for Ukraine)", 1.0: " (best for Russia)"}
 NO_DEAL_COLOUR = "#E6E6E6"
 DARK = 0.7
 """The position on the colour scale from which a bar needs white numbers."""
-COLUMN_WIDTH = 3.4
-"""The width of a plain figure in inches."""
 ROW = 0.22
 """The height of a bar with its gap, in inches. It is the unit of the vertical axis."""
 KEY_LINE = 0.66

@@ -20,9 +20,8 @@ from analysis.estimation.estimates import Estimate
 from analysis.figures.axes import axes_or_new
 from analysis.figures.case_chart import label_axis
 from analysis.figures.colours import BLACK, GREEN, GREY, PURPLE, Colour
-from analysis.figures.factor_drawing import COLUMN_WIDTH
 from analysis.figures.frame import BASELINE_LINES, FRAMEWORK_LINES, label_ends, plain
-from analysis.figures.heading import NARROW, WIDTH, add_heading, heading_height
+from analysis.figures.heading import COLUMN_WIDTH, NARROW, WIDTH, add_heading, heading_height
 from analysis.survival.adjusted import ALIVE, adjusted_curves
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS, capital

@@ -51,6 +51,7 @@ from analysis.formats.released_keys import (
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
 from analysis.wording.phrases import capital
+from analysis.wording.rounding import gain_digits
 from environment.frameworks.framework import Framework
 from environment.parameters import VIOLATORS
 from experiments.designs.design import OBSERVE_ONLY
@@ -97,8 +98,6 @@ MEANINGS = {
 }
 """Descriptions of the quantities that `analysis.estimation.quantities` does not list."""
 INCENTIVES = {"hardly": "low", "marginally": "medium", "strongly": "high"}
-SMALL = 0.015
-"""Gains in survival below this size are printed with a decimal."""
 
 type Key = tuple[str, str, str]
 """Identifies a briefing's estimate by its quantity, Russia's incentive to attack and the simulated case."""
@@ -246,7 +245,7 @@ class Selection:
 def _digits(quantity: str, row: Estimate) -> int:
     """Return how many decimals to print for an estimate, matching ``ceasefire compare`` for the main results."""
     if quantity in (GAIN_KEY, CONTRIBUTION_KEY):
-        return int(0 < abs(row.value) < SMALL)
+        return gain_digits(row)
     if quantity == WAR:
         return 1
     measured = QUANTITIES.get(quantity.removeprefix(f"{CHANGE}-").removeprefix(f"{SHARE}-"))
