@@ -25,12 +25,12 @@ ADVICE = "advice"
 
 
 def advice_notes(
-    experiment: Experiment, difference: Estimate, small: SmallAmount, measure: Measure | None = None
+    experiment: Experiment, difference: Estimate, small: SmallAmount, measure: Measure
 ) -> list[Note]:
     """Return a note on how to decide a difference, in a list that is empty if it is decided or has no value.
 
     It is also empty if the period is too short for the question, which more runs would not mend.
-    `measure` is the quantity that the answer is about. The default is survival.
+    `measure` is the quantity that the answer is about.
     """
     if not difference.is_known or verdict_of(difference, small) is not Verdict.UNDECIDED:
         return []
@@ -57,7 +57,6 @@ def advice_notes(
         forecast = (
             f"It is not clear how many runs would decide this; try {advised_runs:,} instead of {runs:,}."
         )
-    measure = measure or Measure.named(USUAL_QUANTITY)
     if experiment.is_repeatable and not experiment.asked:
         if command := _command(facts, advised_runs, measure):
             return [Note(f"{forecast} Run: {command}", topic=ADVICE, command=command)]

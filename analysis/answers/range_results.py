@@ -169,7 +169,7 @@ class RangeResults(Result):
     def _table_row(self, effect: RangeEffect) -> list[str]:
         span = " to ".join(self.ends(effect))
         at_low, at_high = self.levels(effect)
-        return [f"{self.label(effect)} ({span})", at_low, at_high, self.change(effect)]
+        return [f"{setting_label(effect.key)} ({span})", at_low, at_high, self.change(effect)]
 
     @property
     def _assumes_good_faith(self) -> bool:
@@ -182,7 +182,7 @@ class RangeResults(Result):
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the quantity at both ends of each range, and the change between them."""
         for effect in self.effects:
-            low, high = (f"{self.label(effect)}: {end}" for end in self.ends(effect))
+            low, high = (f"{setting_label(effect.key)}: {end}" for end in self.ends(effect))
             yield NumberRow.level({"end_of_range": low}, self.measure, Estimate(effect.at_low))
             yield NumberRow.level({"end_of_range": high}, self.measure, Estimate(effect.at_high))
             yield NumberRow.change({"end_of_range": high}, self.measure, effect.change, low)
@@ -311,7 +311,7 @@ class RangeResults(Result):
         low_end, high_end = self.ends(effect)
         colour = Colour.HARM if self.measure.selection.key == WAR else Colour.PLAN
         return Case(
-            self.label(effect),
+            setting_label(effect.key),
             effect.change,
             beside=[self.change(effect)],
             colour=colour if self._is_change(effect) else GREY,
@@ -473,10 +473,6 @@ class RangeResults(Result):
                 "Brackets: simultaneous 95% Monte Carlo intervals.",
             ]
         )
-
-    def label(self, effect: RangeEffect) -> str:
-        """Return the setting of a range in words."""
-        return setting_label(effect.key)
 
     def end_values(self, effect: RangeEffect) -> Sequence[float]:
         """Return both ends of a range."""

@@ -53,10 +53,11 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
         return f"{claim} or more at every tested value of {setting_name(parameter)}, {tested}{context}."
     if status == NOWHERE:
         end = row["last"] if row["rising"] else row["first"]
+        end_words = _format_value(parameter, end) + _unit(parameter)
         auxiliary = "do" if is_plural else "does"
         return (
             f"{subject} {auxiliary} not {change} {by_target} within the range tested: the {change} at its end, "
-            f"{_where_clause(parameter, end)}, is {_best_improvement(row)}{context}."
+            f"where {setting_name(parameter)} is {end_words}, is {_best_improvement(row)}{context}."
         )
     return f"{claim} once {_threshold_clause(parameter, row)}{context}."
 
@@ -90,10 +91,6 @@ def reach_lines(table: pd.DataFrame, drawn: bool = False) -> list[str]:
 def _format_value(parameter: str, value: float) -> str:
     digits = 2 if is_share(parameter) else 3
     return tick_words(parameter, value, digits)
-
-
-def _where_clause(parameter: str, value: float) -> str:
-    return f"where {setting_name(parameter)} is {_format_value(parameter, value)}{_unit(parameter)}"
 
 
 def _format_limit(parameter: str, value: float, row: Mapping[Any, Any]) -> str:

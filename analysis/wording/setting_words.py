@@ -89,11 +89,6 @@ def describe_study(study: Study, reworded: Mapping[str, str] | None = None) -> C
     return describe_setup(study.settings, study.scenario, reworded)
 
 
-def what_if(condition: str) -> str:
-    """Return the question about some clauses."""
-    return f"What if {condition}?"
-
-
 def compared_with_defaults(settings: Mapping[str, Any]) -> dict[str, str]:
     """Return a clause that refers to the usual value for each setting whose scale means little by itself.
 

@@ -23,7 +23,6 @@ from analysis.answers.asking.replayed import (
 from analysis.answers.asking.same_days import on_same_days
 from analysis.answers.breakdown import Breakdown
 from analysis.answers.quantity_results import QuantityResults
-from analysis.answers.several_quantities import answer_about
 from analysis.estimation.estimate_table import OWN
 from analysis.estimation.event_counts import COUNTED_COLUMNS, Count, Ratio
 from analysis.estimation.event_kinds import EVENTS
@@ -55,7 +54,7 @@ class QuantityQuestion:
         experiment: Experiment,
         read: Callable[[], Sources],
         workers: Workers,
-        answering: Answering = answer_about,
+        answering: Answering,
     ) -> QuantityResults:
         """Return the answer of `answering`. Further columns are `read`, and runs replayed, only if it needs them."""
         quantities = self._quantities(experiment)

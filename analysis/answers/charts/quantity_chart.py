@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Literal, NamedTuple
 
-from analysis.answers.charts.years_axis import in_years
 from analysis.answers.quantity_subject import QuantitySubject
 from analysis.answers.range_results import RangeResults
 from analysis.answers.words.factor_tables import have_set_intervals
@@ -14,6 +14,7 @@ from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
 from analysis.figures.change_rows import ChangeRow
 from analysis.figures.factor_chart import FactorChart
+from analysis.wording.setting_words import axis_label, setting_label, whole_years
 
 type ChartKind = Literal["auto", "heatmap"]
 
@@ -47,6 +48,16 @@ def _as_rows(head: str, estimates: Mapping[str, Estimate], change_name: str = ""
     return _Content([factor], [0], estimates_by_place, change_name)
 
 
+def _in_years(factor: Factor) -> Factor:
+    """Return a factor for drawing, with periods of whole years in years. A study's own axis label keeps its days."""
+    years = whole_years(factor.key, factor.values) if factor.axis == axis_label(factor.key) else []
+    if not years:
+        return factor
+    year_length = factor.values[-1] / years[-1]
+    marks = {day / year_length: label for day, label in factor.marks.items()}
+    return replace(factor, values=years, axis=f"{setting_label(factor.key)}, years", marks=marks)
+
+
 class QuantityChart:
     """The charts of a `QuantitySubject`.
 
@@ -71,7 +82,7 @@ class QuantityChart:
         shows_baselines = bool(self._factors) and not is_paired
         is_percentage = measure.scale > 1
         return FactorChart(
-            factors=[in_years(factor) for factor in content.factors],
+            factors=[_in_years(factor) for factor in content.factors],
             order=content.order,
             estimates=content.estimates,
             label=self._axis_label(content.change_name),
@@ -117,7 +128,7 @@ class QuantityChart:
         changes = {}
         for effect in ranking.effects:
             span = " to ".join(ranking.ends(effect))
-            changes[f"{ranking.label(effect)}, {span}"] = effect.change
+            changes[f"{setting_label(effect.key)}, {span}"] = effect.change
         return _as_rows("assumption", changes, change_name="change over the range")
 
     def _changes_from_baselines(self) -> _Content:

@@ -118,7 +118,9 @@ def test_a_wide_interval_is_never_called_hopeless():
     """However wide the interval of 12 talks, the largest practical number is more likely than not to decide."""
     experiment = talks_like(invented(SCALE, UNCHANGED, UNCHANGED, runs=12))
     for margin in (0.15, 0.38, 0.6):
-        [advice] = advice_notes(experiment, Estimate.around(0.0, margin), SMALL_SHARE)
+        [advice] = advice_notes(
+            experiment, Estimate.around(0.0, margin), SMALL_SHARE, Measure.named("survival")
+        )
         assert "No practical number" not in advice and "instead of 12" in advice
 
 
