@@ -82,7 +82,7 @@ class FactorWords(FactorLevels):
         first, *others = self.levels
         if not self.claim:
             return self._flagged(self._beside_pivot())
-        if len({*self.figures(self.levels)}) > 1 and (self._leads or self.is_pair):
+        if self._is_rival or (len({*self.figures(self.levels)}) > 1 and (self._leads or self.is_pair)):
             rest = self.span([self._means[level] for level in others])
             case = f" {reminder(self.factor, effect.start)}" if self.is_pair else " otherwise"
             return self._flagged(f"{self.claim}: {self._figure(first)}{self._unit}, against {rest}{case}")
