@@ -128,7 +128,8 @@ class FactorWords(FactorLevels):
         if self._is_contribution:
             return [self.claim, self.listing(self.levels)]
         cases = [introduction(self.factor, level) for level in self.levels]
-        is_flat = not self.has_effect and len({*self.figures(self.levels)}) <= 2
+        most_figures = 2 if all(map(is_close, self.judged)) else 1
+        is_flat = not self.has_effect and len({*self.figures(self.levels)}) <= most_figures
         entries = self._entries(self.levels, False, self._unit)
         if is_flat and all(case.startswith("if ") for case in cases):
             conditions = either([case.removeprefix("if ") for case in cases], shared_words=2)
