@@ -100,8 +100,9 @@ class FactorWords(FactorLevels):
 
     @property
     def _is_relative(self) -> bool:
-        """Whether the levels are left to the table, because their unit is the model's own and there is one change."""
-        is_one_change = self._is_one_course and self.judged[0].is_change
+        """Whether the levels are left to the table, because their unit is the model's own and a change has a size."""
+        effect = self.judged[0]
+        is_one_change = self._is_one_course and effect.is_change and self._size(effect) != "slightly"
         return is_one_change and self._measure.quantity.unit in OWN_UNITS
 
     def _on_one_case(self) -> list[str]:
