@@ -19,7 +19,6 @@ from analysis.answers.words.level_words import (
     course_along,
     doubt_sentence,
     is_close,
-    is_firm,
     movement,
     no_difference,
     topic,
@@ -111,8 +110,14 @@ class FactorWords(FactorLevels):
         first = self._figure(self.levels[0]) + self._unit
         others = [*self._entries(self.levels[1:], is_named=True), *self.comparators]
         if part := self._lost_part(effect):
-            case = introduction(self.factor, effect.end)
-            return [f"{part} of the plan's benefit is lost {case}: {against([self.stating(first)], others)}"]
+            loss = (
+                "the plan's benefit is wiped out"
+                if part == "all"
+                else f"{part} of the plan's benefit is lost"
+            )
+            return [
+                f"{loss} {introduction(self.factor, effect.end)}: {against([self.stating(first)], others)}"
+            ]
         figures = [*dict.fromkeys(self.figures(self.levels))]
         if self._is_rival and not effect.is_change:
             old_case = f"{'as' if is_close(effect) else 'than'} {reminder(self.factor, effect.start)}"
@@ -143,25 +148,23 @@ class FactorWords(FactorLevels):
         lost_levels = (level for level in self.levels if self._loss(effect.start, level) >= ALL)
         case = introduction(self.factor, next(lost_levels, effect.end))
         levels = against(self._entries(self.levels, True, self._unit), self.comparators)
-        if part == "all":
-            return [f"the plan's gain in {self.subject} is wiped out {case}", f"that share is {levels}"]
+        gain = f"the plan's gain in {self._measure.noun}"
+        loss = f"{gain} is wiped out" if part == "all" else f"{part} of {gain} is lost"
         first = self._effect(effect.start, self.levels[1])
-        if len(self.levels) > 3 and first.is_change and first.change.value < MOST * effect.change.value:
+        if (
+            part != "all"
+            and len(self.levels) > 3
+            and first.is_change
+            and first.change.value < MOST * effect.change.value
+        ):
             case += f", and most of that even {reminder(self.factor, first.end)}"
-        return [f"{part} of the plan's benefit is lost {case}", f"{self.subject} is {levels}"]
+        return [f"{loss} {case}", f"{self.subject} is {levels}"]
 
     def _on_unranked_cases(self) -> list[str]:
         """Return the clauses on cases that differ, but of which none leads."""
         clauses = [self._flagged(self._beside_pivot())]
-        changes = [effect for effect in self.judged if effect.is_change]
         if len(self.levels) < len(self._places):
             clauses.append(f"of {len(self._places) - 1} changes, no other has a larger effect")
-        elif changes and not any(map(is_firm, changes)) and not all(map(is_close, self.judged)):
-            verdicts = [f"{self.comparative(x, False)} {self._phrase(x.end, True)}" for x in changes]
-            clauses = [
-                self._flagged(self.listing(self.levels)),
-                f"it is {listed(verdicts)} than {reminder(self.factor, self._pivot)}; no other difference is clear",
-            ]
         if self.level_alone is not None:
             clauses.append(f"{ALONE}, the figure is {self.level(self.level_alone)}")
         return clauses
@@ -193,11 +196,16 @@ class FactorWords(FactorLevels):
         effect = weightiest(self.judged)
         if self._is_relative:
             return self._flagged(f"{self.subject} {self.predicate(effect)}")
-        if self.is_scale and self.has_effect:
-            figures = listed(self.figures(self.levels))
-            return self._flagged(f"{self.subject} is {figures}{self._unit}, respectively")
-        case = f"{reminder(self.factor, effect.end)}, " if self._is_rival and self.has_effect else ""
-        return case + self.in_short(self.subject)
+        case = "over the same range" if self.is_scale else reminder(self.factor, effect.end)
+        has_case = self.has_effect and self._is_one_course and (self.is_scale or self._is_rival)
+        return f"{case}, {self.in_short(self.subject)}" if has_case else self.in_short(self.subject)
+
+    def as_further_row(self) -> str:
+        """Return what the same change does at other levels of the other factors."""
+        effect = self.judged[0]
+        if self._is_one_course and effect.is_change:
+            return self._flagged(f"the same change takes the figure {self._from_and_to(effect)}")
+        return self.in_short("the figure")
 
     def in_short(self, subject: str) -> str:
         """Return what a `subject` does in the cases that an earlier sentence has named."""

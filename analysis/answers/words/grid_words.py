@@ -9,7 +9,7 @@ from analysis.answers.words.choice_words import ChoiceWords, is_circumstance
 from analysis.answers.words.effect_words import EffectWords, weightiest
 from analysis.answers.words.factor_levels import ALONE, against, as_circumstance
 from analysis.answers.words.factor_words import FactorWords
-from analysis.answers.words.level_words import ascending, doubt_sentence, movement, topic
+from analysis.answers.words.level_words import ascending, doubt_sentence, movement
 from analysis.answers.words.moved_baseline import MovedBaseline
 from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial, Place, evenly_chosen, one_for_each_factor
@@ -40,6 +40,9 @@ class GridWords:
         self._inner = self._inner_effects[0].factor
         self._place = self._first_place()
         self.row = self._row(self._place)
+        if alone and not scope and not self.row.comparators and len(self._factors) == 1:
+            self._scope = "under the plan"  # Ukraine alone will have figures of its own
+            self.row = self._row(self._place)
 
     def _priority(self, effects: list[Effect]) -> tuple[bool, ...]:
         """Return a key that puts the inner factor of a grid first. It is one that matters and can be chosen."""
@@ -122,13 +125,13 @@ class GridWords:
             return ""
         if self.weighing or not self.has_rows:
             moved = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
-            cause = f", depending on {topic(self._factors[moved.effect.factor])}" if moved else ""
-            is_steady = not moved and self.row.level_alone is not None
-            levels = [self.row.level_alone or 0] if is_steady else [*self._alone.known.values()]
-            return sentence(ALONE, f"it is {self.row.span(levels)}{cause}")
+            levels = [*self._alone.known.values()] if self.row.level_alone is None else [self.row.level_alone]
+            return moved.sentence if moved else sentence(ALONE, f"it is {self.row.span(levels)}")
         figures = [] if self.row.comparators else self.row.figures(self.row.levels, self._alone)
-        case = ALONE if self._scope else f"{ALONE} instead of the plan"
-        return sentence(case, f"the corresponding figures are {listed(figures)}") if figures else ""
+        clause = f"the corresponding figures are {listed(figures)}"
+        if figures and self.row.is_pair:
+            clause = f"the same change takes the figure from {figures[1]} to {figures[0]}"
+        return sentence(ALONE, clause) if figures else ""
 
     @property
     def doubt(self) -> str:
@@ -144,14 +147,14 @@ class GridWords:
         """A sentence on each further row of a grid."""
         if not self._case(self._place) or self.weighing:
             return []
-        first_level = self._place[1 - self._inner]
-        levels = {*evenly_chosen(self._factors[1 - self._inner].levels, MOST_ROWS)} - {first_level}
+        outer, first_level = self._factors[1 - self._inner], self._place[1 - self._inner]
+        levels = {*evenly_chosen(outer.levels, MOST_ROWS)} - {first_level}
         sentences = []
         for level in sorted(levels, key=lambda level: abs(level - first_level))[1 - MOST_ROWS :]:
             place = (level, 0) if self._inner else (0, level)
             row = self._row(place)
             levels_alone = [each.level_alone for each in (row, self.row) if each.level_alone is not None]
             is_known = len(levels_alone) == 2 and row.are_alike(levels_alone)
-            clause = against([row.in_short("the figure")], [] if is_known else row.comparators)
+            clause = against([row.as_further_row()], [] if is_known else row.comparators)
             sentences.append(sentence(self._case(place), clause))
         return sentences

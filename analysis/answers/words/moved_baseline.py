@@ -6,12 +6,9 @@ from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from analysis.answers.exports.number_rows import NumberRow, effect_rows
-from analysis.answers.words.effect_words import EffectWords
-from analysis.answers.words.level_words import ascending, movement
-from analysis.answers.words.statements import sentence
+from analysis.answers.words.level_words import LevelWords, topic
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.wording.phrases import flagged
 
 
 class MovedBaseline(NamedTuple):
@@ -44,10 +41,11 @@ class MovedBaseline(NamedTuple):
 
     @property
     def sentence(self) -> str:
-        """The sentence on the change, for an answer on a difference from that level."""
-        effect = ascending(self.effect, self.alone.layout.factors[self.effect.factor])
-        clause = f"the level with {UKRAINE_ALONE} {movement(effect)} {EffectWords(self.alone).course(effect)}"
-        return sentence(flagged(clause, [effect.change]))
+        """The sentence on the range of the level with Ukraine alone, and on the factor that moves it most."""
+        levels = LevelWords(self.alone).span([*self.alone.known.values()], with_unit=True)
+        factor = self.alone.layout.factors[self.effect.factor]
+        subject = "that share" if self.alone.measure.is_survival else "the level"
+        return f"With {UKRAINE_ALONE}, {subject} is {levels}, depending on {topic(factor)}."
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the change. The levels are among those of the baselines."""
