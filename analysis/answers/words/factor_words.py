@@ -16,6 +16,7 @@ from analysis.answers.words.factor_levels import (
     reminder,
 )
 from analysis.answers.words.level_words import (
+    FRACTIONS,
     course_along,
     doubt_sentence,
     is_close,
@@ -101,8 +102,8 @@ class FactorWords(FactorLevels):
     def _is_relative(self) -> bool:
         """Whether the levels are left to the table, because their unit is the model's own and a change has a size."""
         effect = self.judged[0]
-        is_one_change = self._is_one_course and effect.is_change and self._size(effect) != "slightly"
-        return is_one_change and self._measure.quantity.unit in OWN_UNITS
+        has_size = effect.is_change and self._size(effect) in FRACTIONS.values()
+        return self._is_one_course and has_size and self._measure.quantity.unit in OWN_UNITS
 
     def _on_one_case(self) -> list[str]:
         """Return the clause on the case that the claim names, against the others."""
