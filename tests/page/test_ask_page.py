@@ -388,7 +388,7 @@ def test_eight_questions_within_a_second_end_with_the_last_answer(more):
       }
     }""")
     more.wait_for_selector("#more-answer img")
-    assert "48 hours" in more.inner_text("#more-answer .lead") and set(responses) == {200}
+    assert "takes two days on average" in more.inner_text("#more-answer .lead") and set(responses) == {200}
 
 
 def test_the_search_finds_settings_by_everyday_words(more):

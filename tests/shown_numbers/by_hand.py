@@ -21,7 +21,7 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "no_agreement": "no_agreement|no deal",
     "accepts_russia_with_response": "accepts_russia|russia accepts",
     "accepts_ukraine_with_response": "accepts_ukraine|ukraine accepts",
-    "agreed": r"^agreed|that agree|an agreement|due to guarantees",
+    "agreed": r"^agreed|that agree|an agreement|chance of a deal|due to guarantees",
     "talks_days": "talks_days|length of the talks",
     "war_risk": "direct war|war_risk",
     "major_attacks": "major.attacks",

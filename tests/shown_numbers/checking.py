@@ -11,6 +11,7 @@ LEEWAY = 0.13
 """The share by which a margin may differ from the normal one, for Student's t and the noise of percentiles."""
 EVENTS = 4
 """A Monte Carlo margin may allow for this many events that no run has shown."""
+RISES, FALLS = ("rise", "more", "higher"), ("fall", "fewer", "lower")
 
 
 def size(number):
@@ -87,14 +88,27 @@ def sentence_faults(kind, sentences, stored):
             yield from (f"{fault}: {clause}" for fault in _clause_faults(kind, clause, quantity, stored))
 
 
+def _changes(clause):
+    """Yield each word for a direction, with the old and the new level that follow it."""
+    word = rf"\b({'|'.join([*RISES, *FALLS, 'move'])})s?\b"
+    yield from re.findall(rf"{word}(?:(?: by \S+)? |.* \()from ({NUMBER})%? to ({NUMBER})", clause)
+    for verb, new, old in re.findall(
+        rf"{word}.*: ({NUMBER})(?:%| deliveries)?(?: a year)?, against ({NUMBER})", clause
+    ):
+        yield verb, old, new
+
+
 def _clause_faults(kind, clause, quantity, stored):
     rows = [row for row in stored if quantity_in(row.heading) in (quantity, "threshold", "")]
-    for verb, *ends in re.findall(rf"(rise|fall|move)s?(?: by \S+)? from ({NUMBER})%? to ({NUMBER})", clause):
+    for verb, *ends in _changes(clause.lower()):
         if quantity in QUANTITIES and "on average" not in clause:
             levels = kind.levels(quantity)
+            if "reduction in" in clause:
+                alone = kind.number("Ukraine alone", quantity)
+                levels = [alone.scale * alone.value - level for level in levels]
             if not all(any(agrees(end, each, kind.tolerance) for each in levels) for end in ends):
                 yield f"no case has {ends}"
-        if verb == ("fall" if size(ends[1]) > size(ends[0]) else "rise"):
+        if verb in (FALLS if size(ends[1]) > size(ends[0]) else RISES):
             yield "has the wrong direction"
     for verb, percentage in re.findall(rf"(rise|fall)s? by ({NUMBER})%", clause):
         sign = 1 if verb == "rise" else -1

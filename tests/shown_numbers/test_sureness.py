@@ -97,10 +97,11 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert "The loss persists when" in text
-        assert "it averages 7 percentage points, and usually lies between 4 and 10" in text
+        assert "Varying many assumptions at once still gives a loss: " in text
+        assert ": 7 percentage points on average, and usually between 4 and 10" in text
         assert f"The result depends most on {setting_topic('army_exponent')}" in text
-        assert "and from 38% to 34% with Ukraine alone" in text
+        assert "54%, against 58% with 800,000 soldiers" in text
+        assert "With Ukraine alone instead of the plan, the corresponding figures are 34% and 38%" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
