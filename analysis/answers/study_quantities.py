@@ -27,14 +27,14 @@ def study_answer(experiment: Experiment, quantities: Sequence[str], baseline: st
     notes = [
         f"These runs allow no estimate of {experiment.factorial(name).measure.noun}." for name in missing
     ]
-    experiment = experiment._replace(notes=[*experiment.notes, *notes]).ranked_by(first, baseline)
-    experiment = experiment._replace(has_several_quantities=any(name not in missing for name in further))
+    names = [name for name in (first, *further) if name not in missing]
+    experiment = experiment._replace(notes=[*experiment.notes, *notes], quantities=names)
+    experiment = experiment.ranked_by(first, baseline)
     leading = QuantityResults(experiment, first, baseline, also=further)
     parts = [leading]
-    for name in further:
-        if name not in missing:
-            allowed_baseline = baseline if _allows(experiment, name, baseline) else ""
-            parts.append(QuantityResults(experiment, name, allowed_baseline))
+    for name in names[1:]:
+        allowed_baseline = baseline if _allows(experiment, name, baseline) else ""
+        parts.append(QuantityResults(experiment, name, allowed_baseline))
     return StudyQuantities(parts) if len(parts) > 1 else leading
 
 

@@ -35,7 +35,7 @@ def strength_notes(scenarios: Iterable[Scenario]) -> list[Note]:
         return []
 
     span = " to ".join(dict.fromkeys(map(format_percent, (min(shares), max(shares)))))
-    strength = f"These members have {span} of the whole coalition's strength"
+    strength = f"The states named have {span} of the non-US coalition's strength"
     if not passive_names:
         return [Note(f"{strength}.", Rank.WARNING)]
     names = listed([who(name) for name in sorted(passive_names)])

@@ -38,8 +38,10 @@ class Experiment(NamedTuple):
         The names of the quantities that these runs could also compare on the same days.
     scope
         The cases to which the layout is restricted, as a phrase: "at 50% reliability".
-    has_several_quantities, varies_assumptions
-        Whether the paragraph has further quantities, and whether it says how the result fares under other assumptions.
+    quantities
+        The names of all quantities of an answer that has several.
+    varies_assumptions
+        Whether the answer also says how the result fares under other assumptions.
     """
 
     facts: StudyNotes
@@ -53,7 +55,7 @@ class Experiment(NamedTuple):
     same_days: bool = False
     same_days_for: Collection[str] = ()
     scope: str = ""
-    has_several_quantities: bool = False
+    quantities: Sequence[str] = ()
     varies_assumptions: bool = False
 
     @classmethod

@@ -129,7 +129,7 @@ class ChoiceWords(LevelWords):
         if not major.is_change:
             levels = self.span([*self._factorial.known.values()], with_unit=True)
             claim = f"neither {topic(factor)} nor {topic(other)} makes a clear difference"
-            return [claim, f"across all cases, {self.stating(levels)}"]
+            return [claim, f"in every combination tried, {self.stating(levels)}"]
         if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"
         elif not self._between(major, smaller, larger).is_change:

@@ -212,7 +212,10 @@ class FactorWords(FactorLevels):
         """Return what a `subject` does in the cases that an earlier sentence has named."""
         effect = weightiest(self.judged)
         if not self.has_effect:
-            return f"{subject} {self.predicate(effect)}, at {self._span}"
+            level = (
+                "" if self._measure.quantity.selected_by else f", at {self._span}"
+            )  # it would rest on few runs
+            return f"{subject} {self.predicate(effect)}{level}"
         if self._is_one_course:
             return self._flagged(f"{subject} {movement(effect)} {self._from_and_to(effect)}")
         return self._flagged(f"{subject} is {listed(self._entries(self.levels, True, self._unit))}")

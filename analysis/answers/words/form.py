@@ -17,7 +17,7 @@ BASIS = "what the result rests on"
 class Form(NamedTuple):
     """The sentences of a paragraph, in their order. All but the `answer` may be empty.
 
-    `additions` are on further quantities or cases. A trade-off `warns` if it names a drawback, not a consolation.
+    `additions` are on further quantities or cases. A trade-off that `warns` matters more than the basis.
     """
 
     answer: list[str]
@@ -42,8 +42,8 @@ def shortened(answer: Answer, form: Form) -> Answer:
     """
     if RESTS_ON_GOOD_FAITH in answer.lead and len(answer.lead.split()) > USUAL_WORDS:
         answer = _without(answer, [BASIS])
-    consolation, drawback = ("", form.trade_off) if form.warns else (form.trade_off, "")
-    parts = [*reversed(form.additions), drawback, BASIS, form.comparator, form.certainty, consolation]
+    warning = form.trade_off if form.warns else ""
+    parts = [*reversed(form.additions), warning, BASIS, form.trade_off, form.comparator, form.certainty]
     omitted = [part for part in parts if part in (BASIS, *answer.sentences)]
     for part in parts:
         others = [other for other in omitted if other != part]

@@ -126,7 +126,7 @@ class GridWords:
         if self.weighing or not self.has_rows:
             moved = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
             levels = [*self._alone.known.values()] if self.row.level_alone is None else [self.row.level_alone]
-            return moved.sentence if moved else sentence(ALONE, f"it is {self.row.span(levels)}")
+            return moved.sentence() if moved else sentence(ALONE, f"it is {self.row.span(levels)}")
         figures = [] if self.row.comparators else self.row.figures(self.row.levels, self._alone)
         clause = f"the corresponding figures are {listed(figures)}"
         if figures and self.row.is_pair:

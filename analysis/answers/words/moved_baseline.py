@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
 from analysis.answers.exports.number_rows import NumberRow, effect_rows
 from analysis.answers.words.level_words import LevelWords, topic
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from environment.support.formatting import listed
 
 
 class MovedBaseline(NamedTuple):
@@ -39,13 +40,16 @@ class MovedBaseline(NamedTuple):
         ]
         return cls(alone, max(changes, key=Effect.strength)) if changes else None
 
-    @property
-    def sentence(self) -> str:
-        """The sentence on the range of the level with Ukraine alone, and on the factor that moves it most."""
-        levels = LevelWords(self.alone).span([*self.alone.known.values()], with_unit=True)
-        factor = self.alone.layout.factors[self.effect.factor]
-        subject = "that share" if self.alone.measure.is_survival else "the level"
-        return f"With {UKRAINE_ALONE}, {subject} is {levels}, depending on {topic(factor)}."
+    def sentence(self, levels: Sequence[int] = ()) -> str:
+        """Return the level with Ukraine alone at some `levels` of the only factor, or else its range and its cause."""
+        words, known = LevelWords(self.alone), self.alone.known
+        opening = (
+            f"With {UKRAINE_ALONE}, {'that share' if self.alone.measure.is_survival else 'the level'} is"
+        )
+        if levels and all((level,) in known for level in levels):
+            return f"{opening} {listed([words.level(known[level,]) for level in levels])}, respectively."
+        cause = topic(self.alone.layout.factors[self.effect.factor])
+        return f"{opening} {words.span([*known.values()], with_unit=True)}, depending on {cause}."
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the change. The levels are among those of the baselines."""
