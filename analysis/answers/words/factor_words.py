@@ -70,6 +70,12 @@ class FactorWords(FactorLevels):
         case = introduction(self.factor, self.levels[0])
         return self.is_pair and self.factor.key == "framework" and not case.startswith("if ")
 
+    @property
+    def _names_both(self) -> bool:
+        """Whether both cases of a pair must be named even if their figures are equal."""
+        has_evident_pivot = self.factor.has_reference or self._pivot == self.factor.reported
+        return self._is_rival or (self.is_pair and not has_evident_pivot)
+
     def _trend(self, effect: Effect) -> str:
         """Return a clause on an effect, which the words for its case follow. Only a pair has a size in words."""
         if self._is_rival or (effect.is_change and self._counts_ceasefires):
@@ -82,7 +88,7 @@ class FactorWords(FactorLevels):
         first, *others = self.levels
         if not self.claim:
             return self._flagged(self._beside_pivot())
-        if self._is_rival or (len({*self.figures(self.levels)}) > 1 and (self._leads or self.is_pair)):
+        if self._names_both or (len({*self.figures(self.levels)}) > 1 and (self._leads or self.is_pair)):
             rest = self.span([self._means[level] for level in others])
             case = f" {reminder(self.factor, effect.start)}" if self.is_pair else " otherwise"
             return self._flagged(f"{self.claim}: {self._figure(first)}{self._unit}, against {rest}{case}")
@@ -123,7 +129,7 @@ class FactorWords(FactorLevels):
         if self._is_rival and not effect.is_change:
             old_case = f"{'as' if is_close(effect) else 'than'} {reminder(self.factor, effect.start)}"
             return [against([f"{self.claim} {old_case}: {listed(figures)}{self._unit}"], self.comparators)]
-        if len(figures) == 1:
+        if len(figures) == 1 and not self._names_both:
             return [against([f"{self.claim}: it is {first} either way"], self.comparators)]
         level = self.stating(first) if self._is_contribution else first
         return [self._flagged(f"{self.claim}: {against([level], others)}")]
