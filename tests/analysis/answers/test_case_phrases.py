@@ -39,6 +39,8 @@ from tests.support.toy_designs import toy_results, with_outcomes
 
 WORDING = tomllib.loads(Path(labels.__file__).with_suffix(".toml").read_text("utf-8"))
 KEYS = [*(row.key for row in all_settings()), *talks_schema(), STANCE, "framework"]
+JOINT_CASES = {"with quiet-days", "multi-tier beside forward-tripwire"}
+"""The templates that need a second setting or case. Each has a test of its own."""
 
 
 def keys_of(entry):
@@ -52,9 +54,9 @@ def phrases_of(key, value):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("table", ["trends", "topics", "remedies", "setbacks"])
+@pytest.mark.parametrize("table", ["trends", "declines", "topics", "remedies", "setbacks"])
 def test_every_name_for_a_paragraph_reaches_a_setting(table):
-    field = {"trends": "trend", "topics": "topic", "remedies": "remedy", "setbacks": "setback"}[table]
+    field = "remedy" if table == "remedies" else table.removesuffix("s")
     names = {entry: [getattr(label_of(key), field) for key in keys_of(entry)] for entry in WORDING[table]}
     assert [entry for entry, words in names.items() if not (words and all(words))] == []
 
@@ -66,7 +68,7 @@ def test_every_template_for_a_case_reaches_a_value_of_a_setting(table, position)
         assert keys_of(entry), entry
         key = keys_of(entry)[-1]
         stored_values = {*templates} - {ANY_VALUE, "usual", "usuals"} if isinstance(templates, dict) else ()
-        for stored in stored_values:
+        for stored in set(stored_values) - JOINT_CASES:
             value = float(stored) if re.fullmatch(r"-?[\d.]+", stored) else stored
             if label_of(key).kind == "options":
                 option = f"{key.removeprefix('table.')}.{stored}"
@@ -75,8 +77,40 @@ def test_every_template_for_a_case_reaches_a_value_of_a_setting(table, position)
                 assert stored in shipped()
             elif choices := key in SETTINGS and SETTINGS[key].choices:
                 assert stored in choices or label_of(key).kind in SWITCHES, (key, stored)
-            expected = getattr(label_of(key), table)[stored].format(**label_of(key).parts)
-            assert phrases_of(key, value)[position] == expected
+            template = getattr(label_of(key), table)[stored]
+            shown = value_name(key, value) if "{value}" in template else ""
+            assert phrases_of(key, value)[position] == template.format(value=shown, **label_of(key).parts)
+
+
+def test_a_template_for_two_settings_reaches_their_what_if():
+    changes = {"framework.entry.condition": "quiet-days", "framework.entry.days": 30}
+    _, changed = change_phrases(changes, {}, f"if {describe_settings(changes)}")
+    assert changed.introduction == "if the guarantee takes effect only after 30 quiet days"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("rival", "phrase"), [("forward-tripwire", "with the force in the rear"), ("snapback", "under the plan")]
+)
+def test_a_template_for_two_frameworks_reaches_only_their_comparison(rival, phrase):
+    results = with_outcomes({"frameworks": ["multi-tier", rival]}, lambda _: (0.7, 1, 0.05), runs=20)
+    [factor] = results.about("survival").factorial.layout.factors
+    assert factor.reminders[0] == phrase
+
+
+def test_a_value_that_is_called_assumed_is_the_default():
+    assumed = [
+        (key, float(stored))
+        for table in ("cases", "places")
+        for key, templates in WORDING[table].items()
+        if isinstance(templates, dict)
+        for stored, template in templates.items()
+        if "assumed" in template and stored != ANY_VALUE
+    ]
+    assert {key for key, _ in assumed} == {"reliability", "troops"}
+    for key, value in assumed:
+        defaults = ["reliability.coalition", "reliability.usa"] if key == "reliability" else [key]
+        assert {SETTINGS[each].spec.value for each in defaults} == {value}, key
 
 
 def numeric_values(key):
@@ -152,7 +186,9 @@ def test_alternatives_can_each_be_restored_from_what_they_share():
         assert first.startswith(before) and second.endswith(after)
         assert before.startswith(second.removesuffix(after)) and after.endswith(first.removeprefix(before))
         assert before.count("“") == before.count("”") and after.count("“") == after.count("”")
-        assert in_place_of(first, second) in (first, f"{before} rather than {after}")
+        is_whole = after == second
+        expected = f"{first} rather than before" if is_whole else f"{before} rather than {after}"
+        assert in_place_of(first, second, "before") == expected
         shortened += (before, after) != (first, second)
     assert shortened > 250
 

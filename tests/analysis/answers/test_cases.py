@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import math
+import re
 from types import SimpleNamespace
 
 import pytest
 from matplotlib.figure import Figure
+from matplotlib.text import Text
 
 from analysis.answers.cases import Cases
 from analysis.answers.exports.call import records_call
@@ -111,8 +113,11 @@ def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lo
 
 def test_the_chart_of_a_tie_states_the_tie_and_both_risks():
     results = invented({"frameworks": FRAMEWORKS[:2]}, (0, 0, 0.004), (320, 300, 0.012))
-    title = title_of(results.plot(Figure().subplots()))
-    assert phrases.CANNOT_TELL in title and percentages(title) == [1.2, 0.4]
+    axes = results.plot(Figure().subplots())
+    title = title_of(axes)
+    assert re.match("About as many .* collective defence: 50%, against 50% under the plan", title), title
+    assert {1.2, 0.4} <= {*percentages(" ".join(text.get_text() for text in axes.figure.findobj(Text)))}
+    assert {1.2, 0.4} <= {*percentages(results.answer().paragraph)}
 
 
 def test_the_best_framework_must_also_lead_the_third():

@@ -12,11 +12,8 @@ from environment.parameters import DATA, schema
 from experiments.designs.study import load_study
 from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
-US_LEADS = (
-    "The model assumes that the other partners join the US-led part of the response "
-    "only if the United States does."
-)
-BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom").replace("US-led", "third-tier")
+US_LEADS = "The model assumes that the final stage of the response requires the United States."
+BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom")
 PLAN = {"frameworks": ["plan"]}
 
 

@@ -2,6 +2,7 @@
 
 import random
 import re
+from dataclasses import replace
 from functools import cache
 from statistics import median
 
@@ -86,7 +87,9 @@ def test_a_paragraph_has_no_method_and_the_notes_do_not_repeat_it():
     for answer in map(random_answer, range(QUESTIONS)):
         sentences = " ".join(answer.sentences)
         assert not re.search(r"Monte Carlo|\bruns\b|interval|tier \d|\w[._]\w+_\w", sentences), sentences
-        assert "Ukraine alone" in sentences or any(note.rank == Rank.WARNING for note in answer.notes)
+        if "Ukraine alone" not in sentences and not any(note.rank == Rank.WARNING for note in answer.notes):
+            [comparator] = [note for note in answer.footnotes() if note.startswith("With Ukraine alone")]
+            assert replace(answer, sentences=[*answer.sentences, comparator]).is_long
         bases = [note for note in answer.notes if note.rank == Rank.BASIS]
         assert [note for note in bases if note.brief in answer.paragraph] == bases[:1]
         notes = " ".join(answer.footnotes())
@@ -127,7 +130,7 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
     survival = results.tidy("survival").sort_values("reliability")
     for name in russias:
         [row] = [row for row in rows if f"“{name}”" in row]
-        levels = re.findall(r"\b(\d+)% (?:if|with an?) ", row)
+        levels = re.findall(r"\b(\d+)% if ", row) or [*re.search(r"from (\d+)% to (\d+)%", row).groups()]
         low, middle, high = (f"{100 * x:.0f}" for x in survival.query("russia == @name")["estimate"])
         assert levels == ([low, middle, high] if row is rows[0] else [low, high])
 
@@ -168,5 +171,7 @@ def test_an_answer_says_what_russia_knows_and_how_the_partners_vote(fields, chan
 )
 def test_a_late_signature_says_what_russia_foresees_and_that_firmer_can_be_worse(key, note):
     answer = with_outcomes({"parameters": {key: [0, 90]}}, lambda _: (0.7, 1, 0.05)).answer()
-    assert note.brief in answer.paragraph and "foresee" in answer.paragraph
+    assert note.brief in answer.paragraph and re.search(
+        "foresees|does not attack early to pre-empt", note.brief
+    )
     assert "firmer late guarantee can be worse" in " ".join(answer.footnotes())

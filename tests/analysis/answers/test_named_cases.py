@@ -1,10 +1,12 @@
 """A user's named cases appear under their own labels, and their equal baselines are printed once."""
 
+import re
+
 import pytest
 
 import ceasefire
 from analysis.answers.words.baseline_rows import ArmRow, merged
-from tests.support.invented_results import simulated
+from tests.support.invented_results import invented, simulated
 from tests.support.toy_designs import toy_results
 
 OPTIONS = {"our draft": {}, "eFP at $5bn": {"reliability": 0.9}}
@@ -12,7 +14,9 @@ OPTIONS = {"our draft": {}, "eFP at $5bn": {"reliability": 0.9}}
 
 def test_a_sentence_quotes_labels_without_the_name_of_their_factor():
     results = toy_results({"named": {"option": OPTIONS}}, lambda values: len(values["option"]) * 2)
-    assert "for “eFP at $5bn” rather than “our draft”" in results.about("cost").finding()
+    assert re.search(
+        r"rises .* for “eFP at \$5bn”: .*, against \d+ for “our draft”$", results.about("cost").finding()
+    )
     chosen = results.about("cost", where={"option": "our draft"}).answer()
     assert "for “our draft”" in chosen.question and "“option”" not in chosen.paragraph
 
@@ -21,7 +25,16 @@ def test_labels_of_several_factors_say_which_factor_they_belong_to():
     sizes = {"small": {}, "large": {"reliability": 0.9}}
     named = {"force": sizes, "budget": {"small": {}, "large": {"bad_faith": 0.1}}}
     results = toy_results({"named": named}, lambda values: 30 if values["budget"] == "large" else 20)
-    assert "with budget “large” rather than “small”" in results.about("cost").finding()
+    title = results.about("cost").finding()
+    assert re.match("with force “small”, .* with budget “large”: .*, against 20 with budget “small”$", title)
+
+
+def test_equal_figures_name_both_cases_if_neither_is_the_plan():
+    results = invented(
+        {"parameters": {"rules.russia": ["prospect", "hawkish"]}}, (0, 0, 0.004), (0, 0, 0.004), runs=80
+    )
+    for text in (results.answer().sentences[0], results.finding()):
+        assert "prospect" in text and "hawkish" in text, text
 
 
 def test_rows_merge_only_within_a_baseline_and_where_all_their_numbers_are_equal():

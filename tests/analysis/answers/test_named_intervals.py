@@ -83,11 +83,16 @@ def test_parameter_sets_qualify_the_runs_and_not_the_monte_carlo_interval():
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize("baseline", ["", "Ukraine alone"])
 def test_an_undecided_factor_is_not_said_to_have_no_effect(baseline):
-    design = {"parameters": {"framework": FRAMEWORKS[:2]} | ({} if baseline else {"reliability": [0.2, 0.8]})}
+    design = {
+        "parameters": {"framework": FRAMEWORKS[:2]}
+        if baseline
+        else {"troops": [10_000, 60_000], "reliability": [0.2, 0.8]}
+    }
     results = toy_results(design, lambda case: 10 + 10 * case.get("reliability", 0), noise=2)
-    text = results.about("cost", baseline).answer().paragraph
-    assert ("in every case" if baseline else "framework makes little or no difference") in text
-    assert "regardless" not in text
+    answer = results.about("cost", baseline).answer()
+    text = answer.paragraph
+    assert ("is about the same" if baseline else "force makes little or no difference") in text
+    assert "could have gone undetected" in " ".join([text, *answer.footnotes()]) and "regardless" not in text
 
 
 def test_a_share_that_is_complete_in_every_run_leaves_room_for_three_other_runs():

@@ -198,10 +198,13 @@ def test_an_answer_says_when_outcomes_disagree(after, to_explain):
     for answer in (each.answer() for each in routes):
         assert answer.to_explain == to_explain
         words = " ".join([answer.paragraph, *answer.footnotes()])
-        assert ("violence during" in words) == bool(to_explain), words
+        directions = {*re.findall(r"during the cease-fire (?:is )?(more|less|rises|falls)", words)}
+        assert bool(directions) == bool(to_explain), words
+        assert directions <= ({"more", "rises"} if after[2] > 0.05 else {"less", "falls"}), words
     if to_explain:
         size = re.search(
-            r"violence during the cease-fire (rises|falls) by (\d+)%", " ".join(str(results).split())
+            r"violence during the cease-fire (rises|falls) by (\d+)%",
+            " ".join(results.answer().footnotes(everything=True)),
         )
         assert size[1] == ("rises" if after[2] > 0.05 else "falls") and abs(int(size[2]) - 20) <= 1
         assert answer_table(results.answer())["quantity"].str.contains("intensity of fighting").any()
@@ -212,7 +215,7 @@ def test_a_ranking_says_when_the_outcomes_of_its_leader_disagree():
     answer = with_outcomes(
         design, lambda x: (0.8, 1, 0.06) if x["arrival_hours"] == 72 else (0.7, 1, 0.05)
     ).answer()
-    assert answer.to_explain == "survival" and "violence during the cease-fire" in answer.sentences[1]
+    assert answer.to_explain == "survival" and "fighting during the cease-fire is more" in answer.sentences[1]
 
 
 @pytest.mark.slow

@@ -8,6 +8,10 @@ from itertools import product
 import pytest
 
 from analysis.answers.changes import ChangeResults
+from analysis.answers.words.quantity_notes import AFTER_COLLAPSE
+from analysis.wording.case_phrases import NUMBERS
+from analysis.wording.notes import SURVIVORS
+from experiments.settings.labels import label_of
 from tests.support.invented_results import invented
 from tests.support.stated_numbers import percentages
 from tests.support.tiers import long_except
@@ -17,13 +21,12 @@ pytestmark = pytest.mark.slow
 
 MEANINGS = {
     "little": (0, 0.25),
-    "slightly": (0, 0.12),
     "about a tenth": (0.07, 0.14),
     "about a sixth": (0.11, 0.2),
     "about a fifth": (0.16, 0.25),
     "about a quarter": (0.2, 0.31),
     "about a third": (0.27, 0.4),
-    "over a third": (1 / 3, 0.47),
+    "about two-fifths": (0.35, 0.45),
     "nearly half": (0.4, 0.5),
     "about half": (0.44, 0.58),
     "over half": (0.5, 0.67),
@@ -34,6 +37,8 @@ MEANINGS = {
     "sharply": (0.75, 100),
 }
 """The fractions that a reader would accept for some words."""
+RECOVERIES = {"can": (1, 100), "might": (0.6, 100), "may not": (-100, 0.6), "would not": (-100, 0.2)}
+"""The same for the fraction of a setback that a remedy makes up for."""
 PLAN = {"frameworks": ["multi-tier"]}
 SIZES = long_except([12, 150], 12)
 
@@ -73,15 +78,15 @@ def test_the_size_of_a_rise_or_fall_is_that_of_the_quoted_levels(cases):
     draw, sizes = random.Random(cases), set()
     for seed in range(cases):
         level = draw.uniform(12, 200)
-        means = {12: level, 72: level * draw.uniform(0.15, 2)}
+        means = {18: level, 72: level * draw.uniform(0.15, 2)}
         design = {"parameters": {"arrival_hours": [*means]}}
         text = text_of(
             toy_results(design, lambda x, means=means: means[x["arrival_hours"]], seed=seed), "incursions"
         )
         if claim := re.search(
-            r"(rises|falls) (?:by )?(.+?) as the partners .*?: (\d+) .*? and (\d+) if", text
+            r"(rises|falls) (?:by )?(.+?) if the response .*?: (\d+) a year, against (\d+) ", text
         ):
-            old, new = float(claim[3]), float(claim[4])
+            new, old = float(claim[3]), float(claim[4])
             low, high = MEANINGS[claim[2]]
             assert low <= abs(new - old) / old <= high and (new > old) == (claim[1] == "rises"), text
             sizes.add(claim[2])
@@ -101,17 +106,25 @@ def test_a_remedy_makes_up_for_a_setback_only_if_the_table_says_so(cases):
         }
         results, table = survival_grid({"arrival_hours": [18, 168], "reliability": [0.41, 0.9]}, shares, seed)
         text = text_of(results)
-        verb = re.search("more reliable partners (.+) make up for a slower response", text)[1]
+        verb, part = re.search(
+            "more reliable partners (.+) make up for (?:only (.+) of the harm from )?a slower response", text
+        ).groups()
         plan, slow, remedied = table[18, 0.41], table[168, 0.41], table[168, 0.9]
-        quoted = [level for level in percentages(text.replace("a 90% rather than a 41%", "")) if level][:3]
-        assert quoted == pytest.approx([100 * plan, 100 * slow, 100 * remedied], abs=0.51), text
+        harmed, usual = re.search(r"slower response\. (.+) That compares with (.+?) when", text).groups()
+        quoted = percentages(re.sub(r"(respond|rate of|or) \d+%", "", harmed))
+        assert [quoted[0], quoted[-1]] == pytest.approx([100 * slow, 100 * remedied], abs=0.51), text
+        ends = [*map(float, re.findall(r"\d+", usual))]
+        expected_ends = sorted([100 * plan, 100 * table[18, 0.9]])
+        assert [ends[0], ends[-1]] == pytest.approx(expected_ends, abs=0.51), text
         shortfall = results.about("survival").factorial.contrast([(1, 1)], [(0, 0)])
-        assert (verb in ("can", "may")) == (remedied >= plan), text
-        assert verb != "cannot" or shortfall.high < 0, text
+        recovered = (remedied - slow) / (plan - slow)
+        low, high = MEANINGS.get(part, (0.8, 1)) if part else RECOVERIES[verb]
+        assert low <= recovered <= high and (verb in ("can", "might") or remedied < plan), text
+        assert not verb.startswith("would") or shortfall.high < 0, text
         assert verb != "can" or shortfall.low > -0.03, text
-        assert verb == "cannot" or remedied > plan - 0.06, text
+        assert verb.startswith("would") or remedied > plan - 0.06, text
         verbs[verb] += 1
-    assert verbs["can"] and verbs["cannot"]
+    assert verbs["can"] and verbs["would"] and verbs["would not"]
 
 
 @pytest.mark.parametrize(
@@ -143,11 +156,11 @@ def test_the_factor_that_matters_more_gains_more_from_the_worst_case(cases):
         if ranked := re.search(r", ([^,]+) matters more than ([^.]+)", text):
             lead = results.about("survival").factorial.contrast([(1, 0)], [(0, 1)])
             assert gains[ranked[1]] > gains[ranked[2]] > 0 and lead.low * lead.high > 0, text
-        elif " matter." in text:
+        elif "neither clearly matters more" in text:
             assert min(gains.values()) > 0 and max(gains.values()) - min(gains.values()) < 0.06, text
         else:
             assert min(first, second) < 0, text
-        claims[bool(ranked), " matter." in text] += 1
+        claims[bool(ranked), "neither clearly matters more" in text] += 1
     assert len(claims) == 3
 
 
@@ -159,7 +172,7 @@ def test_the_direction_in_a_row_is_that_of_its_own_levels():
     factorial = results.about("survival").factorial
     assert all(effect.is_change for effect in factorial.effects) and not factorial.interaction
     first, *_ = results.about("survival").form().sentences
-    assert {50, 49} <= {*percentages(first)} and "no clear difference" in first, first
+    assert {50, 49} <= {*percentages(first)} and "no clear change" in first, first
 
 
 def test_two_factors_with_alike_short_phrases_are_told_apart():
@@ -167,3 +180,125 @@ def test_two_factors_with_alike_short_phrases_are_told_apart():
     shares = dict(zip(product(*parameters.values()), [0.7, 0.6, 0.6, 0.95], strict=True))
     last_sentence = survival_grid(parameters, shares)[0].about("survival").form().additions[-1]
     assert "the United States" in last_sentence or "coalition state" in last_sentence
+
+
+SCALES = {
+    "reliability": [0.1, 0.41, 0.9],
+    "arrival_hours": [6, 18, 72],
+    "troops": [10_000, 22_500, 60_000],
+    "army": [600_000, 800_000, 1_000_000],
+}
+"""For some settings, a lower value, that of the plan as reported, and a higher one."""
+
+
+def drawn_incursions(seed, factors, baseline=""):
+    """Return the answer on incursions that move steadily along some scales, and its estimates by their values.
+
+    All cases lie on one side of Ukraine alone, which has 15.
+    """
+    draw = random.Random(seed)
+    keys = draw.sample(sorted(SCALES), factors)
+    values = {key: sorted(draw.sample(SCALES[key], 3 if factors == 1 else 2)) for key in keys}
+    steps = {key: draw.choice([-1, 1]) * draw.uniform(1.1, 1.5) for key in keys}
+    level = draw.choice([8, 21])
+
+    def mean(case):
+        return level + sum(steps[key] * values[key].index(case[key]) for key in keys)
+
+    about = toy_results({"parameters": values}, mean, seed=seed).about("incursions", baseline)
+    return about, about.tidy()[[*keys, "estimate"]]
+
+
+def in_reading_order(title, table):
+    """Return the estimates by the values of the scale that a title follows, in the direction of its words."""
+    for key in table.columns.drop("estimate"):
+        label, means = label_of(key), table.groupby(key)["estimate"].mean()
+        if f"as {label.decline}" in title:
+            return means[::-1]
+        if f"as {label.trend}" in title or f"as {label.phrase} goes from" in title:
+            return means
+    raise AssertionError(title)
+
+
+@pytest.mark.parametrize("baseline", ["", "Ukraine alone"])
+@pytest.mark.parametrize("factors", [1, 3])
+def test_a_title_has_the_direction_and_the_levels_of_the_estimates(factors, baseline):
+    verbs, signs = set(), set()
+    for seed in range(10):
+        about, table = drawn_incursions(seed, factors, baseline)
+        title = about.finding()
+        sign = -1 if "the reduction in" in title else 1
+        first, *_, last = sign * in_reading_order(title, table)
+        verb = re.search("rises|falls", title)[0]
+        assert (verb == "rises") == (last > first), title
+        if factors == 1:
+            levels = re.search(r"\(from (\S+) to (\S+) a year\)$", title).groups()
+            assert [*map(float, levels)] == pytest.approx([first, last], abs=0.5), title
+        verbs.add(verb)
+        signs.add(sign)
+    assert len(verbs) == 2 and signs == ({-1, 1} if baseline else {1})
+
+
+@pytest.mark.parametrize("key", ["reliability", "framework"])
+def test_a_difference_is_a_reduction_exactly_if_it_is_negative_in_every_case(key):
+    draw, names = random.Random(1), set()
+    values = {"reliability": [0.1, 0.9], "framework": ["multi-tier", "snapback"]}[key]
+    for seed in range(12):
+        means = dict(zip(values, draw.sample([4, 8, 12, 18, 22, 26], 2), strict=True))
+        results = toy_results({"parameters": {key: values}}, lambda x, means=means: means[x[key]], seed=seed)
+        about = results.about("incursions", "Ukraine alone")
+        gaps = about.tidy()["estimate"]
+        name = "reduction" if gaps.max() < 0 else "increase" if gaps.min() > 0 else "difference"
+        expected = sorted(-gaps if name == "reduction" else gaps)
+        for text in (about.finding(), about.sentences()[0]):
+            levels = re.findall(r"(?:: |against |and |from |to )(-?\d+(?:\.\d+)?)(?![\d%])", text)
+            assert f"the {name} in" in text, text
+            assert sorted(map(float, levels)) == pytest.approx(expected, abs=0.5), text
+        names.add(name)
+    assert len(names) == 3
+
+
+@pytest.mark.parametrize("key", sorted(SCALES))
+def test_a_scale_is_read_downwards_only_from_the_plan_as_reported(key):
+    low, reported, high = SCALES[key]
+    between = type(reported)((low + reported) / 2)
+    for values in ([low, between, reported], [low, between], [low, reported, high], [low, between, high]):
+        results = toy_results({"parameters": {key: values}}, lambda x: 20 + 20 * x[key] / reported)
+        about, descends = results.about("incursions"), values[-1] == reported
+        means = about.tidy().sort_values(key, ascending=not descends)["estimate"].tolist()
+        for text in (about.finding(), about.sentences()[0]):
+            assert (label_of(key).decline in text) == descends == ("falls" in text), text
+        levels = re.findall(r"(?:: |, |and )(\d+) ", about.sentences()[0])
+        assert [*map(float, levels)] == pytest.approx(means, abs=0.5), about.sentences()[0]
+
+
+def test_a_multiple_is_that_of_the_quoted_levels():
+    draw, multiples = random.Random(1), set()
+    meanings = {f"about {word} times": (count - 0.6, count + 0.6) for count, word in enumerate(NUMBERS, 1)}
+    meanings |= {"about twice": (1.7, 2.45), "over twice": (2, 3)}
+    for seed in range(25):
+        level, ratio = draw.uniform(8, 40), 2 ** draw.uniform(-1, 3.6)
+        means = {"multi-tier": level, "snapback": level * ratio}
+        results = toy_results(
+            {"frameworks": [*means]}, lambda x, means=means: means[x["framework"]], seed=seed
+        )
+        text = results.about("incursions").sentences()[0]
+        if claim := re.search(r" is ([^,]+) as high .*: (\S+) a year, against (\S+) ", text):
+            low, high = meanings[claim[1]]
+            assert low < float(claim[2]) / float(claim[3]) < high, text
+            multiples.add(claim[1])
+        else:
+            assert not 2 < ratio < 9, text
+    assert len(multiples) >= 5
+
+
+@pytest.mark.parametrize("quantity", ["major_attacks", ["cost", "major_attacks"]])
+def test_an_answer_rests_on_the_counting_of_a_rate_exactly_if_the_rate_moves_as_survival_does(quantity):
+    for seed, (survival, attacks) in enumerate(product([-1, 0, 1], repeat=2)):
+        outcomes = {18: (0.7, 2, 0.05), 72: (0.7 + 0.15 * survival, 2 + attacks, 0.05)}
+        design = {"parameters": {"arrival_hours": [*outcomes]}}
+        results = with_outcomes(design, lambda x, outcomes=outcomes: outcomes[x["arrival_hours"]], seed=seed)
+        answer = results.about(quantity).answer()
+        assert (AFTER_COLLAPSE in answer.paragraph) == (survival * attacks > 0), answer.paragraph
+        assert (SURVIVORS in answer.notes) == bool(survival)
+        assert not survival or re.search("Rates count only|after a collapse", " ".join(answer.text().split()))

@@ -340,7 +340,8 @@ def test_a_wrong_question_is_refused_before_any_replay(swept, replayed, asked, o
 def test_the_warning_about_rates_names_the_same_days_only_where_they_work(swept, monkeypatch):
     monkeypatch.setattr(QuantityNotes, "_survival_differs", True)
     names = "major_attacks", "tier_2_called", "cost"
-    assert ["same_days=True" in repr(swept.about(name)) for name in names] == [True, True, False]
+    texts = [swept.about(name).answer().text(everything=True) for name in names]
+    assert ["same_days=True" in text for text in texts] == [True, True, False]
 
 
 def test_the_command_gives_the_answer_of_python(swept):

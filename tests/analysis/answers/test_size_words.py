@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from tests.support.toy_designs import toy_results
@@ -21,22 +23,34 @@ def paragraph(parameters, cost):
 @pytest.mark.parametrize(("fall", "is_slight"), [(4.5, True), (5.5, False)])
 def test_a_change_below_a_twentieth_of_the_level_is_called_small(fall, is_slight):
     text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
-    assert ("barely changes" in text) == is_slight
-    assert ("falls" in text.partition(":")[0]) != is_slight
+    assert ("almost no difference" in text) == is_slight
+    assert (
+        bool(re.search("only slightly .*: 100 deliveries a year if .* never respond and 9[45] if", text))
+        != is_slight
+    )
 
 
-def test_a_title_gives_the_range_of_an_effect_over_the_frameworks():
+def test_no_punctuation_is_doubled_after_the_name_of_the_cost():
+    for parameters in (SCALE, SCALE | {"troops": [10_000, 60_000]}):
+        about = about_cost(parameters, lambda _: 100)
+        assert not re.search(",[,:.]", f"{about.finding()}. {about.answer().paragraph}")
+
+
+def test_a_title_names_the_framework_whose_levels_it_gives():
     falls = {"multi-tier": 40, "snapback": 48}
     about = about_cost(
         SCALE | {"framework": [*falls]}, lambda x: 100 - falls[x["framework"]] * x["reliability"]
     )
-    assert "falls by 40 to 48%" in about.finding()
+    assert re.match(r"under the plan, .* falls .* \(from 100 to 60 deliveries", about.finding())
+    assert re.search("snapback .* falls from 100 to 52 ", about.answer().paragraph)
 
 
 @pytest.mark.parametrize(
     ("leading", "other", "is_little"), [(40, 3.5, True), (40, 4.5, False), (10, 4.5, True), (10, 5.0, False)]
 )
 def test_a_second_factor_is_small_by_the_same_twentieth_of_its_mean_level(leading, other, is_little):
-    parameters = SCALE | {"bad_faith": [0, 1]}
-    text = paragraph(parameters, lambda x: 100 - leading * x["reliability"] - other * x["bad_faith"])
+    parameters = SCALE | {"reliability.ukraine": [0, 1]}
+    text = paragraph(
+        parameters, lambda x: 100 - leading * x["reliability"] - other * x["reliability.ukraine"]
+    )
     assert ("almost no difference" in text) == is_little

@@ -68,12 +68,15 @@ def test_the_claim_has_the_verdict_of_the_exported_effects_and_its_levels_are_in
     verdicts = {effect.verdict for effect in result.factorial.in_own_units.listed}
     if re.search(r"\b(more|fewer) cease-fires|\b(rises|falls|is (higher|lower)) ", first_sentence):
         assert Verdict.CHANGE in verdicts or "and then" in first_sentence, first_sentence
-    if "no detectable" in first_sentence:
+    if re.search("no clear|not clearly|little or no", first_sentence):
         assert Verdict.UNDECIDED in verdicts, first_sentence
     cells = [float(found[1].strip("<>")) for cell in chain(*answer.rows) if (found := re.match(NUMBER, cell))]
-    for level in PLACED_LEVEL.findall(" ".join(result.sentences()[:2])):
-        half_a_unit = 0.501 * 10 ** -len(level.partition(".")[2])
-        assert min(abs(cell - float(level.strip("<>"))) for cell in cells) <= half_a_unit, answer.text()
+    for sentence in result.sentences()[:2]:
+        subject = first_sentence if "the figure" in sentence else sentence
+        sign = -1 if "the reduction in" in subject.lower() else 1
+        for level in PLACED_LEVEL.findall(sentence):
+            value, half_a_unit = sign * float(level.strip("<>")), 0.501 * 10 ** -len(level.partition(".")[2])
+            assert min(abs(cell - value) for cell in cells) <= half_a_unit, answer.text()
 
 
 def interacting(point):
@@ -84,7 +87,7 @@ def interacting(point):
 def test_the_title_the_tables_and_the_chart_cover_the_exported_cases():
     about = toy_results(GRID, interacting, runs=200).about("cost")
     effects, (_, *rows) = about.main_effects(by_case=True), about.answer().effects
-    assert "falls by 22 to 44%" in about.finding()
+    assert "the partners' reliability matters more than the speed" in about.finding()
     assert effects["change"].tolist() == pytest.approx([-44, -22, 0, 22], abs=0.2)
     assert [float(row[2].split()[0]) for row in rows] == pytest.approx(effects["change"].tolist(), abs=0.05)
     _, forest = about.plot(Figure(layout="constrained").subplots()).figure.axes
@@ -148,12 +151,9 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     runs["responder_cost"] += (runs["point"] == 2) * (runs["replication"] % 2 * 30 - 14)
     about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
-    assert "rises" in about.finding() and not re.search(
-        "no clear|no difference|barely", about.answer().paragraph
-    )
-    assert re.search(
-        "rises by about a tenth if .* a 50% chance .* if they never respond", about.answer().paragraph
-    )
+    assert re.search(r"varies unevenly .* \(from 20 to 22 ", about.finding())
+    assert not re.search("no clear|no difference|barely", about.answer().paragraph)
+    assert re.search("varies unevenly .*: 20 .* never respond, 22 (if .*|at) 50%", about.answer().paragraph)
 
 
 @pytest.mark.parametrize(
@@ -171,4 +171,4 @@ def test_nearly_equal_values_have_distinct_labels():
     about = toy_results({"parameters": {"reliability": [0.99999, 1]}}, lambda _: 20).about("cost")
     ticks = [each.get_text() for each in about.plot(Figure().subplots()).get_xticklabels()]
     assert [row[0] for row in about.answer().rows[-2:]] == ticks == ["99.999%", "100%"]
-    assert "from 99.999% to 100%" in about.finding()
+    assert re.search("respond 99.999% of the time .*always", about.answer().paragraph)

@@ -24,6 +24,10 @@ from tests.support.corrections import UNCORRECTED
 SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
 
 
+def test_the_note_on_troops_says_that_no_number_is_known_to_suffice():
+    assert "cannot say how many troops suffice" in limits.TROOPS_TRANSLATION.brief
+
+
 def one_line(text):
     return " ".join(str(text).split())
 
@@ -32,7 +36,7 @@ def one_line(text):
     ("settings", "expected"),
     [
         ({"troops": 22_500, "army": 800_000, "signature_day": 0}, []),
-        ({"troops": "10k..60k"}, [limits.TROOPS_TRANSLATION, limits.NO_SUFFICIENT_FORCE]),
+        ({"troops": "10k..60k"}, [limits.TROOPS_TRANSLATION]),
         ({"army": 600_000}, [limits.ARMY_ONLY_HALTS]),
         ({"army": 600_000, "army_exponent": 0}, [limits.ARMY_ONLY_HALTS]),
         ({"army": 600_000, "army_exponent": "0.1..0.9"}, [limits.ARMY_DETERS]),

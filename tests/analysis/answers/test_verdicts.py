@@ -103,7 +103,7 @@ def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
 
 def test_a_change_without_an_interval_is_undecided_even_if_no_run_differs():
     results = invented(SCALE, UNCHANGED, UNCHANGED, runs=8)
-    assert "cannot tell" in results.finding()
+    assert "makes no clear difference" in results.finding()
     assert TOO_FEW in results.answer().sentences
 
 

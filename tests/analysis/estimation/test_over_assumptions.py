@@ -82,19 +82,19 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
 @pytest.mark.parametrize(
     ("effect", "at_defaults", "verdict"),
     [
-        (sloping(-0.03, -0.1), -0.06, "The loss persists"),
-        (sloping(-0.08, 0.12), 0.02, "The gain can reverse"),
-        (constant(-0.05), 0.02, "The result reverses .*: the loss averages 5"),
-        (constant(0.0), 0.02, "The effect disappears .*-point loss and"),
-        (sloping(-0.1, 0.1), 0.0, "The effect can be larger .* 9.8-point loss and an 8.5-point gain"),
-        (constant(0.08), 0.0, "The effect can be larger .*: it averages a gain of"),
+        (sloping(-0.03, -0.1), -0.06, "still gives a loss:"),
+        (sloping(-0.08, 0.12), 0.02, "still gives a gain, which can reverse"),
+        (constant(-0.05), 0.02, "reverses the result: a loss of 5"),
+        (constant(0.0), 0.02, "leaves no dependable gain: .*-point loss and"),
+        (sloping(-0.1, 0.1), 0.0, "allows a larger effect: .* 9.8-point loss and an 8.5-point gain"),
+        (constant(0.08), 0.0, "allows a larger effect: a gain of"),
     ],
 )
 def test_the_first_words_say_whether_the_sign_can_be_trusted(effect, at_defaults, verdict):
     varied = trial(effect, seed=2)
     sentence = sentences(varied, at_defaults)
-    assert re.match(verdict, sentence) and "sets" not in sentence
-    mean, *ends = map(float, re.findall(r"\d+(?:\.\d)?", sentence))
+    assert re.match(f"Varying many assumptions at once {verdict}", sentence) and "sets" not in sentence
+    mean, *ends = map(float, re.findall(r"\d+(?:\.\d)?", sentence.replace("almost no effect", "0")))
     exact_ends = sorted(abs(100 * end) for end in (varied.effect.p05, varied.effect.p95))
     assert [mean, min(ends), max(ends)] == pytest.approx(
         [abs(100 * varied.effect.value), *exact_ends], abs=0.5

@@ -73,12 +73,14 @@ def test_the_paragraph_names_agreement_the_options_by_their_labels_and_the_issue
     assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.footnotes()
 
 
-@pytest.mark.parametrize(("ceding", "deals"), [(50, "every deal"), (46, "nearly every deal"), (44, "")])
+@pytest.mark.parametrize(
+    ("ceding", "deals"), [(50, "Russia signs only if"), (46, "In nearly every deal,"), (44, "")]
+)
 def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     case = [CEDED, ZONE] * (ceding // 2) + [ZONE | {"agreed_line": "current"}] * (50 - ceding)
     paragraph = answer_about(experiment_of(case, case), "agreed", "").answer().paragraph
     assert ("Donetsk" in paragraph) == bool(deals)
-    assert (f"in {deals} Ukraine leaves the rest of Donetsk oblast" in paragraph) == bool(deals)
+    assert (f"{deals} Ukraine withdraws from all of Donetsk oblast" in paragraph) == bool(deals)
     assert "red lines" in " ".join(answer_about(experiment_of(case, case), "agreed", "").answer().notes)
 
 
@@ -94,7 +96,7 @@ def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguarantee
     runs = pd.concat([baselines.assign(arm="observe-only"), full], ignore_index=True)
     runs["baseline"] = runs["point"]
     paragraph = answer_about(talks_experiment(study, runs), "agreed", "").answer().paragraph
-    assert ("That order is reversed" in paragraph) == is_reversed
+    assert ("only monitoring, the order is reversed" in paragraph) == is_reversed
 
 
 def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
@@ -104,7 +106,7 @@ def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_
     ]
     experiment = experiment_of(deals * 20, deals * 30, **{"talks.red_lines": "cost"})
     assert (
-        " In every deal Ukraine hosts Western troops. "
+        " In every deal, Ukraine hosts Western troops."
         in answer_about(experiment, "agreed", "").answer().paragraph
     )
 
@@ -205,7 +207,7 @@ def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
 @pytest.mark.parametrize(
     ("settings", "used", "other"),
     [
-        ({}, "cannot change the terms", "start"),
+        ({}, "assumed not to change the terms", "start"),
         ({"talks.pressure_from": "start"}, "from the first round", "final"),
     ],
 )
