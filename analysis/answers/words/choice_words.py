@@ -17,7 +17,7 @@ from analysis.answers.words.level_words import (
     reverse,
     topic,
 )
-from analysis.effects.factorial import Effect, Factor, Factorial, Place
+from analysis.effects.factorial import Effect, Factor, Place
 from analysis.wording.case_phrases import either
 from experiments.settings.labels import label_of
 
@@ -35,10 +35,9 @@ def is_circumstance(factor: Factor) -> bool:
 class ChoiceWords(LevelWords):
     """The words that weigh the two factors of a full grid."""
 
-    def __init__(self, factorial: Factorial, scope: str) -> None:
-        super().__init__(factorial, scope)
-        self._factors = factorial.layout.factors
-        self._goal = -1 if self._measure.better == "lower" else 1
+    @property
+    def _goal(self) -> int:
+        return -1 if self._measure.better == "lower" else 1
 
     def clauses(self) -> list[str]:
         """Return the claim on both factors, and then its evidence; nothing unless they can be weighed."""

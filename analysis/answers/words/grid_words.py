@@ -83,7 +83,9 @@ class GridWords:
     def sentences(self, opening: str) -> list[str]:
         """Return the sentences on any weighing and on the first row, or on all factors of a design without rows."""
         if not self.has_rows:
-            clauses = [f"{self.row.subject} {listed([*map(self._trend, self._comparisons)])}", self._extent]
+            trends = listed([*map(self._trend, self._comparisons)])
+            levels = self.row.span([*map(self.row.shown, self._factorial.known.values())], with_unit=True)
+            clauses = [f"{self.row.subject} {trends}", f"across all cases, it is {levels}"]
         elif self.weighing:
             clauses = self.weighing
         else:
@@ -111,12 +113,6 @@ class GridWords:
         if effect.turn is not None:
             verb = "varies unevenly"
         return flagged_in_brackets(f"{verb} {EffectWords(self._factorial).course(effect)}", [effect.change])
-
-    @property
-    def _extent(self) -> str:
-        """The clause on the lowest and the highest level of all."""
-        levels = self.row.span([self.row.shown(level) for level in self._factorial.known.values()], True)
-        return f"across all {len(self._factorial.known):,} cases, it is {levels}"
 
     @property
     def comparator(self) -> str:
