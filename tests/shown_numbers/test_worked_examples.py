@@ -78,7 +78,7 @@ def test_a_threshold_keeps_its_cases_beside_its_rival():
         "target": {"matches": "plan"},
     }
     asked = toy_results(design, lambda case: attacks[case["reliability"]], noise=0).about("major_attacks")
-    table = answer_table(asked.answer_with(varying_baselines=False)).head(3)
+    table = answer_table(asked.answer()).head(3)
     assert table["framework"].tolist() == ["snapback", "snapback", "plan"]
     assert table["estimate"].tolist() == pytest.approx([40, 30, 10], abs=1)
 

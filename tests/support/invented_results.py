@@ -1,13 +1,16 @@
 """Cheap results for the tests of answers, most of them with invented runs."""
 
+from functools import partial
+
 import numpy as np
 import pandas as pd
 
-from analysis.answers.words.survival_words import FrameworkWords
+from analysis.answers.cases import Cases
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import OWN, UKRAINE_ALONE
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.range_effects import range_effects
+from analysis.figures.case_rows import Case
 from analysis.results import Results
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.studies import Study
@@ -101,5 +104,12 @@ def simulated(runs=40, days=60, fixed_parameters=True, **fields):
 
 
 def ranking_of(results):
-    """Return the frameworks of a comparison as its answer ranks them."""
-    return FrameworkWords(results.wording, results.about("survival").factorial).cases
+    """Return the design points of a comparison, ranked by survival."""
+    facts, table = results.wording, results.table
+    cases = {
+        point: Case(
+            facts.subject(point), table.row(table.survival, point), war_risk=table.get(facts.risk_key, point)
+        )
+        for point in table.points
+    }
+    return Cases(cases, partial(table.between, table.survival), partial(table.between, facts.risk_key))

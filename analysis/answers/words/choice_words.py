@@ -19,6 +19,7 @@ from analysis.answers.words.level_words import (
 )
 from analysis.effects.factorial import Effect, Factor, Place
 from analysis.wording.case_phrases import either
+from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 
 CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
@@ -58,7 +59,8 @@ class ChoiceWords(LevelWords):
         factor, remedy = self._factors[effect.factor], self._factors[1 - effect.factor]
         label = label_of(factor.key)
         setback = reverse(self._improvement(effect))
-        is_start = setback.start == factor.reported or len(remedy.levels) > len(factor.levels)
+        is_from_plan = setback.start == factor.reported and remedy.reported is not None
+        is_start = is_from_plan or len(remedy.levels) > len(factor.levels)
         is_named = label.setback and (not factor.axis or (setback.end < setback.start) == bool(label.remedy))
         places = (_place(effect, level, remedy.reported or 0) for level in (setback.start, setback.end))
         unremedied = self._between(setback, *places)
@@ -81,7 +83,7 @@ class ChoiceWords(LevelWords):
             return "might make up for" if fraction > MOST else "may not make up for"
         if fraction < LITTLE:
             return "would not make up for"
-        return f"would make up for only {fraction_words(fraction) or 'part'} of the harm from"
+        return f"would make up for {fraction_words(fraction) or 'most'} of the harm from"
 
     def _on_remedy(self, setback: Effect) -> list[str]:
         """Return the clauses on what a remedy does with a setback, and without it."""
@@ -92,7 +94,7 @@ class ChoiceWords(LevelWords):
         verb = self._recovery(setback, usual[0], harmed[0], max(harmed[1:], key=self._score))
         effect = next(each for each in self.judged if each.factor != setback.factor)
         row = FactorLevels(self._factorial, self._scope.strip(), [effect], harmed[0])
-        usual_levels = self.span([self._factorial.known[place] for place in usual], with_unit=True)
+        usual_levels = listed([*map(self._figure, usual)]) + self._unit
         return [
             f"{label_of(remedy.key).remedy} {verb} {label_of(factor.key).setback}",
             f"{as_circumstance(factor, setback.end)}, {row.listing(levels)}",
@@ -135,11 +137,15 @@ class ChoiceWords(LevelWords):
             claim = f"both {topic(factor)} and {topic(other)} matter, and neither clearly matters more"
         else:
             claim = f"{topic(factor)} matters more than {topic(other)}"
-        cases = either([as_circumstance(factor, major.start), as_circumstance(other, minor.start)], "and", 1)
+        cases = [as_circumstance(factor, major.start), as_circumstance(other, minor.start)]
+        are_alike = len({case.split()[0] for case in cases}) == 1
+        origin_case = (
+            either(cases, "and", shared_words=1) if are_alike else ", ".join(sorted(cases, reverse=True))
+        )
         level = self.stating(self._figure(origin) + self._unit)
         return [
             claim,
-            f"{cases}, {level}",
+            f"{origin_case}, {level}",
             f"that becomes {self._figure(larger)} {introduction(factor, major.end)}",
             f"it becomes {self._figure(smaller)} {introduction(other, minor.end)} instead, "
             f"and {self._figure(both)} with both changes",

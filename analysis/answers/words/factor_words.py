@@ -143,7 +143,11 @@ class FactorWords(FactorLevels):
         cases = [introduction(self.factor, level) for level in self.levels]
         most_figures = 2 if all(map(is_close, self.judged)) else 1
         is_flat = not self.has_effect and len({*self.figures(self.levels)}) <= most_figures
-        entries = self._entries(self.levels, False, self._unit)
+        ends = [self.levels[0], self.levels[-1]]
+        has_only_ends = (
+            self.is_scale and not self.has_effect and {*self.figures(ends)} == {*self.figures(self.levels)}
+        )
+        entries = self._entries(ends if has_only_ends else self.levels, False, self._unit)
         if is_flat and all(case.startswith("if ") for case in cases):
             conditions = either([case.removeprefix("if ") for case in cases], shared_words=2)
             entries = [f"it is {self._span} whether {conditions}"]
@@ -218,10 +222,7 @@ class FactorWords(FactorLevels):
         """Return what a `subject` does in the cases that an earlier sentence has named."""
         effect = weightiest(self.judged)
         if not self.has_effect:
-            level = (
-                "" if self._measure.quantity.selected_by else f", at {self._span}"
-            )  # it would rest on few runs
-            return f"{subject} {self.predicate(effect)}{level}"
+            return f"{subject} {self.predicate(effect)}, at {self._span}"
         if self._is_one_course:
             return self._flagged(f"{subject} {movement(effect)} {self._from_and_to(effect)}")
         return self._flagged(f"{subject} is {listed(self._entries(self.levels, True, self._unit))}")
