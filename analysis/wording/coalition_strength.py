@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
+from analysis.wording.conditions import keeps_united_states
 from analysis.wording.notes import Note, Rank
 from environment.data import tables
 from environment.support.formatting import format_percent, listed, who
@@ -18,7 +19,7 @@ MOST_NAMES = 4
 """The number of states that the brief note names. More are counted."""
 
 
-def strength_notes(scenarios: Iterable[Scenario]) -> list[Note]:
+def strength_notes(scenarios: Sequence[Scenario]) -> list[Note]:
     """Return a note on the chosen members' strength and on who sends no combat forces, in a list of one or none."""
     coalition = [state for state in tables.states() if state.group == "coalition"]
     shares = []
@@ -35,13 +36,14 @@ def strength_notes(scenarios: Iterable[Scenario]) -> list[Note]:
         return []
 
     span = " to ".join(dict.fromkeys(map(format_percent, (min(shares), max(shares)))))
-    strength = f"The states named have {span} of the non-US coalition's strength"
+    ally = " and acts alongside the United States" if any(map(keeps_united_states, scenarios)) else ""
+    strength = f"This smaller coalition has {span} of the full one's strength{ally}"
     if not passive_names:
         return [Note(f"{strength}.", Rank.WARNING)]
     names = listed([who(name) for name in sorted(passive_names)])
     verb = "is" if len(passive_names) == 1 else "are"
     text = f"{strength}, and {names} {verb} assumed never to send combat forces."
-    brief = f"{strength}, and {len(passive_names)} of them are assumed never to send combat forces."
+    brief = f"{strength}, and {len(passive_names)} of its members are assumed never to send combat forces."
     return [Note(text, Rank.WARNING, brief=brief if len(passive_names) > MOST_NAMES else "")]
 
 

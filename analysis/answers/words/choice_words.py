@@ -8,6 +8,7 @@ from analysis.answers.words.factor_levels import (
     FactorLevels,
     as_circumstance,
     introduction,
+    reminder,
 )
 from analysis.answers.words.level_words import (
     CLOSE,
@@ -19,7 +20,6 @@ from analysis.answers.words.level_words import (
 )
 from analysis.effects.factorial import Effect, Factor, Place
 from analysis.wording.case_phrases import either
-from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 
 CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
@@ -89,16 +89,18 @@ class ChoiceWords(LevelWords):
         """Return the clauses on what a remedy does with a setback, and without it."""
         factor, remedy = self._factors[setback.factor], self._factors[1 - setback.factor]
         levels = remedy.levels[remedy.reported or 0 :]
-        usual = [_place(setback, setback.start, level) for level in levels]
+        origin = _place(setback, setback.start, levels[0])
         harmed = [_place(setback, setback.end, level) for level in levels]
-        verb = self._recovery(setback, usual[0], harmed[0], max(harmed[1:], key=self._score))
+        best = max(harmed[1:], key=self._score)
+        verb = self._recovery(setback, origin, harmed[0], best)
+        stress = "even" if self._score(origin) > self._score(best) else "but"
         effect = next(each for each in self.judged if each.factor != setback.factor)
         row = FactorLevels(self._factorial, self._scope.strip(), [effect], harmed[0])
-        usual_levels = listed([*map(self._figure, usual)]) + self._unit
+        benchmark = f"{self._figure(origin)}{self._unit} {as_circumstance(factor, setback.start)}"
         return [
             f"{label_of(remedy.key).remedy} {verb} {label_of(factor.key).setback}",
             f"{as_circumstance(factor, setback.end)}, {row.listing(levels)}",
-            f"that compares with {usual_levels} {as_circumstance(factor, setback.start)}",
+            f"that compares with {benchmark}, {stress} {reminder(remedy, levels[0])}",
         ]
 
     def _figure(self, place: Place) -> str:

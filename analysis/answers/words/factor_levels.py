@@ -168,11 +168,14 @@ class FactorLevels(LevelWords):
 
     def figures(self, levels: Sequence[int], source: Factorial | None = None) -> list[str]:
         """Return the quantity, or another arm of it, at some levels; nothing unless it is known at all of them."""
-        known = (source or self._factorial).known
-        places = [self._places.get(level) for level in levels]
-        if not all(place in known for place in places):
-            return []
-        return [self.level(self.shown(known[self._places[level]])) for level in levels]
+        values = [(source or self._factorial).known.get(self._places[level]) for level in levels]
+        known = [self.level(self.shown(value)) for value in values if value is not None]
+        return known if len(known) == len(values) else []
+
+    @property
+    def figures_alone(self) -> list[str]:
+        """The figure with Ukraine alone at each quoted level, if it moves with the factor."""
+        return self.figures(self.levels, self._alone) if self._alone and not self.comparators else []
 
     @property
     def _span(self) -> str:

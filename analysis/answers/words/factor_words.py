@@ -131,6 +131,12 @@ class FactorWords(FactorLevels):
             return [against([f"{self.claim} {old_case}: {listed(figures)}{self._unit}"], self.comparators)]
         if len(figures) == 1 and not self._names_both:
             return [against([f"{self.claim}: it is {first} either way"], self.comparators)]
+        if self.is_pair and effect.is_change and (alone := self.figures_alone):
+            claim = (
+                f"{self.subject} {self.predicate(effect)} {contrast(self.factor, effect.start, effect.end)}"
+            )
+            own = f"{self._from_and_to(effect)} {'with the partners' if self._scope else 'under the plan'}"
+            return [self._flagged(f"{claim}: {own}, and from {alone[1]} to {alone[0]} {ALONE}")]
         level = self.stating(first) if self._is_contribution else first
         return [self._flagged(f"{self.claim}: {against([level], others)}")]
 
@@ -214,15 +220,15 @@ class FactorWords(FactorLevels):
     def as_further_row(self) -> str:
         """Return what the same change does at other levels of the other factors."""
         effect = self.judged[0]
-        if self._is_one_course and effect.is_change:
+        if len(self.levels) == 2 and effect.is_change:
             return self._flagged(f"the same change takes the figure {self._from_and_to(effect)}")
-        return self.in_short("the figure")
+        return self.in_short("the figure", is_listed=True)
 
-    def in_short(self, subject: str) -> str:
-        """Return what a `subject` does in the cases that an earlier sentence has named."""
+    def in_short(self, subject: str, is_listed: bool = False) -> str:
+        """Return what a `subject` does in some named cases. If it `is_listed`, each of them has its level."""
         effect = weightiest(self.judged)
         if not self.has_effect:
             return f"{subject} {self.predicate(effect)}, at {self._span}"
-        if self._is_one_course:
+        if self._is_one_course and not is_listed:
             return self._flagged(f"{subject} {movement(effect)} {self._from_and_to(effect)}")
         return self._flagged(f"{subject} is {listed(self._entries(self.levels, True, self._unit))}")

@@ -30,7 +30,7 @@ class Form(NamedTuple):
     @property
     def sentences(self) -> list[str]:
         """The sentences that are not empty."""
-        texts = [*self.answer, self.certainty, self.comparator, *self.additions, self.trade_off]
+        texts = [*self.answer, self.comparator, self.certainty, *self.additions, self.trade_off]
         return [text for text in texts if text]
 
 

@@ -40,9 +40,6 @@ class GridWords:
         self._inner = self._inner_effects[0].factor
         self._place = self._first_place()
         self.row = self._row(self._place)
-        if alone and not scope and not self.row.comparators and len(self._factors) == 1:
-            self._scope = "under the plan"  # Ukraine alone will have figures of its own
-            self.row = self._row(self._place)
 
     def _priority(self, effects: list[Effect]) -> tuple[bool, ...]:
         """Return a key that puts the inner factor of a grid first. It is one that matters and can be chosen."""
@@ -123,11 +120,10 @@ class GridWords:
             moved = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
             levels = [*self._alone.known.values()] if self.row.level_alone is None else [self.row.level_alone]
             return moved.sentence() if moved else sentence(ALONE, f"it is {self.row.span(levels)}")
-        figures = [] if self.row.comparators else self.row.figures(self.row.levels, self._alone)
-        clause = f"the corresponding figures are {listed(figures)}"
-        if figures and self.row.is_pair:
-            clause = f"the same change takes the figure from {figures[1]} to {figures[0]}"
-        return sentence(ALONE, clause) if figures else ""
+        figures = self.row.figures_alone
+        is_given = not figures or (self.row.is_pair and self.row.has_effect)
+        case = ALONE if self._scope else f"{ALONE} instead of the plan"
+        return "" if is_given else sentence(case, f"the corresponding figures are {listed(figures)}")
 
     @property
     def doubt(self) -> str:
