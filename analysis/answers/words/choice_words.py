@@ -13,6 +13,7 @@ from analysis.answers.words.factor_levels import (
 from analysis.answers.words.level_words import (
     CLOSE,
     LevelWords,
+    degree,
     fraction_words,
     no_difference,
     reverse,
@@ -35,10 +36,6 @@ def is_circumstance(factor: Factor) -> bool:
 
 class ChoiceWords(LevelWords):
     """The words that weigh the two factors of a full grid."""
-
-    @property
-    def _goal(self) -> int:
-        return -1 if self._measure.better == "lower" else 1
 
     def clauses(self) -> list[str]:
         """Return the claim on both factors, and then its evidence; nothing unless they can be weighed."""
@@ -64,7 +61,9 @@ class ChoiceWords(LevelWords):
         is_named = label.setback and (not factor.axis or (setback.end < setback.start) == bool(label.remedy))
         places = (_place(effect, level, remedy.reported or 0) for level in (setback.start, setback.end))
         unremedied = self._between(setback, *places)
-        is_harm = effect.is_change and unremedied.change.is_clear and self._goal * unremedied.change.value < 0
+        is_harm = (
+            effect.is_change and unremedied.change.is_clear and self._direction * unremedied.change.value < 0
+        )
         has_remedy = remedy.axis and label_of(remedy.key).remedy and remedy.reported != remedy.levels[-1]
         return unremedied if is_start and is_named and is_harm and has_remedy else None
 
@@ -76,7 +75,7 @@ class ChoiceWords(LevelWords):
         shortfall = self._between(setback, origin, remedied)
         old, new, recovered = map(self._score, (origin, harmed, remedied))
         fraction = (recovered - new) / (old - new)
-        worst_end = min(self._goal * shortfall.change.low, self._goal * shortfall.change.high)
+        worst_end = min(self._direction * shortfall.change.low, self._direction * shortfall.change.high)
         if fraction >= 1 and worst_end > -CLOSE * shortfall.small.size:
             return "can make up for"
         if fraction >= 1 or not shortfall.is_change:
@@ -107,11 +106,11 @@ class ChoiceWords(LevelWords):
         return self.level(self._factorial.known[place])
 
     def _score(self, place: Place) -> float:
-        return self._goal * self._factorial.known[place]
+        return self._direction * self._factorial.known[place]
 
     def _improvement(self, effect: Effect) -> Effect:
         """Return an effect from the worst level of its factor to the best."""
-        worst, *_, best = sorted(effect.means, key=lambda level: self._goal * effect.means[level])
+        worst, *_, best = sorted(effect.means, key=lambda level: self._direction * effect.means[level])
         return effect._replace(start=worst, end=best)
 
     def _on_weights(self) -> list[str]:
@@ -129,9 +128,9 @@ class ChoiceWords(LevelWords):
         are_both_gains = major.is_change and minor.is_change and is_gain
         if not are_both_gains and (minor.is_change or self._factorial.interaction):
             return []
-        if not major.is_change:
+        if not major.is_change or degree(major) == "slightly":
             levels = self.span([*self._factorial.known.values()], with_unit=True)
-            claim = f"neither {topic(factor)} nor {topic(other)} makes a clear difference"
+            claim = f"neither {topic(factor)} nor {topic(other)} makes {'much' if major.is_change else 'a clear'} difference"
             return [claim, f"in every combination tried, {self.stating(levels)}"]
         if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"

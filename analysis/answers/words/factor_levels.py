@@ -122,8 +122,8 @@ class FactorLevels(LevelWords):
 
     def _gain(self, effect: Effect) -> float:
         """Return a change so that the best case has the highest value or, in a ranking of losses, the worst."""
-        is_reversed = (self._measure.better == "lower") != (self.factor.ranking == "losses")
-        return self._sign * (-effect.change.value if is_reversed else effect.change.value)
+        gain = self._sign * self._direction * effect.change.value
+        return -gain if self.factor.ranking == "losses" else gain
 
     @cached_property
     def _leads(self) -> list[Effect]:
