@@ -97,11 +97,10 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert "Varying many assumptions at once still gives a loss: " in text
-        assert ": 7 percentage points on average, and usually between 4 and 10" in text
-        assert f"The result depends most on {setting_topic('army_exponent')}" in text
-        assert "54%, against 58% with 800,000 soldiers" in text
-        assert "With Ukraine alone instead of the plan, the corresponding figures are 34% and 38%" in text
+        assert "Across a wide range of other assumptions, the loss under the plan is " in text
+        assert "on average (7 percentage points): most results are between 4 and 10" in text
+        assert f"The result clearly depends on {setting_topic('army_exponent')}" in text
+        assert "from 58% to 54% under the plan, and from 38% to 34% with Ukraine alone" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
@@ -187,8 +186,8 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
     cause = ", depending on the size of Ukraine's army."
-    assert f"With Ukraine alone, it is 31 to 38%{cause}" in results.answer().paragraph
-    assert cause in results.about("major_attacks").answer().paragraph
+    assert f"With Ukraine alone, that share is 31 to 38%{cause}" in reading.flat(results.answer().text())
+    assert cause in reading.flat(results.about("major_attacks").answer().text())
     moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 400_000})

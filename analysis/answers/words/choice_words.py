@@ -130,7 +130,8 @@ class ChoiceWords(LevelWords):
             return []
         if not major.is_change or degree(major) == "slightly":
             levels = self.span([*self._factorial.known.values()], with_unit=True)
-            claim = f"neither {topic(factor)} nor {topic(other)} makes {'much' if major.is_change else 'a clear'} difference"
+            size = "much" if major.is_change else "a clear"
+            claim = f"neither {topic(factor)} nor {topic(other)} makes {size} difference"
             return [claim, f"in every combination tried, {self.stating(levels)}"]
         if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"

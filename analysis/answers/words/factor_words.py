@@ -222,13 +222,15 @@ class FactorWords(FactorLevels):
         effect = self.judged[0]
         if len(self.levels) == 2 and effect.is_change:
             return self._flagged(f"the same change takes the figure {self._from_and_to(effect)}")
-        return self.in_short("the figure", is_listed=True)
+        if self.is_scale and self.has_effect:
+            return self._flagged(f"the corresponding figures are {listed(self.figures(self.levels))}")
+        return self.in_short("the figure")
 
-    def in_short(self, subject: str, is_listed: bool = False) -> str:
-        """Return what a `subject` does in some named cases. If it `is_listed`, each of them has its level."""
+    def in_short(self, subject: str) -> str:
+        """Return what a `subject` does in the cases that an earlier sentence has named."""
         effect = weightiest(self.judged)
         if not self.has_effect:
             return f"{subject} {self.predicate(effect)}, at {self._span}"
-        if self._is_one_course and not is_listed:
+        if self._is_one_course:
             return self._flagged(f"{subject} {movement(effect)} {self._from_and_to(effect)}")
         return self._flagged(f"{subject} is {listed(self._entries(self.levels, True, self._unit))}")

@@ -130,9 +130,11 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
     survival = results.tidy("survival").sort_values("reliability")
     for name in russias:
         [row] = [row for row in rows if f"“{name}”" in row]
-        levels = re.findall(r"\b(\d+)% if ", row) or [*re.search(r"from (\d+)% to (\d+)%", row).groups()]
+        levels = (
+            re.findall(r"\b(\d+)% if ", row) or re.findall(r"(\d+)%", row.partition("figures are")[2])[:3]
+        )
         low, middle, high = (f"{100 * x:.0f}" for x in survival.query("russia == @name")["estimate"])
-        assert levels == ([low, middle, high] if row is rows[0] else [low, high])
+        assert levels == [low, middle, high]
 
 
 HIDDEN = {"schedule.secret.day": 0, "schedule.secret.public": 0}

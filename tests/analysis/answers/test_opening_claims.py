@@ -107,15 +107,14 @@ def test_a_remedy_makes_up_for_a_setback_only_if_the_table_says_so(cases):
         results, table = survival_grid({"arrival_hours": [18, 168], "reliability": [0.41, 0.9]}, shares, seed)
         text = text_of(results)
         verb, part = re.search(
-            "more reliable partners (.+) make up for (?:only (.+) of the harm from )?a slower response", text
+            "more reliable partners (.+) make up for (?:(.+) of the harm from )?a slower response", text
         ).groups()
         plan, slow, remedied = table[18, 0.41], table[168, 0.41], table[168, 0.9]
         harmed, usual = re.search(r"slower response\. (.+) That compares with (.+?) when", text).groups()
         quoted = percentages(re.sub(r"(respond|rate of|or) \d+%", "", harmed))
         assert [quoted[0], quoted[-1]] == pytest.approx([100 * slow, 100 * remedied], abs=0.51), text
-        ends = [*map(float, re.findall(r"\d+", usual))]
-        expected_ends = sorted([100 * plan, 100 * table[18, 0.9]])
-        assert [ends[0], ends[-1]] == pytest.approx(expected_ends, abs=0.51), text
+        assert percentages(usual) == pytest.approx([100 * plan], abs=0.51), text
+        assert (", even at the assumed rate" in text) == (remedied < plan), text
         shortfall = results.about("survival").factorial.contrast([(1, 1)], [(0, 0)])
         recovered = (remedied - slow) / (plan - slow)
         low, high = MEANINGS.get(part, (0.8, 1)) if part else RECOVERIES[verb]

@@ -25,7 +25,7 @@ def test_a_change_below_a_twentieth_of_the_level_is_called_small(fall, is_slight
     text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
     assert ("almost no difference" in text) == is_slight
     assert (
-        bool(re.search("only slightly .*: 100 deliveries a year if .* never respond and 9[45] if", text))
+        bool(re.search("falls slightly .*: 100 deliveries a year if .* never respond and 9[45] if", text))
         != is_slight
     )
 
@@ -42,7 +42,7 @@ def test_a_title_names_the_framework_whose_levels_it_gives():
         SCALE | {"framework": [*falls]}, lambda x: 100 - falls[x["framework"]] * x["reliability"]
     )
     assert re.match(r"under the plan, .* falls .* \(from 100 to 60 deliveries", about.finding())
-    assert re.search("snapback .* falls from 100 to 52 ", about.answer().paragraph)
+    assert re.search("snapback .* takes the figure from 100 to 52 ", about.answer().paragraph)
 
 
 @pytest.mark.parametrize(

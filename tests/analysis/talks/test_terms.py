@@ -159,7 +159,7 @@ def test_a_setting_with_named_values_is_compared_in_whole_clauses():
     runs = runs_of([ZONE] * 60, [CEDED] * 20, key="talks.red_lines")
     runs["talks.red_lines"] = runs["talks.red_lines"].map({0: "cost", 1: "russia"})
     finding = TermsResults(talks_experiment(study, runs), ["agreed_line"]).finding()
-    assert finding.startswith("if only Russia treats its red lines as firm, rather than if every party would")
+    assert finding.startswith("if only Russia treats its red lines as firm rather than if every party would")
 
 
 def test_lists_show_the_issues_and_an_option_can_still_be_named():
