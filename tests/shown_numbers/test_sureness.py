@@ -99,7 +99,7 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
         assert "Across a wide range of other assumptions, the loss under the plan is " in text
         assert "on average (7 percentage points): most results are between 4 and 10" in text
-        assert f"The result clearly depends on {setting_topic('army_exponent')}" in text
+        assert f"The size of the effect depends on {setting_topic('army_exponent')}" in text
         assert "from 58% to 54% under the plan, and from 38% to 34% with Ukraine alone" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
