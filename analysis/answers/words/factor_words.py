@@ -149,11 +149,7 @@ class FactorWords(FactorLevels):
         cases = [introduction(self.factor, level) for level in self.levels]
         most_figures = 2 if all(map(is_close, self.judged)) else 1
         is_flat = not self.has_effect and len({*self.figures(self.levels)}) <= most_figures
-        ends = [self.levels[0], self.levels[-1]]
-        has_only_ends = (
-            self.is_scale and not self.has_effect and {*self.figures(ends)} == {*self.figures(self.levels)}
-        )
-        entries = self._entries(ends if has_only_ends else self.levels, False, self._unit)
+        entries = self._entries(self.levels, False, self._unit)
         if is_flat and all(case.startswith("if ") for case in cases):
             conditions = either([case.removeprefix("if ") for case in cases], shared_words=2)
             entries = [f"it is {self._span} whether {conditions}"]
