@@ -26,7 +26,7 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "war_risk": "direct war|war_risk",
     "major_attacks": "major.attacks",
     "lesser_violations": "lesser.violations",
-    "cost": "cost",
+    "cost": "cost|volume of responses",
     "survival": "survival|contribution|gain over|last a year|cease-fires that last",
 }
 UNITS = {

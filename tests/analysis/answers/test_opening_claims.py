@@ -21,6 +21,7 @@ pytestmark = pytest.mark.slow
 
 MEANINGS = {
     "little": (0, 0.25),
+    "slightly": (0, 0.12),
     "about a tenth": (0.07, 0.14),
     "about a sixth": (0.11, 0.2),
     "about a fifth": (0.16, 0.25),

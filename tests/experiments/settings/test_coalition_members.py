@@ -77,7 +77,7 @@ def test_a_later_source_wins():
 def test_a_warning_gives_the_members_strength_and_who_never_fights():
     northern = {KEY: "DNK,FIN,ISL,NOR,SWE,EST,LVA,LTU,POL"}  # 26 of 232 points
     warning = scenario_warnings(resolve(settings=northern))[0].brief
-    assert "have 11% of the whole coalition's strength" in warning
+    assert "has 11% of the full one's strength" in warning
     assert (
         "Finland" in warning
         and "Poland are assumed never to send combat forces" in warning
@@ -86,12 +86,14 @@ def test_a_warning_gives_the_members_strength_and_who_never_fights():
     stronger = resolve(settings={KEY: "UK", "state.UK.strength": 103})  # the others have 206
     fighting = resolve(settings=northern | {"response.fights_no_troops": 0.4})
     warning = scenario_warnings(stronger, fighting)[0]
-    assert warning == "These members have 11% to 33% of the whole coalition's strength."
+    assert warning.startswith("This smaller coalition has 11% to 33% of the full one's strength")
+    assert "combat forces" not in warning
 
 
 def test_the_united_states_is_said_to_take_part_only_if_it_does():
     assert scenario_warnings(resolve(settings={KEY: "UK"}))[1:] == [UNITED_STATES_STAYS]
-    assert scenario_warnings(resolve(settings={KEY: "UK", "state.USA.takes_part": 0}))[1:] == []
+    [warning] = scenario_warnings(resolve(settings={KEY: "UK", "state.USA.takes_part": 0}))
+    assert "United States" not in warning
     assert scenario_warnings(resolve(settings={KEY: "UK,US"}))[1:] == []
     assert scenario_warnings(resolve("multi-tier-europe", settings={KEY: "UK"}))[1:] == []
 
@@ -110,8 +112,8 @@ def test_the_command_and_python_have_the_runs_that_are_set_by_hand(tmp_path, unr
     by_hand = ceasefire.compare(changes=BY_HAND, out=tmp_path / "hand", **SMALL)
     for result in (called, ceasefire.load(tmp_path / "typed")):
         pd.testing.assert_frame_equal(result.runs, by_hand.runs)
-        assert text.startswith(str(result)) and UNITED_STATES_STAYS.beyond_brief in text
-        assert result.answer().paragraph.endswith("The United States still takes part.")
+        assert text.startswith(str(result)) and UNITED_STATES_STAYS in " ".join(text.split())
+        assert result.answer().paragraph.endswith("acts alongside the United States.")
     assert text.startswith("What if the coalition consists only of the United Kingdom and France?")
 
 
