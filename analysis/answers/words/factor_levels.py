@@ -20,7 +20,7 @@ from analysis.answers.words.level_words import (
     is_firm,
     reverse,
 )
-from analysis.effects.factorial import Effect, Factor, Factorial, Place
+from analysis.effects.factorial import Effect, Factor, Factorial, Place, moved
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.wording.case_phrases import either, in_place_of
 from environment.support.formatting import listed
@@ -77,7 +77,7 @@ class FactorLevels(LevelWords):
         self._index = index = effects[0].factor
         self.factor = factorial.layout.factors[index]
         self._label = label_of(self.factor.key)
-        places = {level: (*place[:index], level, *place[index + 1 :]) for level in self.factor.levels}
+        places = {level: moved(place, {index: level}) for level in self.factor.levels}
         self._places = {level: place for level, place in places.items() if place in factorial.known}
         self._means = {level: self.shown(factorial.known[place]) for level, place in self._places.items()}
         self._pivot = self.factor.reported if self.factor.reported in self._places else min(self._places)

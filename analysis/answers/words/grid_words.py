@@ -12,7 +12,7 @@ from analysis.answers.words.factor_words import FactorWords
 from analysis.answers.words.level_words import ascending, doubt_sentence, movement
 from analysis.answers.words.moved_baseline import MovedBaseline
 from analysis.answers.words.statements import sentence
-from analysis.effects.factorial import Effect, Factorial, Place, evenly_chosen, one_for_each_factor
+from analysis.effects.factorial import Effect, Factorial, Place, evenly_chosen, moved, one_for_each_factor
 from analysis.wording.phrases import flagged_in_brackets
 from environment.support.formatting import listed
 
@@ -117,9 +117,9 @@ class GridWords:
         if not self._alone or not self._alone.known:
             return ""
         if self.weighing or not self.has_rows:
-            moved = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
+            baseline = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
             levels = [*self._alone.known.values()] if self.row.level_alone is None else [self.row.level_alone]
-            return moved.sentence() if moved else sentence(ALONE, f"it is {self.row.span(levels)}")
+            return baseline.sentence() if baseline else sentence(ALONE, f"it is {self.row.span(levels)}")
         figures = self.row.figures_alone
         is_given = not figures or (self.row.is_pair and self.row.has_effect)
         case = ALONE if self._scope else f"{ALONE} instead of the plan"
@@ -143,7 +143,7 @@ class GridWords:
         levels = {*evenly_chosen(outer.levels, MOST_ROWS)} - {first_level}
         sentences = []
         for level in sorted(levels, key=lambda level: abs(level - first_level))[1 - MOST_ROWS :]:
-            place = (level, 0) if self._inner else (0, level)
+            place = moved(self._place, {1 - self._inner: level})
             row = self._row(place)
             levels_alone = [each.level_alone for each in (row, self.row) if each.level_alone is not None]
             is_known = len(levels_alone) == 2 and row.are_alike(levels_alone)
