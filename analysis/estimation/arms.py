@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import reduce
 from typing import TYPE_CHECKING, Any
 
@@ -148,6 +148,12 @@ def common_replications(arms: Sequence[Runs]) -> list[Runs]:
     replications_by_arm = [np.asarray(runs["replication"]) for runs in arms]
     shared_replications = reduce(np.intersect1d, replications_by_arm, replications_by_arm[0])
     return [_restricted(runs, shared_replications) for runs in arms]
+
+
+def common_arms(arms: Collection[Arm]) -> list[Arm]:
+    """Return the arms reduced to their common replications."""
+    common = common_replications([arm.runs for arm in arms])
+    return [replace(arm, runs=runs) for arm, runs in zip(arms, common, strict=True)]
 
 
 def _restricted(runs: Runs, replications: NDArray[np.int64]) -> Runs:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import math
 import textwrap
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -21,7 +20,7 @@ from analysis.answers.exports.number_rows import PERCENT, POINTS, NumberRow
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import StudyNotes
-from analysis.estimation.arms import Arm, common_replications
+from analysis.estimation.arms import common_arms
 from analysis.estimation.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimation.estimates import Estimate, rate
 from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_draws
@@ -125,10 +124,7 @@ class Uncertainty(Result):
         self._origin, self._source = origin, source
         self._wording, self._parameters, self._deployment_days = wording, parameters, deployment_days
         arms = wording.table.points[0].arms
-        common = common_replications([arm.runs for arm in arms.values()])
-        self._arms: dict[str, Arm] = {
-            name: replace(arm, runs=runs) for (name, arm), runs in zip(arms.items(), common, strict=True)
-        }
+        self._arms = dict(zip(arms, common_arms(arms.values()), strict=True))
 
     @property
     def _origin_note(self) -> str:
