@@ -50,6 +50,7 @@ from analysis.formats.released_keys import (
 )
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
+from analysis.wording.labels import describe_incentive
 from analysis.wording.phrases import capital
 from analysis.wording.rounding import gain_digits
 from environment.frameworks.framework import Framework
@@ -97,7 +98,6 @@ MEANINGS = {
     f"{SHARE}-war": "Shapley value of {case} in the risk of direct war",
 }
 """Descriptions of the quantities that `analysis.estimation.quantities` does not list."""
-INCENTIVES = {"hardly": "low", "marginally": "medium", "strongly": "high"}
 
 type Key = tuple[str, str, str]
 """Identifies a briefing's estimate by its quantity, Russia's incentive to attack and the simulated case."""
@@ -183,7 +183,7 @@ class Selection:
     def incentive(self, violator: str) -> str:
         """Return a label such as "high incentive" for a value of the setting ``violator``."""
         drawn = self._draws_incentive and violator == own_violator(self.study.loss())
-        return f"{'calibrated' if drawn else INCENTIVES[violator]} incentive"
+        return "calibrated incentive" if drawn else describe_incentive(violator, drawn=False)
 
     @cached_property
     def _draws_incentive(self) -> bool:
