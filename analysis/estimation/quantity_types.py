@@ -198,7 +198,7 @@ class RelativeQuantity:
 
     Parameters
     ----------
-    key, words, head, unit, digits, noun
+    key, words, head, unit, noun
         As for `Quantity`. In the `noun`, ``{baseline}`` is replaced by the name of the baseline.
     of
         The key of the quantity that is compared, whose columns it needs.
@@ -213,5 +213,4 @@ class RelativeQuantity:
     of: str
     kind: Literal["prevented", "change", "split"]
     unit: str = "%"
-    digits: int = 0
     noun: str = ""
