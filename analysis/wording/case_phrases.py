@@ -90,7 +90,7 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
         return CasePhrases(introduction.replace(label, STANDARD), STANDARD)
     if label.endswith("the usual"):
         return CasePhrases(introduction, _in_plain_words(f"at {label.removesuffix('usual')}assumed level"))
-    if introduction == f"if {wording.phrase} is {label}" or label.endswith("%"):
+    if introduction == f"if {wording.phrase} is {label}" or (label.endswith("%") and label in introduction):
         pronoun = "it" if wording.phrase in introduction else "that"
         return CasePhrases(introduction, f"if {pronoun} is {label}")
     is_amount = label[:1].isdigit() and label in introduction
@@ -114,16 +114,27 @@ def either(phrases: Sequence[str], link: str = "or", shared_words: int = 3) -> s
     """
     words = [re.split(f" {UNQUOTED}", phrase) for phrase in phrases]
     start = _shared_length(words)
-    if words[0][start - 1] == "the":
+    if words[0][start - 1] in ("the", *NUMBERS) or words[0][start - 1].isdigit():
         start -= 1
     end = _shared_length([each[start + 1 :][::-1] for each in words])
     is_short = max(map(len, words)) - start - end <= MOST_DIFFERENT_WORDS
     end = end if is_short else 0
     parts = [each[start : len(each) - end] for each in words]
-    if not (all(parts) and (is_short or start >= shared_words)):
+    are_whole = all(part and part[-1] not in ("the", "no") for part in parts)
+    if not (are_whole and (is_short or start >= shared_words)):
         return listed(phrases, link)
     first = words[0]
     return " ".join([*first[:start], listed([*map(" ".join, parts)], link), *first[len(first) - end :]])
+
+
+def without_known_unit(phrase: str, earlier: str) -> str:
+    """Return the phrase for an amount without the closing words that it shares with an `earlier` one.
+
+    >>> without_known_unit("with 60,000 troops", "with 10,000 troops")
+    'with 60,000'
+    """
+    amount = re.fullmatch(r"((?:with|at) [\d,.]+|if .+ (?:hour|day|week|month|year)s?(?= to ))( .+)", phrase)
+    return amount[1] if amount and earlier.endswith(amount[2]) else phrase
 
 
 def in_place_of(new: str, old: str, short_old: str) -> str:
@@ -147,7 +158,7 @@ def _in_plain_words(phrase: str) -> str:
     count = rf"(?<![\d.,])[2-9](?= times){UNQUOTED}"
     phrase = re.sub(day, lambda match: f"after {period(24 * int(match[1]))[0]}", phrase)
     phrase = re.sub(count, lambda match: NUMBERS[int(match[0]) - 1], phrase)
-    return re.sub(f"as usually assumed{UNQUOTED}", "as the model normally assumes", phrase)
+    return re.sub(f"as usually assumed{UNQUOTED}", "as normally assumed", phrase)
 
 
 def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: str) -> list[CasePhrases]:

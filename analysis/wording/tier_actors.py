@@ -27,15 +27,17 @@ def tier_actors(frameworks: Iterable[Framework]) -> dict[str, str]:
     """Return who acts in each tier, by a name such as "tier 3". A tier on which the frameworks differ is left out."""
     from analysis.wording.setting_words import value_words  # it loads NumPy, which the web app starts without
 
-    candidates: dict[str, set[str]] = {}
+    candidates: dict[str, set[tuple[str, str]]] = {}
     for framework in frameworks:
         for number, tier in enumerate(framework.tiers, 1):
+            actor = called = value_words(f"framework.tier_{number}.called", tier.called.value)
             if tier.decision.value == "lead" and tier.lead:
                 actor = f"led by {value_words(f'framework.tier_{number}.lead', tier.lead.value)}"
-            else:
-                actor = value_words(f"framework.tier_{number}.called", tier.called.value)
-            candidates.setdefault(f"tier {number}", set()).add(actor)
-    return {name: actors.pop() for name, actors in candidates.items() if len(actors) == 1}
+            candidates.setdefault(f"tier {number}", set()).add((actor, called))
+    shared = {
+        name: [x[0] for x in zip(*pairs, strict=True) if len({*x}) == 1] for name, pairs in candidates.items()
+    }
+    return {name: names[0] for name, names in shared.items() if names}
 
 
 def with_actors(words: str, actors: Mapping[str, str]) -> str:

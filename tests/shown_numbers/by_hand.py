@@ -15,7 +15,7 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "threshold": "^threshold",
     "agreed_line_withdrawal": "agreed_line_withdrawal|cession",
     "agreed_line_zone": "agreed_line_zone|demilitarised",
-    "agreed_line_current": "agreed_line_current|line of contact",
+    "agreed_line_current": "agreed_line_current|line of contact|contact line",
     "agreed_army_600": "600,000",
     "agreed_army_800": "800,000",
     "no_agreement": "no_agreement|no deal",

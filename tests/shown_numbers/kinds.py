@@ -130,7 +130,7 @@ KINDS = {
         (RELIABILITY,),
         quantities=("survival", "cost", "war_risk"),
         about="",
-        stated=(51.1, 74.55, 630, 1365),
+        stated=(51.1, 74.55),
     ),
     "ranking": Ranking(
         sweep(named={"option": OPTIONS}, figure={"ranking": "gains"}),

@@ -2,6 +2,7 @@
 
 import io
 import json
+import re
 import shutil
 from collections import Counter
 from dataclasses import replace
@@ -97,10 +98,11 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert "Across a wide range of other assumptions, the loss under the plan is " in text
-        assert "on average (7 percentage points): most results are between 4 and 10" in text
+        assert "Under a wide range of other assumptions, this result holds." in text
+        assert "between a loss of 10 and a loss of 4 percentage points, and averages a loss of 7." in text
         assert f"The size of the effect depends on {setting_topic('army_exponent')}" in text
-        assert "from 58% to 54% under the plan, and from 38% to 34% with Ukraine alone" in text
+        assert "54%, against 58% with 800,000 soldiers" in text
+        assert "With Ukraine alone, the same change lowers that share from 38% to 34%" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
@@ -185,9 +187,10 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     """With 400,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
     grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
-    cause = ", depending on the size of Ukraine's army."
-    assert f"With Ukraine alone, that share is 31 to 38%{cause}" in reading.flat(results.answer().text())
-    assert cause in reading.flat(results.about("major_attacks").answer().text())
+    for quantity, levels in (("survival", ["31%", "38%"]), ("major_attacks", None)):
+        paragraph = results.about(quantity).answer().paragraph
+        alone = re.findall(r"When Ukraine's army has .*?, against (\S+) with Ukraine alone", paragraph)
+        assert len({*alone}) == 2 and alone == (levels or alone), paragraph
     moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 400_000})

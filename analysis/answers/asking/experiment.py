@@ -40,8 +40,6 @@ class Experiment(NamedTuple):
         The cases to which the layout is restricted, as a phrase: "at 50% reliability".
     quantities
         The names of all quantities of an answer that has several.
-    varies_assumptions
-        Whether the answer also says how the result fares under other assumptions.
     """
 
     facts: StudyNotes
@@ -56,7 +54,6 @@ class Experiment(NamedTuple):
     same_days_for: Collection[str] = ()
     scope: str = ""
     quantities: Sequence[str] = ()
-    varies_assumptions: bool = False
 
     @classmethod
     def of(cls, facts: StudyNotes) -> Experiment:

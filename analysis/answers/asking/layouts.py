@@ -124,6 +124,7 @@ def what_if_layout(
         if unchanged.reminder in (WITHOUT_CHANGE, WITHOUT_CHANGES) and facts.only_subject == "the plan":
             unchanged = CasePhrases(CURRENT_PLAN, CURRENT_PLAN)
         change = _with_phrases(facts, change, [unchanged, changed])
+        change = replace(change, reported=None if settings.keys() & facts.study.settings.keys() else 0)
     cells = {}
     for place, cell in before.cells.items():
         # For each unchanged design point, `after` has consecutive points: one per change.
@@ -211,6 +212,8 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     if not is_scale:
         return factor
     if key == setting:
+        rise, fall = map(facts.with_actors, (label_of(key).trend, label_of(key).decline))
+        factor = replace(factor, rise=rise, fall=fall)
         return replace(factor, axis=facts.with_actors(axis_label(key)), is_share=is_share(setting))
     axis = f"{factor.head} ({axis_label(setting)})"
     return replace(factor, axis=axis, is_share=is_share(setting))

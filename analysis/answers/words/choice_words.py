@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from analysis.answers.words.factor_levels import (
+    ALONE,
     LITTLE,
     MOST,
-    FactorLevels,
+    against,
     as_circumstance,
     introduction,
     reminder,
@@ -19,10 +20,10 @@ from analysis.answers.words.level_words import (
     reverse,
     topic,
 )
-from analysis.effects.factorial import Effect, Factor, Place
-from analysis.wording.case_phrases import either
+from analysis.effects.factorial import Effect, Factor, Factorial, Place
 from experiments.settings.labels import label_of
 
+ENOUGH = "can make up for"
 CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
 """The settings that nobody can choose, besides those on the model's own scales."""
 
@@ -37,15 +38,31 @@ def is_circumstance(factor: Factor) -> bool:
 class ChoiceWords(LevelWords):
     """The words that weigh the two factors of a full grid."""
 
-    def clauses(self) -> list[str]:
+    def clauses(self, alone: Factorial | None) -> list[str]:
         """Return the claim on both factors, and then its evidence; nothing unless they can be weighed."""
         has_turn = any(effect.turn is not None for effect in self._factorial.listed)
-        if len(self.judged) != 2 or has_turn or any(factor.key == "case" for factor in self._factors):
+        if len(self.main_effects) != 2 or has_turn or any(factor.key == "case" for factor in self._factors):
             return []
         if any(map(is_circumstance, self._factors)) or self._measure.selection.baseline:
             return []
-        setbacks = [*filter(None, map(self._setback, self.judged))]
-        return self._on_remedy(setbacks[0]) if self._measure.better and setbacks else self._on_weights()
+        setbacks = [*filter(None, map(self._setback, self.main_effects))] if self._measure.better else []
+        return self._on_remedy(setbacks[0], alone) if setbacks else self._on_weights(alone)
+
+    def _evidence(self, first: Effect, second: Effect, alone: Factorial | None) -> list[str]:
+        """Return the clauses on the figures at both ends of the `first` effect, at each end of the `second`."""
+        factor, other = self._factors[first.factor], self._factors[second.factor]
+        clauses: list[str] = []
+        for level in (second.start, second.end):
+            old, new = (self._figure(_place(first, end, level)) for end in (first.start, first.end))
+            entries = [f"these figures become {old}", new]
+            if not clauses:
+                entries[0] = f"{self.stating(old + self._unit)} {introduction(factor, first.start)}"
+                entries[1] += f" {reminder(factor, first.end)}"
+            level_alone = alone.known.get(_place(first, first.start, level)) if alone else None
+            comparator = "" if level_alone is None else f"{self.level(level_alone)} {ALONE}"
+            comparators = [] if comparator in "".join(clauses) else [comparator]
+            clauses.append(f"{as_circumstance(other, level)}, {against(entries, comparators)}")
+        return clauses
 
     def _setback(self, effect: Effect) -> Effect | None:
         """Return an effect that does harm, if it has a name and more of the other factor is a remedy.
@@ -56,6 +73,8 @@ class ChoiceWords(LevelWords):
         factor, remedy = self._factors[effect.factor], self._factors[1 - effect.factor]
         label = label_of(factor.key)
         setback = reverse(self._improvement(effect))
+        if factor.reported not in (None, setback.end):
+            setback = setback._replace(start=factor.reported or 0)
         is_from_plan = setback.start == factor.reported and remedy.reported is not None
         is_start = is_from_plan or len(remedy.levels) > len(factor.levels)
         is_named = label.setback and (not factor.axis or (setback.end < setback.start) == bool(label.remedy))
@@ -77,30 +96,24 @@ class ChoiceWords(LevelWords):
         fraction = (recovered - new) / (old - new)
         worst_end = min(self._direction * shortfall.change.low, self._direction * shortfall.change.high)
         if fraction >= 1 and worst_end > -CLOSE * shortfall.small.size:
-            return "can make up for"
+            return ENOUGH
         if fraction >= 1 or not shortfall.is_change:
-            return "might make up for" if fraction > MOST else "may not make up for"
+            return "might make up for" if fraction > MOST else "would probably not make up fully for"
         if fraction < LITTLE:
             return "would not make up for"
         return f"would make up for {fraction_words(fraction) or 'most'} of the harm from"
 
-    def _on_remedy(self, setback: Effect) -> list[str]:
+    def _on_remedy(self, setback: Effect, alone: Factorial | None) -> list[str]:
         """Return the clauses on what a remedy does with a setback, and without it."""
         factor, remedy = self._factors[setback.factor], self._factors[1 - setback.factor]
         levels = remedy.levels[remedy.reported or 0 :]
         origin = _place(setback, setback.start, levels[0])
-        harmed = [_place(setback, setback.end, level) for level in levels]
-        best = max(harmed[1:], key=self._score)
-        verb = self._recovery(setback, origin, harmed[0], best)
-        stress = "even" if self._score(origin) > self._score(best) else "but"
-        effect = next(each for each in self.judged if each.factor != setback.factor)
-        row = FactorLevels(self._factorial, self._scope.strip(), [effect], harmed[0])
-        benchmark = f"{self._figure(origin)}{self._unit} {as_circumstance(factor, setback.start)}"
-        return [
-            f"{label_of(remedy.key).remedy} {verb} {label_of(factor.key).setback}",
-            f"{as_circumstance(factor, setback.end)}, {row.listing(levels)}",
-            f"that compares with {benchmark}, {stress} {reminder(remedy, levels[0])}",
-        ]
+        harmed, *remedied = (_place(setback, setback.end, level) for level in levels)
+        verbs = {place: self._recovery(setback, origin, harmed, place) for place in remedied}
+        best = next((place for place in remedied if verbs[place] == ENOUGH), max(remedied, key=self._score))
+        cure = setback._replace(factor=1 - setback.factor, start=levels[0], end=best[1 - setback.factor])
+        claim = f"{label_of(remedy.key).remedy} {verbs[best]} {label_of(factor.key).setback}"
+        return [claim, *self._evidence(setback, cure, alone)]
 
     def _figure(self, place: Place) -> str:
         return self.level(self._factorial.known[place])
@@ -113,9 +126,9 @@ class ChoiceWords(LevelWords):
         worst, *_, best = sorted(effect.means, key=lambda level: self._direction * effect.means[level])
         return effect._replace(start=worst, end=best)
 
-    def _on_weights(self) -> list[str]:
+    def _on_weights(self, alone: Factorial | None) -> list[str]:
         """Return the clauses on what each factor gains from the worst case; nothing if a clear gain is then absent."""
-        first, second = map(self._improvement, self.judged)
+        first, second = map(self._improvement, self.main_effects)
         origin, both = _place(first, first.start, second.start), _place(first, first.end, second.end)
         gains = {
             _place(first, first.end, second.start): first,
@@ -139,19 +152,7 @@ class ChoiceWords(LevelWords):
             claim = f"both {topic(factor)} and {topic(other)} matter, and neither clearly matters more"
         else:
             claim = f"{topic(factor)} matters more than {topic(other)}"
-        cases = [as_circumstance(factor, major.start), as_circumstance(other, minor.start)]
-        are_alike = len({case.split()[0] for case in cases}) == 1
-        origin_case = (
-            either(cases, "and", shared_words=1) if are_alike else ", ".join(sorted(cases, reverse=True))
-        )
-        level = self.stating(self._figure(origin) + self._unit)
-        return [
-            claim,
-            f"{origin_case}, {level}",
-            f"that becomes {self._figure(larger)} {introduction(factor, major.end)}",
-            f"it becomes {self._figure(smaller)} {introduction(other, minor.end)} instead, "
-            f"and {self._figure(both)} with both changes",
-        ]
+        return [claim, *self._evidence(major, minor, alone)]
 
 
 def _place(effect: Effect, level: int, other_level: int) -> Place:

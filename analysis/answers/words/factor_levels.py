@@ -5,24 +5,25 @@ A *scale* is a numeric factor. The *pivot* is the level with which the others ar
 
 from __future__ import annotations
 
-import math
 import re
 from collections.abc import Callable, Sequence
 from functools import cached_property
-from itertools import groupby
+from itertools import groupby, pairwise, product
+from operator import itemgetter
 
+from analysis.answers.words.effect_words import weight
 from analysis.answers.words.level_words import (
     SLIGHT,
     LevelWords,
     ascending,
     degree,
-    fraction_words,
     is_firm,
     reverse,
 )
 from analysis.effects.factorial import Effect, Factor, Factorial, Place, moved
 from analysis.estimation.estimate_table import UKRAINE_ALONE
-from analysis.wording.case_phrases import either, in_place_of
+from analysis.estimation.verdicts import is_change
+from analysis.wording.case_phrases import either, in_place_of, without_known_unit
 from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 
@@ -30,8 +31,6 @@ MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
 LITTLE, MOST, ALL = 0.2, 0.6, 0.95
 """The fraction below which a part is little, and those from which it is most or all."""
-STEADY = 0.02
-"""The relative spread up to which the levels with Ukraine alone are given as one."""
 ALONE = f"with {UKRAINE_ALONE}"
 
 
@@ -83,7 +82,25 @@ class FactorLevels(LevelWords):
         self._pivot = self.factor.reported if self.factor.reported in self._places else min(self._places)
         is_plan_and_another = self._pivot == self.factor.reported and len(self._places) == 2
         self.is_scale = bool(self.factor.axis) and not (self.factor.has_reference or is_plan_and_another)
+        if self._is_uneven if self.is_scale else self._differs_only_elsewhere:
+            self.is_scale, self._pivot = False, effects[0].start
         self.is_pair = not self.is_scale and len(self._places) == 2
+
+    @property
+    def _differs_only_elsewhere(self) -> bool:
+        """Whether the leading change is clear, although no case clearly differs from the pivot."""
+        from_pivot = [self._effect(self._pivot, level) for level in self._places if level != self._pivot]
+        return self._effects[0].is_change and len(from_pivot) > 1 and not any(x.is_change for x in from_pivot)
+
+    @property
+    def _is_uneven(self) -> bool:
+        """Whether a clear change without a turn lies within a scale, or a step goes markedly the other way."""
+        effect = self._effects[0]
+        steps = [new - old for old, new in pairwise(self._means.values())]
+        noise = effect.small.size if len(steps) < MOST_LEVELS else LITTLE * abs(effect.change.value)
+        goes_both_ways = steps and min(max(steps), -min(steps)) > noise
+        is_within = {effect.start, effect.end} != {min(self._places), max(self._places)}
+        return effect.is_change and effect.turn is None and bool(goes_both_ways or is_within)
 
     def _effect(self, start: int, end: int) -> Effect:
         """Return the change between two levels, with the verdict of the table if that has it and the levels agree."""
@@ -99,69 +116,80 @@ class FactorLevels(LevelWords):
 
     @cached_property
     def judged(self) -> list[Effect]:
-        """The change along a scale, or those from the pivot to the other quoted cases, the best first."""
+        """The change along a scale, or those from the pivot to the other quoted cases, the most telling first."""
         if self.is_scale:
-            leading = self._effects[0] if self._descends else ascending(self._effects[0], self.factor)
+            rise = ascending(self._effects[0], self.factor)
+            leading = reverse(rise) if self._descends else rise
             return [self._effect(leading.start, leading.end)]
         levels = [level for level in self._places if level != self._pivot]
         if len(levels) >= MOST_LEVELS:
-            firsts = [first for first, *_ in self._factorial.stated if first.factor == self._index]
-            stated = {level for first in firsts for level in (first.start, first.end)}
+            firsts = [first for first, *_ in (self._effects, *self._factorial.stated)]
+            stated = {level for x in firsts if x.factor == self._index for level in (x.start, x.end)}
             levels = [level for level in levels if level in stated]
-        return sorted((self._effect(self._pivot, level) for level in levels), key=self._gain, reverse=True)
+        effects = sorted((self._effect(self._pivot, level) for level in levels), key=weight, reverse=True)
+        sought = self._ranking[: self._ranking.index(self._pivot)] if self.factor.ranking else []
+        return sorted(effects, key=lambda effect: not (effect.is_change and effect.end in sought))
 
     @property
     def _descends(self) -> bool:
-        """Whether a scale is read downwards, because its highest value is that of the plan as reported."""
-        return bool(self._label.decline) and self._pivot == max(self._places)
+        """Whether a scale is read downwards: from the plan as reported or, if only a decline has a name, past it."""
+        is_past = self._pivot > min(self._places) and not (self._label.remedy or self._label.setback)
+        is_from_top = self._pivot == max(self._places)
+        return bool(self.factor.fall) and (is_from_top or is_past or not self.factor.rise)
+
+    @property
+    def effect(self) -> Effect:
+        """The weightiest of the `judged` changes."""
+        return self.judged[0]
 
     @property
     def has_effect(self) -> bool:
         """Whether the quantity rises, falls or turns."""
-        return any(each.is_change or each.turn is not None for each in self.judged)
-
-    def _gain(self, effect: Effect) -> float:
-        """Return a change so that the best case has the highest value or, in a ranking of losses, the worst."""
-        gain = self._sign * self._direction * effect.change.value
-        return -gain if self.factor.ranking == "losses" else gain
+        return self.effect.is_change or self.effect.turn is not None
 
     @cached_property
-    def _leads(self) -> list[Effect]:
-        """The changes from each other case to one that is well ahead of them all; empty if there is no such case."""
+    def _ranking(self) -> list[int]:
+        """The levels from the best to the worst or, in a ranking of losses, the reverse."""
+        sign = self._sign * self._direction * (1 if self.factor.ranking == "losses" else -1)
+        return sorted(self._places, key=lambda level: sign * self._means[level])
+
+    @cached_property
+    def _leaders(self) -> list[int]:
+        """The first few of several cases, if each is well ahead of all others and is not the unchanged plan."""
         if self.is_scale or self.is_pair or len(self._places) > MOST_LEVELS:
             return []
-        best, *others = sorted(self._places, key=lambda level: -self._gain(self._effect(self._pivot, level)))
-        leads = [self._effect(other, best) for other in others]
-        return leads if all(is_firm(lead) and degree(lead) != "slightly" for lead in leads) else []
+        rest = [level for level in self._ranking[1:] if self._is_behind(level, self._ranking[0])]
+        leaders = [level for level in self._ranking if level not in rest]
+        is_news = self.factor.reported not in leaders or self.factor.key == "framework"
+        are_ahead = rest and all(self._is_behind(*pair) for pair in product(rest, leaders))
+        return leaders if is_news and are_ahead else []
+
+    def _is_behind(self, level: int, leader: int) -> bool:
+        lead = self._effect(level, leader)
+        return is_firm(lead) and degree(lead) != "slightly"
 
     @cached_property
     def levels(self) -> list[int]:
-        """The quoted levels in their order. Any case that the claim names comes first."""
-        effect = self.judged[0]
-        if self.is_pair:
-            return [effect.end, effect.start]
-        if self._leads:
-            return [self._leads[0].end, *(lead.start for lead in self._leads)]
+        """The quoted levels in their order. Any cases that the claim names come first."""
+        if self._leaders:
+            return [*dict.fromkeys([*self._leaders, *self._ranking])]
         if not self.is_scale:
-            return [self._pivot, *(each.end for each in self.judged)]
+            return [self.effect.end, self._pivot, *(each.end for each in self.judged[1:])]
         levels = sorted(self._places, reverse=self._descends)
-        notable = {levels[0], levels[-1], effect.start, effect.end, effect.turn, self.factor.reported}
+        notable = {levels[0], levels[-1], self.effect.turn, self.factor.reported}
         return [level for level in levels if len(levels) <= MOST_LEVELS or level in notable]
 
     @property
-    def _spans_scale(self) -> bool:
-        """Whether the judged change is that between the ends of a scale."""
-        effect = self.judged[0]
-        return self.is_scale and (effect.start, effect.end) == (self.levels[0], self.levels[-1])
+    def ends(self) -> list[int]:
+        """The two levels of a change that sums up all levels: a pair, or a scale without a turn; otherwise none."""
+        is_one_course = self.is_pair or (self.is_scale and self.effect.turn is None)
+        return [self.effect.start, self.effect.end] if is_one_course else []
 
     @property
-    def _is_one_course(self) -> bool:
-        """Whether one change, between two cases or without a turn along a whole scale, sums up all levels."""
-        return self.is_pair or (self._spans_scale and self.judged[0].turn is None)
-
-    def listing(self, levels: Sequence[int]) -> str:
-        """Return a clause with the quantity at some levels, without a claim."""
-        return _series(self._entries(levels, False, self._unit, self.stating))
+    def trend_names_factor(self) -> bool:
+        """Whether the words for a move along a scale say enough for the short phrases of its levels."""
+        has_words = self.factor.rise or self.factor.fall
+        return self.is_scale and bool(has_words and (self._label.places or self._label.is_abstract))
 
     def _figure(self, level: int) -> str:
         return self.level(self._means[level])
@@ -172,17 +200,12 @@ class FactorLevels(LevelWords):
         known = [self.level(self.shown(value)) for value in values if value is not None]
         return known if len(known) == len(values) else []
 
-    @property
-    def figures_alone(self) -> list[str]:
-        """The figure with Ukraine alone at each quoted level, if it moves with the factor."""
-        return self.figures(self.levels, self._alone) if self._alone and not self.comparators else []
+    def _span(self, levels: Sequence[int]) -> str:
+        return self.span([self._means[level] for level in levels], with_unit=True)
 
     @property
-    def _span(self) -> str:
-        return self.span([self._means[level] for level in self.levels], with_unit=True)
-
-    def _from_and_to(self, effect: Effect) -> str:
-        return f"from {self._figure(effect.start)} to {self._figure(effect.end)}{self._unit}"
+    def _from_and_to(self) -> str:
+        return f"from {self._figure(self.effect.start)} to {self._figure(self.effect.end)}{self._unit}"
 
     def _entries(
         self, levels: Sequence[int], is_named: bool, unit: str = "", stating: Callable[[str], str] = str
@@ -192,55 +215,59 @@ class FactorLevels(LevelWords):
         Unless the factor `is_named`, it is introduced with each level up to the first that shows its scale.
         """
         cases = []
-        for figure, (*equal_levels,) in groupby(levels, key=self._figure):
-            for level in equal_levels:
-                cases.append((figure, self._phrase(level, is_named)))
-                is_named = is_named or self._label.is_abstract
-            is_named = is_named or any(self.factor.values[level] for level in equal_levels)
+        for level in levels:
+            phrase = self._phrase(level, is_named)
+            cases.append(((self._figure(level), self._mark(level, phrase), phrase.split()[0]), phrase))
+            is_named = is_named or self._label.is_abstract or bool(self.factor.values[level])
         entries: list[str] = []
-        for (figure, _), group in groupby(cases, key=lambda case: (case[0], case[1].split()[0])):
+        previous = ""
+        for (figure, mark, _), group in groupby(cases, key=itemgetter(0)):
             phrases = either([phrase for _, phrase in group])
-            entries.append(f"{figure if entries else stating(figure + unit)} {phrases}")
+            figure = figure if entries else stating(figure + unit)
+            entries.append(f"{figure} {without_known_unit(phrases, previous)}{mark}")
+            previous = phrases
         return entries
+
+    def _mark(self, level: int, phrase: str) -> str:
+        """Return the words that mark the plan's value on the only scale, unless its phrase does that."""
+        is_reported = self.is_scale and level == self.factor.reported and self.factor.values[level]
+        is_needed = self.has_effect and len(self._factors) == 1 and not re.search("assum|plan", phrase)
+        return " (the central assumption)" if is_reported and is_needed else ""
 
     def _phrase(self, level: int, is_named: bool) -> str:
         """Return the phrase for a level. One of several unlike cases says nothing about the others."""
-        if is_named and self.is_scale and self.factor.is_share and self._measure.scale == 1:
-            return f"at {self.factor.labels[level]}"
-        is_noun = not self.is_scale and not introduction(self.factor, level).startswith("if ")
+        is_noun = not self.factor.axis and not introduction(self.factor, level).startswith("if ")
         are_unlike = (self.factor.key in ("framework", "case") or is_noun) and not self.is_pair
         return (reminder if is_named and not are_unlike else introduction)(self.factor, level)
 
-    def _loss(self, start: int, end: int) -> float:
-        """Return the fall between two levels as a fraction of the first one's gain over Ukraine alone."""
-        return -self._fraction(self._means[start], self._means[end], base=self.level_alone or 0)
+    def _loss(self, level: int) -> float:
+        """Return the fall to a level as a fraction of the gain over Ukraine alone at the start of the `effect`."""
+        return -self._fraction(self._means[self.effect.start], self._means[level], base=self.level_alone or 0)
 
-    def _lost_part(self, effect: Effect) -> str:
-        """Return the part of the plan's gain over Ukraine alone that a change costs, in words; otherwise nothing."""
-        is_from_plan = self._is_plan and (self.factor.has_reference or effect.start == self.factor.reported)
-        is_loss = self._is_one_course and effect.is_change and effect.change.value < 0
-        if not (is_from_plan and is_loss and self._counts_ceasefires and self.comparators):
-            return ""
+    @property
+    def _is_loss_of_benefit(self) -> bool:
+        """Whether the `effect` costs part of a clear gain of the plan over Ukraine alone."""
+        effect = self.effect
+        is_from_plan = self.factor.has_reference or self.factor.reported in {*self.levels} - {effect.end}
+        is_fall = self.ends and effect.is_change and effect.change.value < 0
+        if not (self._is_plan and is_from_plan and is_fall and self._counts_ceasefires and self.comparators):
+            return False
         old_gain = self._factorial.selecting(baseline=UKRAINE_ALONE).estimate(self._places[effect.start])
-        loss = self._loss(effect.start, effect.end)
-        if math.isnan(loss) or not old_gain.low > SLIGHT * effect.small.size:
-            return ""
-        if loss < LITTLE and self.factor.key == "framework":  # it need not be a weakened plan
-            return ""
-        return "little" if loss < LITTLE else "all" if loss >= ALL else fraction_words(loss) or "nearly all"
+        least_loss = LITTLE if self.factor.key == "framework" else 0  # a rival need not be a weakened plan
+        return self._loss(effect.end) >= least_loss and old_gain.low > SLIGHT * effect.small.size
 
     @cached_property
     def level_alone(self) -> float | None:
         """The quantity with Ukraine alone; None if it has none, or if it moves with a setting."""
         known = self._alone.known if self._alone else {}
-        places = (self._places[self._pivot], *self._places.values())
-        values = [known[place] for place in places if place in known]
-        return values[0] if values and (self.are_alike(values) or self.factor.key == "framework") else None
-
-    def are_alike(self, values: Sequence[float]) -> bool:
-        """Return whether some levels with Ukraine alone can be given as one."""
-        is_steady = max(values) - min(values) < min(self.judged[0].small.size, STEADY * max(values))
-        return is_steady or len({*map(self.level, values)}) == 1
+        places = [place for place in (self._places[self._pivot], *self._places.values()) if place in known]
+        if not (self._alone and places):
+            return None
+        lowest, highest = min(places, key=known.__getitem__), max(places, key=known.__getitem__)
+        spread = self._alone.contrast([highest], [lowest]).corrected(self.effect.comparisons)
+        are_distinct = self.level(known[lowest]) != self.level(known[highest])
+        moves = are_distinct and is_change(spread, self.effect.small)
+        return None if moves and self.factor.key != "framework" else known[places[0]]
 
     @property
     def comparators(self) -> list[str]:

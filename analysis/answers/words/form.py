@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from analysis.answers.answer import Answer
+from analysis.answers.words.level_words import TOO_FEW
 from analysis.wording.notes import RESTS_ON_GOOD_FAITH, without_basis
 
 USUAL_WORDS = 70
@@ -17,7 +18,8 @@ BASIS = "what the result rests on"
 class Form(NamedTuple):
     """The sentences of a paragraph, in their order. All but the `answer` may be empty.
 
-    `additions` are on further quantities or cases. A trade-off that `warns` matters more than the basis.
+    `rows` are on further cases, and `additions` on further quantities.
+    A trade-off that `warns` matters more than the basis.
     """
 
     answer: list[str]
@@ -26,11 +28,12 @@ class Form(NamedTuple):
     additions: Sequence[str] = ()
     trade_off: str = ""
     warns: bool = False
+    rows: Sequence[str] = ()
 
     @property
     def sentences(self) -> list[str]:
         """The sentences that are not empty."""
-        texts = [*self.answer, self.comparator, self.certainty, *self.additions, self.trade_off]
+        texts = [*self.answer, *self.rows, self.comparator, self.certainty, *self.additions, self.trade_off]
         return [text for text in texts if text]
 
 
@@ -42,8 +45,9 @@ def shortened(answer: Answer, form: Form) -> Answer:
     """
     if RESTS_ON_GOOD_FAITH in answer.lead and len(answer.lead.split()) > USUAL_WORDS:
         answer = _without(answer, [BASIS])
-    warning = form.trade_off if form.warns else ""
-    parts = [*reversed(form.additions), warning, BASIS, form.trade_off, form.comparator, form.certainty]
+    cautions = [form.certainty if form.certainty == TOO_FEW else "", form.trade_off if form.warns else ""]
+    asked_parts = [*form.additions, *reversed(form.rows)]
+    parts = [*asked_parts, *cautions, BASIS, form.trade_off, form.comparator, form.certainty]
     omitted = [part for part in parts if part in (BASIS, *answer.sentences)]
     for part in parts:
         others = [other for other in omitted if other != part]

@@ -7,7 +7,7 @@ from functools import cached_property
 
 from analysis.answers.words.choice_words import ChoiceWords, is_circumstance
 from analysis.answers.words.effect_words import EffectWords, weightiest
-from analysis.answers.words.factor_levels import ALONE, against, as_circumstance
+from analysis.answers.words.factor_levels import ALONE, as_circumstance
 from analysis.answers.words.factor_words import FactorWords
 from analysis.answers.words.level_words import ascending, doubt_sentence, movement
 from analysis.answers.words.moved_baseline import MovedBaseline
@@ -34,7 +34,7 @@ class GridWords:
         is_full = len(factorial.known) == math.prod(len(factor.levels) for factor in self._factors)
         self._is_grid = len(self._factors) == 2 and is_full and not factorial.layout.wanted
         self.has_rows = self._is_grid or len(self._factors) == 1
-        self.weighing = ChoiceWords(factorial, scope).clauses() if self._is_grid else []
+        self.weighing = ChoiceWords(factorial, scope).clauses(alone) if self._is_grid else []
         self._comparisons = sorted(one_for_each_factor(factorial.stated), key=self._priority)
         self._inner_effects = self._comparisons[0]
         self._inner = self._inner_effects[0].factor
@@ -85,10 +85,31 @@ class GridWords:
             clauses = [f"{self.row.subject} {trends}", f"across all cases, it is {levels}"]
         elif self.weighing:
             clauses = self.weighing
+        elif claim := self._shared_claim:
+            clauses = [
+                claim,
+                f"{self._case(self._place)}, {self.row.as_row(self.row.comparators, is_first=True)}",
+            ]
         else:
             clauses = self.row.clauses()
             opening = ", ".join(filter(None, [opening, self._case(self._place)]))
         return [sentence(opening, clauses[0]), *map(sentence, clauses[1:])]
+
+    @cached_property
+    def _other_places(self) -> list[Place]:
+        """A point of each further row of a grid, the nearest first."""
+        if not self._case(self._place) or self.weighing:
+            return []
+        outer = 1 - self._inner
+        levels = {*evenly_chosen(self._factors[outer].levels, MOST_ROWS)} - {self._place[outer]}
+        nearest = sorted(levels, key=lambda level: abs(level - self._place[outer]))
+        return [moved(self._place, {outer: level}) for level in nearest[1 - MOST_ROWS :]]
+
+    @property
+    def _shared_claim(self) -> str:
+        """The most specific claim that holds in all quoted rows of a grid; empty if there is none."""
+        rows = [*map(self._row, self._other_places)]
+        return next((claim for claim in self.row.claims if rows and all(claim in x.claims for x in rows)), "")
 
     def finding(self) -> str:
         """Return the answer as a clause, for a title."""
@@ -114,16 +135,13 @@ class GridWords:
     @property
     def comparator(self) -> str:
         """The sentence on Ukraine alone, unless the first row has that level."""
-        if not self._alone or not self._alone.known:
+        is_given = len(self.weighing) > 2 or (self.has_rows and not self.weighing and self.row.comparators)
+        if is_given or not (self._alone and self._alone.known):
             return ""
-        if self.weighing or not self.has_rows:
-            baseline = MovedBaseline.of(self._factorial, [factor.key for factor in self._factors])
-            levels = [*self._alone.known.values()] if self.row.level_alone is None else [self.row.level_alone]
-            return baseline.sentence() if baseline else sentence(ALONE, f"it is {self.row.span(levels)}")
-        figures = self.row.figures_alone
-        is_given = not figures or (self.row.is_pair and self.row.has_effect)
-        case = ALONE if self._scope else f"{ALONE} instead of the plan"
-        return "" if is_given else sentence(case, f"the corresponding figures are {listed(figures)}")
+        if baseline := MovedBaseline.of(self._factorial, [factor.key for factor in self._factors]):
+            return baseline.sentence(self.row.ends)
+        levels = [*self._alone.known.values()] if self.row.level_alone is None else [self.row.level_alone]
+        return sentence(ALONE, f"it is {self.row.span(levels)}")
 
     @property
     def doubt(self) -> str:
@@ -134,19 +152,14 @@ class GridWords:
         changes = [effect.change for effect in effects if not effect.is_change]
         return doubt_sentence(changes, effects[0].small, self._factorial.measure)
 
-    @cached_property
-    def additions(self) -> list[str]:
+    @property
+    def further_rows(self) -> list[str]:
         """A sentence on each further row of a grid."""
-        if not self._case(self._place) or self.weighing:
-            return []
-        outer, first_level = self._factors[1 - self._inner], self._place[1 - self._inner]
-        levels = {*evenly_chosen(outer.levels, MOST_ROWS)} - {first_level}
         sentences = []
-        for level in sorted(levels, key=lambda level: abs(level - first_level))[1 - MOST_ROWS :]:
-            place = moved(self._place, {1 - self._inner: level})
+        for place in self._other_places:
             row = self._row(place)
-            levels_alone = [each.level_alone for each in (row, self.row) if each.level_alone is not None]
-            is_known = len(levels_alone) == 2 and row.are_alike(levels_alone)
-            clause = against([row.as_further_row()], [] if is_known else row.comparators)
+            alone = [] if row.comparators == self.row.comparators else row.comparators
+            has_room = row.has_effect and len(self._other_places) * len(row.levels) <= MOST_ROWS
+            clause = row.as_row(alone) if has_room else row.in_brief("the figure", comparators=alone)
             sentences.append(sentence(self._case(place), clause))
         return sentences

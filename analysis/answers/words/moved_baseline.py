@@ -9,7 +9,6 @@ from analysis.answers.exports.number_rows import NumberRow, effect_rows
 from analysis.answers.words.level_words import LevelWords, topic
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from environment.support.formatting import listed
 
 
 class MovedBaseline(NamedTuple):
@@ -40,16 +39,17 @@ class MovedBaseline(NamedTuple):
         ]
         return cls(alone, max(changes, key=Effect.strength)) if changes else None
 
-    def sentence(self, levels: Sequence[int] = ()) -> str:
-        """Return the level with Ukraine alone at some `levels` of the only factor, or else its range and its cause."""
+    def sentence(self, ends: Sequence[int] = ()) -> str:
+        """Return the change with Ukraine alone between any `ends` of the only factor, or else its range and cause."""
         words, known = LevelWords(self.alone), self.alone.known
-        opening = (
-            f"With {UKRAINE_ALONE}, {'that share' if self.alone.measure.is_survival else 'the level'} is"
-        )
-        if levels and all((level,) in known for level in levels):
-            return f"{opening} {listed([words.level(known[level,]) for level in levels])}, respectively."
+        subject = "that share" if self.alone.measure.is_survival else "the figure"
+        if ends and all((end,) in known for end in ends):
+            old, new = (known[end,] for end in ends)
+            levels = f"from {words.level(old)} to {words.level(new, with_unit=True)}"
+            return f"With {UKRAINE_ALONE}, the same change {'raises' if new > old else 'lowers'} {subject} {levels}."
+        levels = words.span([*known.values()], with_unit=True)
         cause = topic(self.alone.layout.factors[self.effect.factor])
-        return f"{opening} {words.span([*known.values()], with_unit=True)}, depending on {cause}."
+        return f"With {UKRAINE_ALONE}, {subject} is {levels}, depending on {cause}."
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the change. The levels are among those of the baselines."""

@@ -100,17 +100,17 @@ def test_a_template_for_two_frameworks_reaches_only_their_comparison(rival, phra
 
 def test_a_value_that_is_called_assumed_is_the_default():
     assumed = [
-        (key, float(stored))
+        (key, stored)
         for table in ("cases", "places")
         for key, templates in WORDING[table].items()
         if isinstance(templates, dict)
         for stored, template in templates.items()
-        if "assumed" in template and stored != ANY_VALUE
+        if re.search("the assumed|assumed for", template) and stored != ANY_VALUE
     ]
-    assert {key for key, _ in assumed} == {"reliability", "troops"}
+    assert {key.split(".")[0] for key, _ in assumed} == {"reliability", "troops", "us"}
     for key, value in assumed:
         defaults = ["reliability.coalition", "reliability.usa"] if key == "reliability" else [key]
-        assert {SETTINGS[each].spec.value for each in defaults} == {value}, key
+        assert {str(SETTINGS[each].spec.value).removesuffix(".0") for each in defaults} == {value}, key
 
 
 def numeric_values(key):

@@ -12,7 +12,7 @@ from environment.parameters import DATA, schema
 from experiments.designs.study import load_study
 from experiments.settings.what_ifs import PARTNER_RULES, PATTERNS
 
-US_LEADS = "The model assumes that the final stage of the response requires the United States."
+US_LEADS = "The model assumes that the partners' strongest response requires the United States."
 BRITAIN_LEADS = US_LEADS.replace("United States", "United Kingdom")
 PLAN = {"frameworks": ["plan"]}
 

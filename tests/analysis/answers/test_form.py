@@ -130,11 +130,9 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
     survival = results.tidy("survival").sort_values("reliability")
     for name in russias:
         [row] = [row for row in rows if f"“{name}”" in row]
-        levels = (
-            re.findall(r"\b(\d+)% if ", row) or re.findall(r"(\d+)%", row.partition("figures are")[2])[:3]
-        )
+        levels = re.findall(r"\b(\d+)%(?! of the time| with Ukraine)", row)
         low, middle, high = (f"{100 * x:.0f}" for x in survival.query("russia == @name")["estimate"])
-        assert levels == [low, middle, high]
+        assert levels == ([low, middle, high] if name == "knows" else [low, high])
 
 
 HIDDEN = {"schedule.secret.day": 0, "schedule.secret.public": 0}

@@ -91,8 +91,8 @@ def test_an_undecided_factor_is_not_said_to_have_no_effect(baseline):
     results = toy_results(design, lambda case: 10 + 10 * case.get("reliability", 0), noise=2)
     answer = results.about("cost", baseline).answer()
     text = answer.paragraph
-    assert ("is about the same" if baseline else "force makes little or no difference") in text
-    assert "could have gone undetected" in " ".join([text, *answer.footnotes()]) and "regardless" not in text
+    assert ("barely changes" if baseline else "force makes little or no difference") in text
+    assert "cannot be ruled out" in " ".join([text, *answer.footnotes()]) and "regardless" not in text
 
 
 def test_a_share_that_is_complete_in_every_run_leaves_room_for_three_other_runs():

@@ -3,7 +3,7 @@
 import random
 import re
 from collections import Counter
-from itertools import product
+from itertools import accumulate, product
 
 import pytest
 
@@ -38,7 +38,12 @@ MEANINGS = {
     "sharply": (0.75, 100),
 }
 """The fractions that a reader would accept for some words."""
-RECOVERIES = {"can": (1, 100), "might": (0.6, 100), "may not": (-100, 0.6), "would not": (-100, 0.2)}
+RECOVERIES = {
+    "can": (1, 100),
+    "might": (0.6, 100),
+    "would probably not": (-100, 0.6),
+    "would not": (-100, 0.2),
+}
 """The same for the fraction of a setback that a remedy makes up for."""
 PLAN = {"frameworks": ["multi-tier"]}
 SIZES = long_except([12, 150], 12)
@@ -108,21 +113,22 @@ def test_a_remedy_makes_up_for_a_setback_only_if_the_table_says_so(cases):
         results, table = survival_grid({"arrival_hours": [18, 168], "reliability": [0.41, 0.9]}, shares, seed)
         text = text_of(results)
         verb, part = re.search(
-            "more reliable partners (.+) make up for (?:(.+) of the harm from )?a slower response", text
+            "more reliable partners (.+) make up (?:fully )?for (?:(.+) of the harm from )?a slower response",
+            text,
         ).groups()
         plan, slow, remedied = table[18, 0.41], table[168, 0.41], table[168, 0.9]
-        harmed, usual = re.search(r"slower response\. (.+) That compares with (.+?) when", text).groups()
-        quoted = percentages(re.sub(r"(respond|rate of|or) \d+%", "", harmed))
-        assert [quoted[0], quoted[-1]] == pytest.approx([100 * slow, 100 * remedied], abs=0.51), text
-        assert percentages(usual) == pytest.approx([100 * plan], abs=0.51), text
-        assert (", even at the assumed rate" in text) == (remedied < plan), text
+        quoted = percentages(re.sub(r"respond \d+%|, against .*? alone", "", text))[:4]
+        assert quoted == pytest.approx([100 * x for x in (plan, slow, table[18, 0.9], remedied)], abs=0.51), (
+            text
+        )
         shortfall = results.about("survival").factorial.contrast([(1, 1)], [(0, 0)])
         recovered = (remedied - slow) / (plan - slow)
         low, high = MEANINGS.get(part, (0.8, 1)) if part else RECOVERIES[verb]
         assert low <= recovered <= high and (verb in ("can", "might") or remedied < plan), text
-        assert not verb.startswith("would") or shortfall.high < 0, text
+        is_firm = verb in ("would", "would not")
+        assert not is_firm or shortfall.high < 0, text
         assert verb != "can" or shortfall.low > -0.03, text
-        assert verb.startswith("would") or remedied > plan - 0.06, text
+        assert is_firm or remedied > plan - 0.06, text
         verbs[verb] += 1
     assert verbs["can"] and verbs["would"] and verbs["would not"]
 
@@ -172,13 +178,13 @@ def test_the_direction_in_a_row_is_that_of_its_own_levels():
     factorial = results.about("survival").factorial
     assert all(effect.is_change for effect in factorial.effects) and not factorial.interaction
     first, *_ = results.about("survival").form().sentences
-    assert {50, 49} <= {*percentages(first)} and "no clear change" in first, first
+    assert {50, 49} <= {*percentages(first)} and "no clear difference" in first, first
 
 
 def test_two_factors_with_alike_short_phrases_are_told_apart():
     parameters = {"reliability.usa": [0.2, 0.8], "reliability.coalition": [0.3, 0.9]}
     shares = dict(zip(product(*parameters.values()), [0.7, 0.6, 0.6, 0.95], strict=True))
-    last_sentence = survival_grid(parameters, shares)[0].about("survival").form().additions[-1]
+    last_sentence = survival_grid(parameters, shares)[0].about("survival").form().rows[-1]
     assert "the United States" in last_sentence or "coalition state" in last_sentence
 
 
@@ -302,3 +308,38 @@ def test_an_answer_rests_on_the_counting_of_a_rate_exactly_if_the_rate_moves_as_
         assert (AFTER_COLLAPSE in answer.paragraph) == (survival * attacks > 0), answer.paragraph
         assert (SURVIVORS in answer.notes) == bool(survival)
         assert not survival or re.search("Rates count only|after a collapse", " ".join(answer.text().split()))
+
+
+@pytest.mark.parametrize("cases", SIZES)
+def test_the_range_after_a_named_case_covers_all_other_cases(cases):
+    draw, count = random.Random(cases), 0
+    for seed in range(cases):
+        means = {f"option {letter}": draw.uniform(10, 40) for letter in "ABCDEFGH"[: draw.randint(3, 8)]}
+        named = {"option": {label: {"reliability": k / 10} for k, label in enumerate(means)}}
+        results = toy_results({"named": named}, lambda x, means=means: means[x["option"]], seed=seed)
+        about = results.about("incursions")
+        claim, _, levels = about.finding().partition(": ")
+        if extent := re.search(r"against (\S+) to (\S+) otherwise", levels):
+            others = [row.estimate for row in about.tidy().itertuples() if row.option not in claim]
+            assert [*map(float, extent.groups())] == pytest.approx([min(others), max(others)], abs=0.5), (
+                levels
+            )
+            count += 1
+    assert count >= cases / 2
+
+
+@pytest.mark.parametrize("cases", SIZES)
+def test_a_scale_is_said_to_rise_or_fall_only_if_no_step_goes_markedly_the_other_way(cases):
+    draw, verdicts = random.Random(cases), set()
+    for seed in range(cases):
+        values = [0.1, 0.3, 0.6, 0.9]
+        means = dict(zip(values, accumulate(draw.choice([-4, 5, 8]) for _ in values), strict=True))
+        design = {"parameters": {"reliability": values}}
+        about = toy_results(design, lambda x, means=means: 30 + means[x["reliability"]], seed=seed).about(
+            "incursions"
+        )
+        is_trend = bool(re.search(r"(?<!then )(rises|falls)( \w+)? as ", about.finding()))
+        steps = about.tidy().sort_values("reliability")["estimate"].diff().dropna()
+        assert is_trend == (steps.min() * steps.max() > 0), about.finding()
+        verdicts.add(is_trend)
+    assert len(verdicts) == 2

@@ -130,19 +130,21 @@ def test_a_ranking_of_another_quantity_leads_with_its_first_case(order, leader, 
 
 def test_the_best_case_has_the_most_of_a_quantity_of_which_more_is_better():
     results = ranked("gains", {"war is likelier": (0, 150, 1.0), "it helps": (40, 0, 1.0)})
-    assert "most cease-fires last a year if it helps: 60%, against 50%" in results.answer().paragraph
+    assert "most likely to last a year if it helps: 60%, against 50%" in results.answer().paragraph
 
 
-def test_tied_cases_have_no_best_one():
+def test_tied_cases_lead_together():
     counts = COUNTS | {"drones patrol": 14.01}
     first = counted_cases("gains", counts).about("outages").sentences()[0]
-    assert "lowest" not in first and "if the commander acts" in first and "if drones patrol" in first
+    assert "lowest if the commander acts or drones patrol: 14 to 15 hours" in first, first
 
 
-def test_no_case_is_best_if_only_a_harm_is_clear():
+def test_no_change_is_better_than_the_reference_if_only_a_harm_is_clear():
     counts = {"as agreed": 20, "Russia has a veto": 30, "drones patrol": 20}
     first = counted_cases("gains", counts).about("outages").sentences()[0]
-    assert re.search("about the same if drones patrol .* higher if Russia has a veto", first), first
+    assert re.search(
+        "lowest for “as agreed” or if drones patrol: .*, against 30 if Russia has a veto", first
+    ), first
 
 
 def test_several_quantities_share_the_order_of_the_first():

@@ -91,7 +91,7 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
     results = counted({INCURSIONS: before}, {INCURSIONS: before + 1})
     about = results.about("incursions")
     assert (about._subject.words.percentage(about.factorial.stated[0][0]) == "100%") == is_percentage
-    levels = re.findall(r": (\S+) a year if .* 20% of the time, and (\S+) at 80%", about.sentences()[0])
+    levels = re.findall(r": (\S+) a year if .* 20% of the time,? and (\S+) if .* 80%", about.sentences()[0])
     assert np.allclose(np.array(levels, float), [[count / 10, count / 10 + 1]])
     assert LeadingEffect.of(about._experiment, "incursions", "").is_relative == is_percentage
     rise = results.estimate("incursions-change", 1, versus=0)
@@ -113,7 +113,7 @@ def test_two_percentages_of_a_poorly_known_baseline_are_compared_in_their_own_un
     results = counted({ATTACKS: around(3)}, {ATTACKS: around(2)}, alone={ATTACKS: having(2)})
     about = results.about("major_attacks_change")
     assert math.isnan(about.main_effects()["low"].item())
-    assert re.search(r"the increase in .*: 3\.0 a year if .* and 2\.0 at 80%", about.answer().paragraph)
+    assert re.search(r"the increase in .*: 3\.0 a year if .* and 2\.0 if .* 80%", about.answer().paragraph)
 
 
 FEWER_ATTACKS = {ATTACKS: around(2), INCURSIONS: around(12), STRIKES: around(15)}

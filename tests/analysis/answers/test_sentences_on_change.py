@@ -17,7 +17,7 @@ from tests.support.invented_results import exact_sweep
 @pytest.mark.parametrize(
     ("exact", "ending"),
     [
-        ([96, 98], "slightly more .*: 96% if the partners never respond and 98% if .* always respond"),
+        ([96, 98], "slightly more .*: 96% if they never respond and 98% if .* always respond"),
         (
             [97.4, 97.6],
             "almost no difference .*: it is 97 to 98% whether the partners never or always respond",

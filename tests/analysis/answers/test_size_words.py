@@ -23,11 +23,8 @@ def paragraph(parameters, cost):
 @pytest.mark.parametrize(("fall", "is_slight"), [(4.5, True), (5.5, False)])
 def test_a_change_below_a_twentieth_of_the_level_is_called_small(fall, is_slight):
     text = paragraph(SCALE, lambda point: 100 - fall * point["reliability"])
-    assert ("almost no difference" in text) == is_slight
-    assert (
-        bool(re.search("falls slightly .*: 100 deliveries a year if .* never respond and 9[45] if", text))
-        != is_slight
-    )
+    assert ("barely changes" in text) == is_slight
+    assert ("falls slightly" in text) != is_slight
 
 
 def test_no_punctuation_is_doubled_after_the_name_of_the_cost():
@@ -42,7 +39,9 @@ def test_a_title_names_the_framework_whose_levels_it_gives():
         SCALE | {"framework": [*falls]}, lambda x: 100 - falls[x["framework"]] * x["reliability"]
     )
     assert re.match(r"under the plan, .* falls .* \(from 100 to 60 deliveries", about.finding())
-    assert re.search("snapback .* takes the figure from 100 to 52 ", about.answer().paragraph)
+    assert re.search(
+        "snapback .* 100 deliveries a year if .* never respond and 52 ", about.answer().paragraph
+    )
 
 
 @pytest.mark.parametrize(

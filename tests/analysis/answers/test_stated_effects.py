@@ -151,9 +151,11 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     runs["responder_cost"] += (runs["point"] == 2) * (runs["replication"] % 2 * 30 - 14)
     about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
-    assert re.search(r"varies unevenly .* \(from 20 to 22 ", about.finding())
+    assert re.search(r"higher .* 50% of the time: 22 deliveries a year, against 20 to 21 ", about.finding())
     assert not re.search("no clear|no difference|barely", about.answer().paragraph)
-    assert re.search("varies unevenly .*: 20 .* never respond, 22 (if .*|at) 50%", about.answer().paragraph)
+    assert re.search(
+        "higher .* 50% of the time: 22 .*, against 20 .* never respond", about.answer().paragraph
+    )
 
 
 @pytest.mark.parametrize(
@@ -171,4 +173,4 @@ def test_nearly_equal_values_have_distinct_labels():
     about = toy_results({"parameters": {"reliability": [0.99999, 1]}}, lambda _: 20).about("cost")
     ticks = [each.get_text() for each in about.plot(Figure().subplots()).get_xticklabels()]
     assert [row[0] for row in about.answer().rows[-2:]] == ticks == ["99.999%", "100%"]
-    assert re.search("respond 99.999% of the time .*always", about.answer().paragraph)
+    assert re.search("always.* respond 99.999% of the time", about.answer().paragraph)

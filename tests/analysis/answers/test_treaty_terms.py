@@ -25,7 +25,7 @@ SMALL = {"runs": 4, "days": 40, "workers": 1, "progress": False}
 
 
 def test_the_note_on_troops_says_that_no_number_is_known_to_suffice():
-    assert "cannot say how many troops would suffice" in limits.TROOPS_TRANSLATION.brief
+    assert "cannot say how many would keep the peace" in limits.TROOPS_TRANSLATION.brief
 
 
 def one_line(text):

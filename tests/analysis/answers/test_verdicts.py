@@ -94,7 +94,7 @@ def test_an_undecided_change_has_both_levels_and_a_command_on_one_line():
     levels, doubt = results.answer().sentences
     assert "no clear difference" in levels and percentages(levels) == [50, 20, 60, 80]
     [effect] = results.about("survival").main_effects().itertuples()
-    assert f"up to {100 * effect.high:.0f} percentage points could have gone undetected" in doubt
+    assert f"up to {100 * effect.high:.0f} percentage points cannot be ruled out" in doubt
     [advice] = advice_of(results)
     assert advice.command.startswith("ceasefire sweep --vary reliability=0.2,0.8 --runs ")
     assert f"  {advice.command}" in str(results).splitlines()

@@ -124,7 +124,7 @@ def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
         words = " ".join(word for text in axes.texts for word in text.get_text().split())
         drawn = re.search(r"other assumptions: \S+ points \(.*?\)", words)[0]
         mean, *ends = sizes(drawn)
-        is_negligible = "on average, close to zero" in sentence and float(mean) < 0.5
+        is_negligible = "averages close to zero" in sentence and float(mean) < 0.5
         assert sorted(ends if is_negligible else [mean, *ends]) == sorted(sizes(sentence))
 
 

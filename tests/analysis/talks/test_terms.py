@@ -63,18 +63,18 @@ def test_each_option_is_a_share_of_all_talks_beside_no_deal():
     assert (tidy["low"] < tidy["high"]).all()
 
 
-def test_the_paragraph_names_agreement_the_options_by_their_labels_and_the_issue_that_is_traded():
+def test_the_paragraph_names_agreement_and_the_options_and_a_note_the_issue_that_is_traded():
     answer = about_line([CEDED] * 30 + [ZONE] * 10, [TRADED] * 30 + [ZONE] * 40).answer()
-    agreement, options, trade = answer.sentences
-    assert "the chance of an agreement rises from 40% to 70%" in agreement
-    assert "“Ukraine's cession of the rest of Donetsk oblast” falls from 30% to 0%" in options
-    assert options.endswith("demilitarised zone” rises from 10% to 70%.")
-    assert "towards “Size of Ukraine's armed forces: 600,000”" in trade
+    agreement, cession = answer.sentences[:2]
+    assert re.search("the chance of a deal .* rises .*: 40% .* and 70% ", agreement), agreement
+    assert cession.endswith("the cession of Donetsk oblast falls from 30% to 0%.")
+    assert "a demilitarised Donetsk zone rises from 10% to 70%." in " ".join(answer.text().split())
+    assert "Deals also move towards “Size of Ukraine's armed forces: 600,000”." in answer.footnotes()
     assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.footnotes()
 
 
 @pytest.mark.parametrize(
-    ("ceding", "deals"), [(50, "Russia signs only if"), (46, "In nearly every deal,"), (44, "")]
+    ("ceding", "deals"), [(50, "Russia is assumed to sign only if"), (46, "In nearly every deal,"), (44, "")]
 )
 def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     case = [CEDED, ZONE] * (ceding // 2) + [ZONE | {"agreed_line": "current"}] * (50 - ceding)
@@ -134,8 +134,8 @@ def test_an_issue_that_moves_only_in_another_comparison_is_named_in_a_note():
 
 def test_few_talks_decide_nothing_and_have_no_interval_of_zero_width():
     answer = about_line([CEDED] * 2, [CEDED] * 2, size=4).answer()
-    assert all("no clear" in text for text in answer.sentences[:2]), answer.sentences
-    assert TOO_FEW in answer.sentences
+    agreement, option, doubt = answer.sentences
+    assert "no clear" in agreement and doubt == TOO_FEW and "does not clearly differ" in option
     numbers = answer_table(answer)
     assert not (numbers["monte_carlo_low_95"] == numbers["monte_carlo_high_95"]).any()
 
