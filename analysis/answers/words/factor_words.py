@@ -23,7 +23,7 @@ from analysis.answers.words.level_words import (
     no_difference,
     topic,
 )
-from analysis.effects.factorial import MOST_CASES
+from analysis.effects.factorial import MOST_CASES, Effect
 from analysis.estimation.vocabulary import POINTS
 from analysis.wording.case_phrases import either
 from analysis.wording.phrases import flagged
@@ -186,12 +186,16 @@ class FactorWords(FactorLevels):
             clause = f"{subject} is {listed(self._entries(levels, True, self._unit))}"
         return self._flagged(against([clause], comparators))
 
+    def again(self, effect: Effect) -> str:
+        """Return the words with which a later sentence refers to an effect."""
+        is_range = self.is_scale and len(self.levels) > 2
+        return "over the same range" if is_range else reminder(self.factor, effect.end)
+
     def as_further_quantity(self, subject: str = "", order: Sequence[int] = ()) -> str:
         """Return `in_brief` with the words that lead on to it, and with any level of Ukraine alone."""
-        case = "over the same range" if self.is_scale else reminder(self.factor, self.effect.end)
         has_case = self.has_effect and self.ends and (self.is_scale or self._is_rival)
         clause = self.in_brief(subject, order, self.comparators)
-        return f"{case}, {clause}" if has_case else clause
+        return f"{self.again(self.effect)}, {clause}" if has_case else clause
 
     def as_row(self, comparators: Sequence[str], is_first: bool = False) -> str:
         """Return the figures in a row of a grid, each with its case, after a claim that has named the quantity."""

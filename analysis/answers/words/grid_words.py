@@ -140,8 +140,7 @@ class GridWords:
             return ""
         if baseline := MovedBaseline.of(self._factorial, [factor.key for factor in self._factors]):
             return baseline.sentence(self.row.ends)
-        levels = [*self._alone.known.values()] if self.row.level_alone is None else [self.row.level_alone]
-        return sentence(ALONE, f"it is {self.row.span(levels)}")
+        return sentence(ALONE, f"it is {self.row.span([*self._alone.known.values()])}")
 
     @property
     def doubt(self) -> str:

@@ -80,7 +80,7 @@ def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     case = [CEDED, ZONE] * (ceding // 2) + [ZONE | {"agreed_line": "current"}] * (50 - ceding)
     paragraph = answer_about(experiment_of(case, case), "agreed", "").answer().paragraph
     assert ("Donetsk" in paragraph) == bool(deals)
-    assert (f"{deals} Ukraine withdraws from all of Donetsk oblast" in paragraph) == bool(deals)
+    assert (f"{deals} Ukraine leaves all of Donetsk oblast" in paragraph) == bool(deals)
     assert "red lines" in " ".join(answer_about(experiment_of(case, case), "agreed", "").answer().notes)
 
 
