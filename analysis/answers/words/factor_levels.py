@@ -172,7 +172,7 @@ class FactorLevels(LevelWords):
     def levels(self) -> list[int]:
         """The quoted levels in their order. Any cases that the claim names come first."""
         if self._leaders:
-            return [*dict.fromkeys([*self._leaders, *self._ranking])]
+            return [*dict.fromkeys([*sorted(self._leaders), *self._ranking])]
         if not self.is_scale:
             return [self.effect.end, self._pivot, *(each.end for each in self.judged[1:])]
         levels = sorted(self._places, reverse=self._descends)

@@ -45,13 +45,13 @@ class FactorWords(FactorLevels):
     def _named_levels(self) -> list[int]:
         """The levels that the claim names. There are none on a scale, or among several cases that do not differ."""
         is_one_case = self.is_pair or (self.has_effect and not self.is_scale)
-        return self._leaders or (self.levels[:1] if is_one_case else [])
+        return sorted(self._leaders) or (self.levels[:1] if is_one_case else [])
 
     @property
     def claim(self) -> str:
         """The answer in words."""
         effect = self.effect
-        named = [introduction(self.factor, level) for level in sorted(self._named_levels)]
+        named = [introduction(self.factor, level) for level in self._named_levels]
         cases = either(named) if len(named) > 1 else "".join(named)
         if self._leaders:
             lead = self._effect(self.levels[-1], self.levels[0])
