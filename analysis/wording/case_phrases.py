@@ -89,7 +89,10 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
     if label == "the usual":
         return CasePhrases(introduction.replace(label, STANDARD), STANDARD)
     if label.endswith("the usual"):
-        return CasePhrases(introduction, _in_plain_words(f"at {label.removesuffix('usual')}assumed level"))
+        multiple = re.sub("( of)? the usual", "", label)
+        template = "" if re.search("above|below", label) else wording.places.get("multiple", "")
+        reminder = template.format(times=multiple) or f"at {label.removesuffix('usual')}assumed level"
+        return CasePhrases(introduction, _in_plain_words(reminder))
     if introduction == f"if {wording.phrase} is {label}" or (label.endswith("%") and label in introduction):
         pronoun = "it" if wording.phrase in introduction else "that"
         return CasePhrases(introduction, f"if {pronoun} is {label}")
@@ -205,7 +208,7 @@ def _joint_case(key: str, value: Any, settings: Mapping[str, Any]) -> str:
 def _unchanged(key: str, value: Any) -> CasePhrases:
     """Return the phrases for the value that a what-if replaces."""
     wording = label_of(key)
-    if wording.is_abstract and not wording.places:
+    if wording.is_abstract and wording.places.keys() <= {"multiple"}:
         return _only(WITHOUT_CHANGE)
     if value == CALIBRATED:
         return _only(wording.places.get("usual", WITHOUT_CHANGE))

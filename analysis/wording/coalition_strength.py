@@ -39,12 +39,12 @@ def strength_notes(scenarios: Sequence[Scenario]) -> list[Note]:
     ally = " and acts alongside the United States" if any(map(keeps_united_states, scenarios)) else ""
     strength = f"This smaller coalition has {span} of the full one's strength{ally}"
     if not passive_names:
-        return [Note(f"{strength}.", Rank.WARNING)]
+        return [Note(f"{strength}.", Rank.BASIS)]
     names = listed([who(name) for name in sorted(passive_names)])
     verb = "is" if len(passive_names) == 1 else "are"
     text = f"{strength}, and {names} {verb} assumed never to send combat forces."
     brief = f"{strength}, and {len(passive_names)} of its members are assumed never to send combat forces."
-    return [Note(text, Rank.WARNING, brief=brief if len(passive_names) > MOST_NAMES else "")]
+    return [Note(text, Rank.BASIS, brief=brief if len(passive_names) > MOST_NAMES else "")]
 
 
 def _strength(states: Iterable[tables.State], scenario: Scenario) -> float:

@@ -31,7 +31,8 @@ SWITCHES = ("yes/no", "1 = yes")
 LISTS = ("states", "state", "parties", "measures", "issues", "options")
 """The kinds of value that name one or several things."""
 MULTIPLES = {"0.5": "half", "1": "exactly", "2": "twice"}
-FRACTIONS = {1 / 10: "a tenth", 1 / 5: "a fifth", 1 / 4: "a quarter", 1 / 3: "a third", 2 / 3: "two-thirds"}
+PARTS = {3: "a third", 4: "a quarter", 5: "a fifth", 6: "a sixth", 8: "an eighth", 10: "a tenth"}
+FRACTIONS = {1 / count: name for count, name in PARTS.items()} | {2 / 3: "two-thirds"}
 NEARLY_EQUAL = 0.06
 """The relative distance from a default within which a rounded multiple would hide the change."""
 WHOLE_YEARS = {str(round(years * length)): years for years in range(2, 101) for length in (365, 365.25)}
@@ -191,9 +192,9 @@ def setting_name(key: str) -> str:
     return label_of(key).phrase
 
 
-def setting_topic(key: str) -> str:
-    """Return a setting as a paragraph names it, for a reader who does not know the model."""
-    return label_of(key).topic or setting_name(key)
+def setting_trend(key: str) -> str:
+    """Return a clause which says that a setting increases, for a reader who does not know the model."""
+    return label_of(key).trend or f"{setting_name(key)} increases"
 
 
 def setting_label(key: str) -> str:

@@ -80,6 +80,11 @@ class Label:
         """Whether the scale is the model's own, so that a value means little without another beside it."""
         return bool(self.display.get("abstract"))
 
+    @property
+    def is_circumstance(self) -> bool:
+        """Whether the setting describes the world, so that nobody can choose it."""
+        return self.is_abstract or self.form in _wording()["kinds"]["circumstances"]
+
 
 @lru_cache(maxsize=4096)
 def label_of(key: str, as_released: bool = False) -> Label:
@@ -105,14 +110,14 @@ def label_of(key: str, as_released: bool = False) -> Label:
                 kind=kind,
                 values=wording["values"].get(form, {}),
                 clauses=_clauses("clauses", form),
-                comparisons=_clauses("comparisons", form),
-                trend=wording["trends"].get(form, "").format(**parts),
-                decline=wording["declines"].get(form, "").format(**parts),
-                topic=wording["topics"].get(form, "").format(**parts),
-                remedy=wording["remedies"].get(form, "").format(**parts),
-                setback=wording["setbacks"].get(form, "").format(**parts),
-                cases=_clauses("cases", key) or _clauses("cases", form),
-                places=_clauses("places", key) or _clauses("places", form),
+                comparisons=_clauses("comparisons", key, form),
+                trend=_entry("trends", key, form).format(**parts),
+                decline=_entry("declines", key, form).format(**parts),
+                topic=_entry("topics", key, form).format(**parts),
+                remedy=_entry("remedies", key, form).format(**parts),
+                setback=_entry("setbacks", key, form).format(**parts),
+                cases=_clauses("cases", key, form),
+                places=_clauses("places", key, form),
                 parts=parts,
                 form=form,
                 display=wording["units"].get(kind, {}),
@@ -143,8 +148,14 @@ def level_words(level: int) -> str:
     return str(names.get(level, level))
 
 
-def _clauses(table: str, form: str) -> dict[str, str]:
-    entry = _wording()[table].get(form, {})
+def _entry(table: str, *names: str) -> Any:
+    """Return a table's entry for the first of some names that has one; otherwise an empty text."""
+    entries = _wording()[table]
+    return next((entries[name] for name in names if name in entries), "")
+
+
+def _clauses(table: str, *names: str) -> dict[str, str]:
+    entry = _entry(table, *names) or {}
     return {ANY_VALUE: entry} if isinstance(entry, str) else dict(entry)
 
 

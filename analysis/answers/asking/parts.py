@@ -29,6 +29,7 @@ from analysis.wording.labels import VIOLATION_NAMES
 from environment.log import OUTCOMES
 from environment.support.formatting import who
 from experiments.running.pool import Workers
+from experiments.settings.labels import part_words
 
 HOURS_PER_DAY = 24
 SHORT_REMAINDER = 0.15
@@ -72,6 +73,7 @@ def with_parts(
                 observed_codes.update(tally.index.unique("code"))
         codes = sorted(observed_codes | _possible_codes(by, counts.values(), arms))
         factor, spans = _field_factor(by, codes)
+        factor = replace(factor, phrases=[*map(experiment.facts.with_actors, factor.phrases)])
     part_tables = {}
     for table, cases in arms.items():
         parts = {case: _parts(arm, tallies[table][case], by, spans, undivided) for case, arm in cases.items()}
@@ -169,7 +171,9 @@ def _field_factor(by: str, codes: Sequence[int]) -> tuple[Factor, list[CodeRange
     labels = [_label(by, value) for value in values]
     if any(value in PARTNERS for value in values):
         head = "state"
-    if by in ("actor", "sector", "level", "first_level", "tier"):
+    if by == "tier":
+        phrases = [f"for {part_words(by, label.replace(' ', '_')) or label}" for label in labels]
+    elif by in ("actor", "sector", "level", "first_level"):
         phrases = [f"for {who(label)}" for label in labels]
     else:
         phrases = [f"for “{label}”" for label in labels]

@@ -2,15 +2,7 @@
 
 from __future__ import annotations
 
-from analysis.answers.words.factor_levels import (
-    ALONE,
-    LITTLE,
-    MOST,
-    against,
-    as_circumstance,
-    introduction,
-    reminder,
-)
+from analysis.answers.words.factor_levels import ALONE, LITTLE, MOST, against, as_circumstance, contrast
 from analysis.answers.words.level_words import (
     CLOSE,
     LevelWords,
@@ -24,15 +16,12 @@ from analysis.effects.factorial import Effect, Factor, Factorial, Place
 from experiments.settings.labels import label_of
 
 ENOUGH = "can make up for"
-CIRCUMSTANCES = ("bad_faith", "incentive", "believed_reliability")
-"""The settings that nobody can choose, besides those on the model's own scales."""
 
 
 def is_circumstance(factor: Factor) -> bool:
     """Return whether a factor describes the world or whole cases, rather than a choice."""
-    label = label_of(factor.key)
     is_set_of_cases = factor.has_own_labels or factor.key == "framework"
-    return not factor.has_reference and (is_set_of_cases or label.is_abstract or label.form in CIRCUMSTANCES)
+    return not factor.has_reference and (is_set_of_cases or label_of(factor.key).is_circumstance)
 
 
 class ChoiceWords(LevelWords):
@@ -48,21 +37,23 @@ class ChoiceWords(LevelWords):
         setbacks = [*filter(None, map(self._setback, self.main_effects))] if self._measure.better else []
         return self._on_remedy(setbacks[0], alone) if setbacks else self._on_weights(alone)
 
-    def _evidence(self, first: Effect, second: Effect, alone: Factorial | None) -> list[str]:
-        """Return the clauses on the figures at both ends of the `first` effect, at each end of the `second`."""
-        factor, other = self._factors[first.factor], self._factors[second.factor]
-        clauses: list[str] = []
-        for level in (second.start, second.end):
-            old, new = (self._figure(_place(first, end, level)) for end in (first.start, first.end))
-            entries = [f"these figures become {old}", new]
-            if not clauses:
-                entries[0] = f"{self.stating(old + self._unit)} {introduction(factor, first.start)}"
-                entries[1] += f" {reminder(factor, first.end)}"
-            level_alone = alone.known.get(_place(first, first.start, level)) if alone else None
-            comparator = "" if level_alone is None else f"{self.level(level_alone)} {ALONE}"
-            comparators = [] if comparator in "".join(clauses) else [comparator]
-            clauses.append(f"{as_circumstance(other, level)}, {against(entries, comparators)}")
-        return clauses
+    def _evidence(self, harm: Effect, relief: Effect, alone: Factorial | None) -> list[str]:
+        """Return the clauses on three figures: before some `harm`, after it, and after it with some `relief`."""
+        factor, other = self._factors[harm.factor], self._factors[relief.factor]
+        places = [_place(harm, harm.start, relief.start), _place(harm, harm.end, relief.start)]
+        places.append(_place(harm, harm.end, relief.end))
+        old, new, relieved = map(self._figure, places)
+        worsens, improves = ("falls", "rises")[:: self._direction]
+        recovers = new != relieved and self._score(places[2]) > self._score(places[1])
+        circumstance = "" if relief.start == other.reported else f"{as_circumstance(other, relief.start)}, "
+        loss = f"{self.subject} {worsens} from {old} to {new}{self._unit}"
+        gain = f"it {f'{improves} again to' if recovers else 'is still'} {relieved}"
+        level_alone = alone.known.get(places[2]) if alone else None
+        comparators = [] if level_alone is None else [f"{self.level(level_alone)} {ALONE}"]
+        return [
+            f"{circumstance}{loss} {contrast(factor, harm.start, harm.end)}",
+            against([f"{gain} {contrast(other, relief.start, relief.end)}"], comparators),
+        ]
 
     def _setback(self, effect: Effect) -> Effect | None:
         """Return an effect that does harm, if it has a name and more of the other factor is a remedy.
@@ -145,14 +136,15 @@ class ChoiceWords(LevelWords):
             levels = self.span([*self._factorial.known.values()], with_unit=True)
             size = "much" if major.is_change else "a clear"
             claim = f"neither {topic(factor)} nor {topic(other)} makes {size} difference"
-            return [claim, f"in every combination tried, {self.stating(levels)}"]
+            comparators = [f"{self.span([*alone.known.values()])} {ALONE}"] if alone and alone.known else []
+            return [claim, against([f"in every combination tried, {self.stating(levels)}"], comparators)]
         if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"
         elif not self._between(major, smaller, larger).is_change:
             claim = f"both {topic(factor)} and {topic(other)} matter, and neither clearly matters more"
         else:
             claim = f"{topic(factor)} matters more than {topic(other)}"
-        return [claim, *self._evidence(major, minor, alone)]
+        return [claim, *self._evidence(reverse(major), minor, alone)]
 
 
 def _place(effect: Effect, level: int, other_level: int) -> Place:

@@ -51,6 +51,8 @@ def as_circumstance(factor: Factor, level: int) -> str:
 
 def contrast(factor: Factor, old: int, new: int) -> str:
     """Return the phrase for a level in place of another: "with 10,000 rather than 25,000 troops"."""
+    if old == factor.reported and not (factor.axis and factor.values[old]):  # the plan needs no words
+        return introduction(factor, new)
     return in_place_of(introduction(factor, new), introduction(factor, old), reminder(factor, old))
 
 
@@ -89,8 +91,10 @@ class FactorLevels(LevelWords):
     @property
     def _differs_only_elsewhere(self) -> bool:
         """Whether the leading change is clear, although no case clearly differs from the pivot."""
-        from_pivot = [self._effect(self._pivot, level) for level in self._places if level != self._pivot]
-        return self._effects[0].is_change and len(from_pivot) > 1 and not any(x.is_change for x in from_pivot)
+        from_pivot = (self._effect(self._pivot, level) for level in self._places if level != self._pivot)
+        return (
+            self._effects[0].is_change and len(self._places) > 2 and not any(x.is_change for x in from_pivot)
+        )
 
     @property
     def _is_uneven(self) -> bool:
@@ -156,7 +160,7 @@ class FactorLevels(LevelWords):
     @cached_property
     def _leaders(self) -> list[int]:
         """The first few of several cases, if each is well ahead of all others and is not the unchanged plan."""
-        if self.is_scale or self.is_pair or len(self._places) > MOST_LEVELS:
+        if self.factor.axis or self.is_pair or len(self._places) > MOST_LEVELS:
             return []
         rest = [level for level in self._ranking[1:] if self._is_behind(level, self._ranking[0])]
         leaders = [level for level in self._ranking if level not in rest]
@@ -189,7 +193,7 @@ class FactorLevels(LevelWords):
     def trend_names_factor(self) -> bool:
         """Whether the words for a move along a scale say enough for the short phrases of its levels."""
         has_words = self.factor.rise or self.factor.fall
-        return self.is_scale and bool(has_words and (self._label.places or self._label.is_abstract))
+        return self.is_scale and bool(has_words and "*" in self._label.places)
 
     def _figure(self, level: int) -> str:
         return self.level(self._means[level])
@@ -232,7 +236,10 @@ class FactorLevels(LevelWords):
         """Return the words that mark the plan's value on the only scale, unless its phrase does that."""
         is_reported = self.is_scale and level == self.factor.reported and self.factor.values[level]
         is_needed = self.has_effect and len(self._factors) == 1 and not re.search("assum|plan", phrase)
-        return " (the central assumption)" if is_reported and is_needed else ""
+        mark = (
+            " (the usual assumption)" if self._label.is_circumstance or "%" in phrase else " (as in the plan)"
+        )
+        return mark if is_reported and is_needed else ""
 
     def _phrase(self, level: int, is_named: bool) -> str:
         """Return the phrase for a level. One of several unlike cases says nothing about the others."""
@@ -241,8 +248,8 @@ class FactorLevels(LevelWords):
         return (reminder if is_named and not are_unlike else introduction)(self.factor, level)
 
     def _loss(self, level: int) -> float:
-        """Return the fall to a level as a fraction of the gain over Ukraine alone at the start of the `effect`."""
-        return -self._fraction(self._means[self.effect.start], self._means[level], base=self.level_alone or 0)
+        """Return the fall to a level as a fraction of the plan's gain over Ukraine alone."""
+        return -self._fraction(self._means[self._pivot], self._means[level], base=self.level_alone or 0)
 
     @property
     def _is_loss_of_benefit(self) -> bool:
@@ -252,7 +259,7 @@ class FactorLevels(LevelWords):
         is_fall = self.ends and effect.is_change and effect.change.value < 0
         if not (self._is_plan and is_from_plan and is_fall and self._counts_ceasefires and self.comparators):
             return False
-        old_gain = self._factorial.selecting(baseline=UKRAINE_ALONE).estimate(self._places[effect.start])
+        old_gain = self._factorial.selecting(baseline=UKRAINE_ALONE).estimate(self._places[self._pivot])
         least_loss = LITTLE if self.factor.key == "framework" else 0  # a rival need not be a weakened plan
         return self._loss(effect.end) >= least_loss and old_gain.low > SLIGHT * effect.small.size
 

@@ -25,7 +25,7 @@ from analysis.answers.words.level_words import (
 )
 from analysis.effects.factorial import MOST_CASES, Effect
 from analysis.estimation.vocabulary import POINTS
-from analysis.wording.case_phrases import either
+from analysis.wording.case_phrases import either, in_place_of
 from analysis.wording.phrases import flagged
 from environment.support.formatting import listed
 
@@ -48,22 +48,35 @@ class FactorWords(FactorLevels):
         return sorted(self._leaders) or (self.levels[:1] if is_one_case else [])
 
     @property
-    def claim(self) -> str:
-        """The answer in words."""
+    def _is_flat(self) -> bool:
+        """Whether the quantity changes marginally or not at all."""
+        return not self.has_effect or (bool(self.ends) and self._size(self.effect) == "marginally")
+
+    @property
+    def _sized_levels(self) -> list[int]:
+        """The last level of a scale, if the change to it has a size in words and does not pass the plan as reported."""
+        is_one_way = self.ends and self.effect.is_change and self.factor.reported not in self.levels[1:]
+        is_amount = not self.is_gap and (self._measure.kind == "amount" or self._multiple(self.effect))
+        has_size = self._size(self.effect) not in ("", "slightly", "marginally")
+        return self.levels[-1:] if is_one_way and is_amount and has_size else []
+
+    def claim(self, named: Sequence[int]) -> str:
+        """Return the answer in words, about some `named` levels or else about all."""
         effect = self.effect
-        named = [introduction(self.factor, level) for level in self._named_levels]
-        cases = either(named) if len(named) > 1 else "".join(named)
+        introductions = [introduction(self.factor, level) for level in named]
+        cases = either(introductions) if len(named) > 1 else "".join(introductions)
         if self._leaders:
             lead = self._effect(self.levels[-1], self.levels[0])
             return f"{self.comparing(lead, is_extreme=True)} {cases}"
         if effect.turn is not None and self.is_scale:
             is_peak = effect.means[effect.turn] > effect.means[effect.start]
             return f"{self.subject} {'rises and then falls' if is_peak else 'falls and then rises'} {self.course}"
-        if not (cases or self.has_effect):
+        if self._is_flat and not cases:
             return f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
-        if self._is_rival or not self.ends or (effect.is_change and self._counts_ceasefires):
+        is_comparison = self._counts_ceasefires or (cases and self._multiple(effect))
+        if self._is_rival or not self.ends or (effect.is_change and is_comparison):
             return f"{self.comparing(effect)} {cases or self.course}"
-        return f"{self.subject} {self.predicate(effect, has_fraction=self.is_pair)} {cases or self.course}"
+        return f"{self.subject} {self.predicate(effect, is_one_step=bool(cases))} {cases or self.course}"
 
     @property
     def _loss_claim(self) -> str:
@@ -83,7 +96,7 @@ class FactorWords(FactorLevels):
         """What can be said about a rise or fall along a scale, from the most specific to the least."""
         trend = f"{self.subject} {movement(self.effect)} {self.course}"
         is_trend = self.is_scale and self.ends and self.has_effect
-        return [*filter(None, [self._loss_claim, self.claim, trend])] if is_trend else []
+        return [*filter(None, [self._loss_claim, self.claim([]), trend])] if is_trend else []
 
     @property
     def _is_rival(self) -> bool:
@@ -94,9 +107,9 @@ class FactorWords(FactorLevels):
     def finding(self) -> str:
         """Return the claim with the levels between which it holds, for a title."""
         if named := self._named_levels:
-            return self._flagged(f"{self.claim}: {self._against_others(named, is_brief=True)}")
+            return self._flagged(f"{self.claim(named)}: {self._against_others(named, is_brief=True)}")
         levels = self._from_and_to if self.ends and self.has_effect else self._span(self.levels)
-        return self._flagged(f"{self.claim} ({levels})")
+        return self._flagged(f"{self.claim([])} ({levels})")
 
     def clauses(self) -> list[str]:
         """Return the clauses of the answer: the claim and its levels, together or apart."""
@@ -108,7 +121,7 @@ class FactorWords(FactorLevels):
             return [self._flagged(f"{self.subject} {listed(changes)}")]
         if not (named := self._named_levels):
             return self._on_all_cases()
-        clauses = [self._flagged(f"{self._loss_claim or self.claim}: {self._against_others(named)}")]
+        clauses = [self._flagged(f"{self._loss_claim or self.claim(named)}: {self._against_others(named)}")]
         if len(self.levels) < len(self._places) and not self.factor.axis:
             clauses.append(f"of {len(self._places) - 1} changes, no other has a larger effect")
         return clauses
@@ -133,20 +146,22 @@ class FactorWords(FactorLevels):
         return against([figure], [*self._entries(others, is_named=True), *comparators])
 
     def _on_all_cases(self) -> list[str]:
-        """Return the clauses on a scale, or on cases that do not differ."""
-        levels = self.levels if self.has_effect else self.ends or self.levels
-        if self._loss_claim or self._is_contribution:
-            stating = self.stating if self._is_contribution else lambda level: f"{self.subject} is {level}"
-            entries = self._entries(levels, bool(self._loss_claim), self._unit, stating)
-            return [self._loss_claim or self.claim, against(entries, self.comparators)]
+        """Return the claim and then the figures, for a scale or for cases that do not differ."""
+        claim = self._loss_claim or self.claim(self._sized_levels)
+        subject = self.subject if self._loss_claim else self.short_subject
+        stating = self.stating if self._is_contribution else lambda level: f"{subject} is {level}"
+        is_flat = self._is_flat and not self._loss_claim
+        levels = self.ends if is_flat and self.ends else self.levels
+        names_factor = bool(self._loss_claim) or (self.trend_names_factor and not is_flat)
+        entries = self._entries(levels, names_factor, self._unit, stating)
         cases = [introduction(self.factor, level) for level in levels]
-        entries = self._entries(levels, self.has_effect and self.trend_names_factor, self._unit)
         are_conditions = len(cases) == 2 and all(case.startswith("if ") for case in cases)
         rounding_steps = abs(self.effect.change.value) * self._measure.scale * 10**self._digits
-        if are_conditions and rounding_steps < 1.5 and is_close(self.effect) and not self.has_effect:
+        if are_conditions and rounding_steps < 1.5 and is_close(self.effect) and is_flat:
             conditions = either([case.removeprefix("if ") for case in cases], shared_words=2)
             entries = [f"it is {self._span(self.levels)} whether {conditions}"]
-        return [self._flagged(f"{self.claim}: {against(entries, self.comparators)}")]
+            return [self._flagged(f"{claim}: {against(entries, self.comparators)}")]
+        return [self._flagged(claim), against(entries, self.comparators)]
 
     def _flagged(self, clause: str) -> str:
         return flagged(clause, [each.change for each in self.judged if each.is_change or each.turn])
@@ -168,7 +183,7 @@ class FactorWords(FactorLevels):
         return f"The change {gap} is too small to be sure of." if unclear else ""
 
     def in_brief(self, subject: str = "", order: Sequence[int] = (), comparators: Sequence[str] = ()) -> str:
-        """Return a clause on a further quantity, in cases that an earlier sentence has named in some `order`."""
+        """Return a clause on a further quantity, between the same ends, or in each case of an earlier `order`."""
         subject, effect = subject or self.subject, self.effect
         if self._is_relative:
             multiple = effect.is_change and self._multiple(effect)
@@ -179,7 +194,7 @@ class FactorWords(FactorLevels):
         if not self.has_effect:
             verdict = "barely changes" if is_close(effect) else "does not clearly differ between these cases"
             clause = f"{subject} {verdict} ({self._span(self.levels)})"
-        elif self.ends:
+        elif self.ends and len(order) <= 2:
             clause = f"{subject} {movement(effect)} {self._from_and_to}"
         else:
             levels = order if {*order} == {*self.levels} else self.levels
@@ -188,17 +203,22 @@ class FactorWords(FactorLevels):
 
     def again(self, effect: Effect) -> str:
         """Return the words with which a later sentence refers to an effect."""
-        is_range = self.is_scale and len(self.levels) > 2
-        return "over the same range" if is_range else reminder(self.factor, effect.end)
+        old, new = (reminder(self.factor, level) for level in (effect.start, effect.end))
+        is_from_plan = effect.start == self.factor.reported
+        return (
+            in_place_of(new, old, old) if self.is_scale and len(self.levels) > 2 and not is_from_plan else new
+        )
 
     def as_further_quantity(self, subject: str = "", order: Sequence[int] = ()) -> str:
         """Return `in_brief` with the words that lead on to it, and with any level of Ukraine alone."""
-        has_case = self.has_effect and self.ends and (self.is_scale or self._is_rival)
+        has_case = self.has_effect and self.ends and len(order) <= 2 and (self.is_scale or self._is_rival)
         clause = self.in_brief(subject, order, self.comparators)
         return f"{self.again(self.effect)}, {clause}" if has_case else clause
 
     def as_row(self, comparators: Sequence[str], is_first: bool = False) -> str:
         """Return the figures in a row of a grid, each with its case, after a claim that has named the quantity."""
-        stating = self.stating if is_first and self._counts_ceasefires else "the figure is {}".format
+        stating = (
+            self.stating if is_first and self._counts_ceasefires else f"{self.short_subject} is {{}}".format
+        )
         entries = self._entries(self.levels, self.trend_names_factor or not is_first, self._unit, stating)
         return self._flagged(against(entries, comparators))

@@ -19,7 +19,6 @@ class Form(NamedTuple):
     """The sentences of a paragraph, in their order. All but the `answer` may be empty.
 
     `rows` are on further cases, and `additions` on further quantities.
-    A trade-off that `warns` matters more than the basis.
     """
 
     answer: list[str]
@@ -27,7 +26,6 @@ class Form(NamedTuple):
     certainty: str = ""
     additions: Sequence[str] = ()
     trade_off: str = ""
-    warns: bool = False
     rows: Sequence[str] = ()
 
     @property
@@ -41,18 +39,20 @@ def shortened(answer: Answer, form: Form) -> Answer:
     """Return an answer whose paragraph fits a memo. What it gives up becomes its first notes.
 
     Beyond the usual length, a paragraph gives up the assumption of good faith, which every answer has among its notes.
-    It keeps each of its other optional parts that still fits, in the order of their importance.
+    It keeps each other optional part that still fits, the most important first, unless an asked one is missing.
     """
     if RESTS_ON_GOOD_FAITH in answer.lead and len(answer.lead.split()) > USUAL_WORDS:
         answer = _without(answer, [BASIS])
-    cautions = [form.certainty if form.certainty == TOO_FEW else "", form.trade_off if form.warns else ""]
+    caution = form.certainty if form.certainty == TOO_FEW else ""
     asked_parts = [*form.additions, *reversed(form.rows)]
-    parts = [*asked_parts, *cautions, BASIS, form.trade_off, form.comparator, form.certainty]
+    parts = [*asked_parts, caution, form.trade_off, BASIS, form.comparator, form.certainty]
     omitted = [part for part in parts if part in (BASIS, *answer.sentences)]
     for part in parts:
         others = [other for other in omitted if other != part]
         if not _without(answer, others).is_long:
             omitted = others
+        elif part in asked_parts:
+            break
     return _without(answer, omitted)
 
 

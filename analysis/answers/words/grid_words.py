@@ -96,19 +96,20 @@ class GridWords:
         return [sentence(opening, clauses[0]), *map(sentence, clauses[1:])]
 
     @cached_property
-    def _other_places(self) -> list[Place]:
-        """A point of each further row of a grid, the nearest first."""
+    def _other_rows(self) -> dict[str, FactorWords]:
+        """The further rows of a grid by their phrases, the nearest first."""
         if not self._case(self._place) or self.weighing:
-            return []
+            return {}
         outer = 1 - self._inner
         levels = {*evenly_chosen(self._factors[outer].levels, MOST_ROWS)} - {self._place[outer]}
         nearest = sorted(levels, key=lambda level: abs(level - self._place[outer]))
-        return [moved(self._place, {outer: level}) for level in nearest[1 - MOST_ROWS :]]
+        places = [moved(self._place, {outer: level}) for level in nearest[1 - MOST_ROWS :]]
+        return {self._case(place): self._row(place) for place in places}
 
     @property
     def _shared_claim(self) -> str:
         """The most specific claim that holds in all quoted rows of a grid; empty if there is none."""
-        rows = [*map(self._row, self._other_places)]
+        rows = self._other_rows.values()
         return next((claim for claim in self.row.claims if rows and all(claim in x.claims for x in rows)), "")
 
     def finding(self) -> str:
@@ -135,12 +136,12 @@ class GridWords:
     @property
     def comparator(self) -> str:
         """The sentence on Ukraine alone, unless the first row has that level."""
-        is_given = len(self.weighing) > 2 or (self.has_rows and not self.weighing and self.row.comparators)
+        is_given = self.weighing or (self.has_rows and self.row.comparators)
         if is_given or not (self._alone and self._alone.known):
             return ""
         if baseline := MovedBaseline.of(self._factorial, [factor.key for factor in self._factors]):
-            return baseline.sentence(self.row.ends)
-        return sentence(ALONE, f"it is {self.row.span([*self._alone.known.values()])}")
+            return baseline.sentence(self.row.effect)
+        return sentence(ALONE, f"{self.row.short_subject} is {self.row.span([*self._alone.known.values()])}")
 
     @property
     def doubt(self) -> str:
@@ -155,10 +156,9 @@ class GridWords:
     def further_rows(self) -> list[str]:
         """A sentence on each further row of a grid."""
         sentences = []
-        for place in self._other_places:
-            row = self._row(place)
+        for case, row in self._other_rows.items():
             alone = [] if row.comparators == self.row.comparators else row.comparators
-            has_room = row.has_effect and len(self._other_places) * len(row.levels) <= MOST_ROWS
-            clause = row.as_row(alone) if has_room else row.in_brief("the figure", comparators=alone)
-            sentences.append(sentence(self._case(place), clause))
+            has_room = row.has_effect and len(self._other_rows) * len(row.levels) <= MOST_ROWS
+            clause = row.as_row(alone) if has_room else row.in_brief(row.short_subject, comparators=alone)
+            sentences.append(sentence(case, clause))
         return sentences

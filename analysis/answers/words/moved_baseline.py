@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from analysis.answers.exports.number_rows import NumberRow, effect_rows
+from analysis.answers.words.factor_levels import ALONE, reminder
 from analysis.answers.words.level_words import LevelWords, topic
+from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.wording.case_phrases import without_known_unit
 
 
 class MovedBaseline(NamedTuple):
@@ -39,17 +42,19 @@ class MovedBaseline(NamedTuple):
         ]
         return cls(alone, max(changes, key=Effect.strength)) if changes else None
 
-    def sentence(self, ends: Sequence[int] = ()) -> str:
-        """Return the change with Ukraine alone between any `ends` of the only factor, or else its range and cause."""
+    def sentence(self, stated: Effect) -> str:
+        """Return the levels at the ends of a `stated` effect of the only factor, or else the range and its cause."""
         words, known = LevelWords(self.alone), self.alone.known
-        subject = "that share" if self.alone.measure.is_survival else "the figure"
-        if ends and all((end,) in known for end in ends):
-            old, new = (known[end,] for end in ends)
-            levels = f"from {words.level(old)} to {words.level(new, with_unit=True)}"
-            return f"With {UKRAINE_ALONE}, the same change {'raises' if new > old else 'lowers'} {subject} {levels}."
-        levels = words.span([*known.values()], with_unit=True)
-        cause = topic(self.alone.layout.factors[self.effect.factor])
-        return f"With {UKRAINE_ALONE}, {subject} is {levels}, depending on {cause}."
+        factor = self.alone.layout.factors[self.effect.factor]
+        old, new = (known.get((level,)) for level in (stated.start, stated.end))
+        if old is None or new is None or words.level(old) == words.level(new):
+            figures = f"is {words.span([*known.values()], with_unit=True)}, depending on {topic(factor)}"
+        elif factor.key == "case":
+            figures = f"{'rises' if new > old else 'falls'} from {words.level(old)} to {words.level(new)}"
+        else:
+            start, end = reminder(factor, stated.start), reminder(factor, stated.end)
+            figures = f"is {words.level(old)} {start} and {words.level(new)} {without_known_unit(end, start)}"
+        return sentence(ALONE, f"{words.short_subject} {figures}")
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the change. The levels are among those of the baselines."""
