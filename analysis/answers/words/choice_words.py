@@ -117,6 +117,12 @@ class ChoiceWords(LevelWords):
         worst, *_, best = sorted(effect.means, key=lambda level: self._direction * effect.means[level])
         return effect._replace(start=worst, end=best)
 
+    def _tried(self, effect: Effect) -> str:
+        """Return the factor of an effect with the range of any scale."""
+        factor = self._factors[effect.factor]
+        whole = effect._replace(start=0, end=factor.levels[-1])
+        return f"{topic(factor)} ({self._words.span(whole)})" if factor.axis else topic(factor)
+
     def _on_weights(self, alone: Factorial | None) -> list[str]:
         """Return the clauses on what each factor gains from the worst case; nothing if a clear gain is then absent."""
         first, second = map(self._improvement, self.main_effects)
@@ -133,11 +139,11 @@ class ChoiceWords(LevelWords):
         if not are_both_gains and (minor.is_change or self._factorial.interaction):
             return []
         if not major.is_change or degree(major) == "slightly":
-            levels = self.span([*self._factorial.known.values()], with_unit=True)
             size = "much" if major.is_change else "a clear"
-            claim = f"neither {topic(factor)} nor {topic(other)} makes {size} difference"
+            claim = f"neither {self._tried(major)} nor {self._tried(minor)} makes {size} difference to {self.subject}"
+            figure = f"{self.short_subject} is {self.span([*self._factorial.known.values()], with_unit=True)}"
             comparators = [f"{self.span([*alone.known.values()])} {ALONE}"] if alone and alone.known else []
-            return [claim, against([f"in every combination tried, {self.stating(levels)}"], comparators)]
+            return [claim, against([f"{figure} in every combination"], comparators)]
         if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"
         elif not self._between(major, smaller, larger).is_change:

@@ -14,6 +14,7 @@ from operator import itemgetter
 from analysis.answers.words.effect_words import weight
 from analysis.answers.words.level_words import (
     SLIGHT,
+    SLIGHT_FRACTION,
     LevelWords,
     ascending,
     degree,
@@ -236,9 +237,7 @@ class FactorLevels(LevelWords):
         """Return the words that mark the plan's value on the only scale, unless its phrase does that."""
         is_reported = self.is_scale and level == self.factor.reported and self.factor.values[level]
         is_needed = self.has_effect and len(self._factors) == 1 and not re.search("assum|plan", phrase)
-        mark = (
-            " (the usual assumption)" if self._label.is_circumstance or "%" in phrase else " (as in the plan)"
-        )
+        mark = " (as assumed)" if self._label.is_circumstance or "%" in phrase else " (as in the plan)"
         return mark if is_reported and is_needed else ""
 
     def _phrase(self, level: int, is_named: bool) -> str:
@@ -273,7 +272,8 @@ class FactorLevels(LevelWords):
         lowest, highest = min(places, key=known.__getitem__), max(places, key=known.__getitem__)
         spread = self._alone.contrast([highest], [lowest]).corrected(self.effect.comparisons)
         are_distinct = self.level(known[lowest]) != self.level(known[highest])
-        moves = are_distinct and is_change(spread, self.effect.small)
+        is_slight = not self._counts_ceasefires and spread.value < SLIGHT_FRACTION * known[lowest]
+        moves = are_distinct and is_change(spread, self.effect.small) and not is_slight
         return None if moves and self.factor.key != "framework" else known[places[0]]
 
     @property

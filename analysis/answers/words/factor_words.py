@@ -65,6 +65,7 @@ class FactorWords(FactorLevels):
         effect = self.effect
         introductions = [introduction(self.factor, level) for level in named]
         cases = either(introductions) if len(named) > 1 else "".join(introductions)
+        cases = contrast(self.factor, *self.ends) if named and self.is_scale else cases
         if self._leaders:
             lead = self._effect(self.levels[-1], self.levels[0])
             return f"{self.comparing(lead, is_extreme=True)} {cases}"
@@ -86,10 +87,9 @@ class FactorWords(FactorLevels):
         grave_levels = (level for level in self.levels if not fraction_words(self._loss(level)))
         level = next(grave_levels, self.effect.end)
         loss, case = self._loss(level), introduction(self.factor, level)
-        if loss >= ALL:
-            return f"the plan's benefit is wiped out {case}"
-        part = "little" if loss < LITTLE else fraction_words(loss) or "nearly all"
-        return f"{part} of the plan's benefit is lost {case}"
+        if part := "little" if loss < LITTLE else fraction_words(loss):
+            return f"{part} of the plan's benefit is lost {case}"
+        return f"the plan {'no longer' if loss >= ALL else 'hardly'} helps cease-fires to last {case}"
 
     @property
     def claims(self) -> list[str]:
@@ -159,8 +159,7 @@ class FactorWords(FactorLevels):
         rounding_steps = abs(self.effect.change.value) * self._measure.scale * 10**self._digits
         if are_conditions and rounding_steps < 1.5 and is_close(self.effect) and is_flat:
             conditions = either([case.removeprefix("if ") for case in cases], shared_words=2)
-            entries = [f"it is {self._span(self.levels)} whether {conditions}"]
-            return [self._flagged(f"{claim}: {against(entries, self.comparators)}")]
+            entries = [f"{stating(self._span(self.levels))} whether {conditions}"]
         return [self._flagged(claim), against(entries, self.comparators)]
 
     def _flagged(self, clause: str) -> str:
