@@ -86,8 +86,11 @@ def setting_phrases(key: str, value: Any, phrase: str, label: str) -> CasePhrase
     if label == "zero":
         reminder = introduction if "0" in wording.comparisons else "without this effect"
         return CasePhrases(introduction, reminder)
+    label = label.replace("the usual loss", "the usual")
     if label == "the usual":
-        return CasePhrases(introduction.replace(label, STANDARD), STANDARD)
+        clause = from_template(wording.comparisons, key, value, times="").replace("  ", " ")
+        introduction = f"if {_in_plain_words(clause)}" if clause else introduction.replace(label, STANDARD)
+        return CasePhrases(introduction, STANDARD)
     if label.endswith("the usual"):
         multiple = re.sub("( of)? the usual", "", label)
         template = "" if re.search("above|below", label) else wording.places.get("multiple", "")

@@ -66,13 +66,12 @@ class FactorLevels(LevelWords):
     def __init__(
         self,
         factorial: Factorial,
-        scope: str,
         effects: Sequence[Effect],
         place: Place,
         alone: Factorial | None = None,
         is_plan: bool = False,
     ) -> None:
-        super().__init__(factorial, scope)
+        super().__init__(factorial)
         self._effects = effects
         self._alone = alone
         self._is_plan = is_plan
@@ -234,10 +233,11 @@ class FactorLevels(LevelWords):
         return entries
 
     def _mark(self, level: int, phrase: str) -> str:
-        """Return the words that mark the plan's value on the only scale, unless its phrase does that."""
-        is_reported = self.is_scale and level == self.factor.reported and self.factor.values[level]
+        """Return the words that mark an amount as the plan's, on the only scale or before a change."""
+        is_amount = self.is_scale or (self.factor.key == "case" and re.search(r"\d", phrase))
+        is_reported = is_amount and level == self.factor.reported and self.factor.values[level]
         is_needed = self.has_effect and len(self._factors) == 1 and not re.search("assum|plan", phrase)
-        mark = " (as assumed)" if self._label.is_circumstance or "%" in phrase else " (as in the plan)"
+        mark = " (as in the plan)" if self.factor.key.startswith("framework.") else " (as assumed)"
         return mark if is_reported and is_needed else ""
 
     def _phrase(self, level: int, is_named: bool) -> str:

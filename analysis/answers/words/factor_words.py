@@ -76,7 +76,8 @@ class FactorWords(FactorLevels):
             return f"{topic(self.factor)} makes {no_difference(effect)} to {self.subject}"
         is_comparison = self._counts_ceasefires or (cases and self._multiple(effect))
         if self._is_rival or not self.ends or (effect.is_change and is_comparison):
-            return f"{self.comparing(effect)} {cases or self.course}"
+            clause = self.comparing(effect)
+            return f"{clause} {cases}" if cases else f"{clause.replace('far ', '')} {self.course}"
         return f"{self.subject} {self.predicate(effect, is_one_step=bool(cases))} {cases or self.course}"
 
     @property
@@ -113,10 +114,10 @@ class FactorWords(FactorLevels):
 
     def clauses(self) -> list[str]:
         """Return the clauses of the answer: the claim and its levels, together or apart."""
-        if self._is_relative and len(self.levels) <= MOST_CASES and self._size(self.effect) != "far":
-            start, *ends = self.ends if self.is_pair else self.levels
+        if self._is_relative:
+            start, *ends = self.ends if self.is_pair or len(self.levels) > MOST_CASES else self.levels
             cases = [contrast(self.factor, start, ends[0]), *(reminder(self.factor, end) for end in ends[1:])]
-            verdicts = [self.predicate(self._effect(start, end)) for end in ends]
+            verdicts = [self._relative_change(self._effect(start, end)) for end in ends]
             changes = [" ".join(pair) for pair in zip(verdicts, cases, strict=True)]
             return [self._flagged(f"{self.subject} {listed(changes)}")]
         if not (named := self._named_levels):
@@ -130,6 +131,10 @@ class FactorWords(FactorLevels):
     def _is_relative(self) -> bool:
         """Whether the levels are left to the table, because their unit is the model's own."""
         return bool(self.ends) and self._measure.quantity.unit in OWN_UNITS
+
+    def _relative_change(self, effect: Effect) -> str:
+        multiple = effect.is_change and self._multiple(effect)
+        return f"is {multiple}" if multiple else self.predicate(effect)
 
     def _against_others(self, named: Sequence[int], is_brief: bool = False) -> str:
         """Return the figure in the `named` cases, against the others, which share a range if it `is_brief`."""
@@ -147,20 +152,31 @@ class FactorWords(FactorLevels):
 
     def _on_all_cases(self) -> list[str]:
         """Return the claim and then the figures, for a scale or for cases that do not differ."""
-        claim = self._loss_claim or self.claim(self._sized_levels)
         subject = self.subject if self._loss_claim else self.short_subject
         stating = self.stating if self._is_contribution else lambda level: f"{subject} is {level}"
         is_flat = self._is_flat and not self._loss_claim
-        levels = self.ends if is_flat and self.ends else self.levels
-        names_factor = bool(self._loss_claim) or (self.trend_names_factor and not is_flat)
-        entries = self._entries(levels, names_factor, self._unit, stating)
+        levels = self.ends if is_flat and self.ends and len(self.levels) > MOST_CASES else self.levels
         cases = [introduction(self.factor, level) for level in levels]
-        are_conditions = len(cases) == 2 and all(case.startswith("if ") for case in cases)
-        rounding_steps = abs(self.effect.change.value) * self._measure.scale * 10**self._digits
-        if are_conditions and rounding_steps < 1.5 and is_close(self.effect) and is_flat:
-            conditions = either([case.removeprefix("if ") for case in cases], shared_words=2)
-            entries = [f"{stating(self._span(self.levels))} whether {conditions}"]
+        joint_case = either(cases, "and")
+        if is_flat and (alternatives := self._alternatives(levels)):
+            entries = [f"{stating(self._span(self.levels))} whether {alternatives}"]
+        elif self.is_scale and not (self._label.places or self._label.is_abstract or cases[0] in joint_case):
+            entries = [f"{stating(listed(self.figures(levels)) + self._unit)}, respectively, {joint_case}"]
+        else:
+            is_named = bool(self._loss_claim) or (self.trend_names_factor and not is_flat)
+            entries = self._entries(levels, is_named, self._unit, stating)
+        claim = self._loss_claim or self.claim(self._sized_levels)
         return [self._flagged(claim), against(entries, self.comparators)]
+
+    def _alternatives(self, levels: Sequence[int]) -> str:
+        """Return what follows "whether" for a few conditions whose figures can share a range; otherwise nothing."""
+        usual = self.factor.reported if self._label.is_abstract else None  # the others refer to it
+        cases = [introduction(self.factor, level) for level in levels if level != usual]
+        are_conditions = 1 < len(cases) <= MOST_CASES and all(case.startswith("if ") for case in cases)
+        rounding_steps = abs(self.effect.change.value) * self._measure.scale * 10**self._digits
+        if not (are_conditions and rounding_steps < 1.5 and is_close(self.effect)):
+            return ""
+        return either([case.removeprefix("if ") for case in cases], shared_words=2)
 
     def _flagged(self, clause: str) -> str:
         return flagged(clause, [each.change for each in self.judged if each.is_change or each.turn])
@@ -185,8 +201,7 @@ class FactorWords(FactorLevels):
         """Return a clause on a further quantity, between the same ends, or in each case of an earlier `order`."""
         subject, effect = subject or self.subject, self.effect
         if self._is_relative:
-            multiple = effect.is_change and self._multiple(effect)
-            return self._flagged(f"{subject} {f'becomes {multiple}' if multiple else self.predicate(effect)}")
+            return self._flagged(f"{subject} {self._relative_change(effect)}")
         if self.is_pair and not self.has_effect and len({*self.figures(self.levels)}) > 1:
             others = [*self._entries([self._pivot], is_named=True), *comparators]
             return f"{subject} {self.predicate(effect)}: {against([self._span([effect.end])], others)}"

@@ -22,7 +22,7 @@ MOST_ROWS = 3
 class GridWords:
     """The sentences on a quantity: any `weighing` of two factors, the first `row`, and the other rows or factors.
 
-    The arguments are those of `FactorWords`.
+    The `scope` opens the first sentence. The other arguments are those of `FactorWords`.
     """
 
     def __init__(self, factorial: Factorial, scope: str, alone: Factorial | None, is_plan: bool) -> None:
@@ -34,7 +34,7 @@ class GridWords:
         is_full = len(factorial.known) == math.prod(len(factor.levels) for factor in self._factors)
         self._is_grid = len(self._factors) == 2 and is_full and not factorial.layout.wanted
         self.has_rows = self._is_grid or len(self._factors) == 1
-        self.weighing = ChoiceWords(factorial, scope).clauses(alone) if self._is_grid else []
+        self.weighing = ChoiceWords(factorial).clauses(alone) if self._is_grid else []
         self._comparisons = sorted(one_for_each_factor(factorial.stated), key=self._priority)
         self._inner_effects = self._comparisons[0]
         self._inner = self._inner_effects[0].factor
@@ -69,7 +69,7 @@ class GridWords:
         if len(self._factors) == 1:
             effects.insert(0, EffectWords(self._factorial).leading_effect)
         effects = effects or self._inner_effects
-        return FactorWords(self._factorial, self._scope, effects, place, self._alone, self._is_plan)
+        return FactorWords(self._factorial, effects, place, self._alone, self._is_plan)
 
     def _case(self, place: Place) -> str:
         """Return the phrase for a row of a grid; empty in any other design."""
@@ -79,6 +79,7 @@ class GridWords:
 
     def sentences(self, opening: str) -> list[str]:
         """Return the sentences on any weighing and on the first row, or on all factors of a design without rows."""
+        opening = ", ".join(filter(None, [opening, self._scope]))
         if not self.has_rows:
             trends = listed([*map(self._trend, self._comparisons)])
             levels = self.row.span([*map(self.row.shown, self._factorial.known.values())], with_unit=True)
@@ -115,10 +116,12 @@ class GridWords:
     def finding(self) -> str:
         """Return the answer as a clause, for a title."""
         if not self.has_rows:
-            return f"{self.row.subject} {self._trend(self._inner_effects)}"
-        if self.weighing:
-            return f"for {self.row.subject}, {self.weighing[0]}"
-        return ", ".join(filter(None, [self._case(self._place), self.row.finding()]))
+            clauses = [f"{self.row.subject} {self._trend(self._inner_effects)}"]
+        elif self.weighing:
+            clauses = [f"for {self.row.subject}", self.weighing[0]]
+        else:
+            clauses = [self._case(self._place), self.row.finding()]
+        return ", ".join(filter(None, [self._scope, *clauses]))
 
     def _trend(self, comparison: list[Effect]) -> str:
         """Return what the quantity does in all cases of a comparison, as a predicate."""
