@@ -32,7 +32,7 @@ from analysis.wording.phrases import capital
 from analysis.wording.setting_words import is_share, value_words
 from environment.support.formatting import (
     PARENTHESES,
-    between,
+    estimated,
     format_percent,
     format_points,
     listed,
@@ -124,8 +124,7 @@ class ThresholdAnswer(MainTable):
         if line.arm and (baseline or arm):
             return "-"
         level = self.table.get(key, line.point, arm=line.arm) if line.arm else self._level(line.point)
-        interval = between(level.low, level.high, self._decimals, PARENTHESES, self.measure.number)
-        return f"{self.measure.number(level.value, self._decimals)} {interval}".rstrip()
+        return estimated(level.value, level.low, level.high, self._decimals, PARENTHESES, self.measure.number)
 
     @cached_property
     def _decimals(self) -> int:
