@@ -22,7 +22,6 @@ from analysis.answers.without_effect import as_simulated
 from analysis.estimation.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, NotRecorded
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import WAR
-from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
 from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.estimation.vocabulary import Measure
@@ -37,7 +36,6 @@ from analysis.wording.setting_words import describe_setup, setting_label, settin
 from environment.errors import BadInput
 from environment.support.formatting import BARE, between, format_percent, told_apart
 from environment.support.plain_values import whole_number
-from experiments.settings.plain_names import expanded
 from experiments.settings.ranges import ends_of
 
 if TYPE_CHECKING:
@@ -153,7 +151,7 @@ class RangeResults(Result):
             self._change_head,
         ]
         rows = [self._table_row(effect) for effect in self.effects]
-        good_faith_note = GOOD_FAITH if self._assumes_good_faith else ""
+        good_faith_note = "" if self.facts.given_bad_faith[self.point] else GOOD_FAITH
         notes = [*self.notes(), *self.facts.limit_notes, good_faith_note, NO_FORECAST]
         notes += self._advice()
         return Answer(
@@ -170,14 +168,6 @@ class RangeResults(Result):
         span = " to ".join(self.ends(effect))
         at_low, at_high = self.levels(effect)
         return [f"{setting_label(effect.key)} ({span})", at_low, at_high, self.change(effect)]
-
-    @property
-    def _assumes_good_faith(self) -> bool:
-        study = self.facts.study
-        _, settings = study.settings_at(study.grid()[self.point])
-        defaults = self.facts.defaults or {}
-        chance_of_bad_faith = expanded(settings).get(UNMEANT, defaults.get(UNMEANT))
-        return not chance_of_bad_faith
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the quantity at both ends of each range, and the change between them."""

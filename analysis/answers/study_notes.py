@@ -141,7 +141,7 @@ class StudyNotes(StudyFacts):
         """The notes on this study's 90% intervals of survival, if it has any."""
         levels = [self.table.row(self.table.survival, point) for point in self.table.points]
         is_shown = self.shows_sets and any(level.p05 < level.p95 for level in levels)
-        return survival_interval_notes(self._given_bad_faith) if is_shown else []
+        return survival_interval_notes(self.given_bad_faith) if is_shown else []
 
     @cached_property
     def limit_notes(self) -> list[str]:
@@ -225,7 +225,7 @@ class StudyNotes(StudyFacts):
         return sets_incentive and self.calibrated and is_war_value_unset and not defaults.get(KEEP_OTHERS)
 
     @property
-    def _given_bad_faith(self) -> list[Any]:
+    def given_bad_faith(self) -> list[Any]:
         """The chance of bad faith, or its range, at each design point and after a change."""
         defaults = self.defaults or {}
         default_chance = defaults.get(UNMEANT, 0)
@@ -237,11 +237,8 @@ class StudyNotes(StudyFacts):
     def _chances_of_bad_faith(self) -> set[float]:
         """The distinct chances of bad faith in the study. A range contributes both of its ends."""
         chances: set[float] = set()
-        for chance in self._given_bad_faith:
-            if ends := ends_of(chance):
-                chances.update(ends)
-            else:
-                chances.add(float(chance))
+        for chance in self.given_bad_faith:
+            chances.update(ends_of(chance) or [float(chance)])
         return chances
 
 
