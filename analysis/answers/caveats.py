@@ -16,11 +16,9 @@ def study_warnings(study: Study, *changes: Mapping[str, Any]) -> list[str]:
     """Return the warnings about the scenarios of a study of cease-fires, before and after any changes."""
     if study.kind != "ceasefire":
         return []
-    changed_studies = [with_changes(study, change) for change in changes]
+    studies = [study, *(with_changes(study, change) for change in changes)]
     try:
-        scenarios = list(scenarios_of(study))
-        for changed_study in changed_studies:
-            scenarios.extend(scenarios_of(changed_study))
+        scenarios = [scenario for each in studies for scenario in scenarios_of(each)]
         warnings = scenario_warnings(*scenarios)
     except (BadInput, OSError):  # a stored study may have settings that this release no longer knows
         return []

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import PureWindowsPath
 from typing import Any
@@ -228,6 +228,11 @@ def _framework_lines(framework: Framework) -> list[str]:
     return lines
 
 
+def parameter_keys(settings: Iterable[str]) -> set[str]:
+    """Return the keys of all parameters that some settings set."""
+    return {key for name in settings for key in parameters_of(name)}
+
+
 def _untouched_parameters(
     study: Study, provenance: Mapping[str, Any], change: Mapping[str, Any]
 ) -> dict[str, Any]:
@@ -236,9 +241,7 @@ def _untouched_parameters(
     for row in study.grid():
         _, settings = study.settings_at(row)
         setting_names.update(settings)
-    set_keys: set[str] = set()
-    for name in setting_names:
-        set_keys.update(parameters_of(name))
+    set_keys = parameter_keys(setting_names)
     scaled_prefixes = tuple(
         name.removeprefix("scale.") for name in setting_names if name.startswith("scale.")
     )
