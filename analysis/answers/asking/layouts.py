@@ -105,8 +105,8 @@ def what_if_layout(
     facts: StudyFacts,
     after: EstimateTable,
     changes: Mapping[str, Mapping[str, Any]],
-    reworded: Mapping[str, str] | None = None,
-    old_values: Mapping[str, Any] | None = None,
+    reworded: Mapping[str, str],
+    old_values: Mapping[str, Any],
 ) -> Layout:
     """Lay out a comparison with one more factor, whose levels are the unchanged case and each of the `changes`.
 
@@ -120,7 +120,7 @@ def what_if_layout(
     change = _change_factor(facts, changes, reworded)
     if len(changes) == 1:
         [settings] = changes.values()
-        unchanged, changed = change_phrases(settings, old_values or {}, change.phrases[1])
+        unchanged, changed = change_phrases(settings, old_values, change.phrases[1])
         if unchanged.reminder in (WITHOUT_CHANGE, WITHOUT_CHANGES) and facts.only_subject == "the plan":
             unchanged = CasePhrases(CURRENT_PLAN, CURRENT_PLAN)
         change = _with_phrases(facts, change, [unchanged, changed])
@@ -139,7 +139,7 @@ def what_if_layout(
 
 
 def _change_factor(
-    facts: StudyFacts, changes: Mapping[str, Mapping[str, Any]], reworded: Mapping[str, str] | None
+    facts: StudyFacts, changes: Mapping[str, Mapping[str, Any]], reworded: Mapping[str, str]
 ) -> Factor:
     """Return the factor that a what-if adds. Its first level, the unchanged case, is the reference."""
     clauses = [describe_settings(settings, reworded) for settings in changes.values()]
