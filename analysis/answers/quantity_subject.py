@@ -42,12 +42,8 @@ class QuantitySubject:
         framework_phrase = f"under {self.framework}" if self.framework else ""
         self.scope = " ".join(filter(None, [framework_phrase, experiment.scope]))
         self.words = EffectWords(self.factorial)
-        self.tables = FactorTables(self.factorial, self.words, self.case_name)
-
-    @property
-    def case_name(self) -> str:
-        """The name of the only case, for a table or a chart in which no setting varies."""
-        return self.measure.selection.arm or self.framework or self.experiment.scope
+        only_case = self.measure.selection.arm or self.framework or experiment.scope
+        self.tables = FactorTables(self.factorial, self.words, only_case)
 
     @cached_property
     def paragraph(self) -> Paragraph:
