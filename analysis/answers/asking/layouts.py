@@ -202,7 +202,7 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     else:
         phrases = [f"for “{label}”" for label in labels]
     noun = facts.factor_noun(key)
-    if key in study.named or key in study.together:  # a user's own name may be a plural, or need an article
+    if facts.is_label(key):  # a user's own name may be a plural, or need an article
         noun = f"“{noun}”"
     factor = Factor(
         key=key, values=values, noun=noun, phrases=phrases, head=facts.parameter_name(key), labels=labels
@@ -211,12 +211,11 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
         return replace(factor, has_reference=True, keeps_order=True)
     if not is_scale:
         return factor
-    if key == setting:
-        rise, fall = map(facts.with_actors, (label_of(key).trend, label_of(key).decline))
-        factor = replace(factor, rise=rise, fall=fall)
-        return replace(factor, axis=facts.with_actors(axis_label(key)), is_share=is_share(setting))
-    axis = f"{factor.head} ({axis_label(setting)})"
-    return replace(factor, axis=axis, is_share=is_share(setting))
+    factor = replace(factor, is_share=is_share(setting))
+    if key != setting:
+        return replace(factor, axis=f"{factor.head} ({axis_label(setting)})")
+    rise, fall = map(facts.with_actors, (label_of(key).trend, label_of(key).decline))
+    return replace(factor, axis=facts.with_actors(axis_label(key)), rise=rise, fall=fall)
 
 
 def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> Factor:
@@ -249,11 +248,11 @@ def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> F
         if reminder := label_of(key).places.get(f"{values[level]} beside {other}"):
             phrases[level] = phrases[level]._replace(reminder=reminder)
     factor = _with_phrases(facts, factor, phrases)
-    if factor.axis:  # a scale keeps its numerical order
+    if factor.axis or reported is None:  # a scale keeps its numerical order
         return factor
-    if reported is None:  # no level is the plan as reported
-        return factor
-    return _with_first_level(factor, reported, is_reference=has_clauses and is_only_factor)
+    other_levels = [level for level in factor.levels if level != reported]
+    reordered = factor.with_levels([reported, *other_levels])
+    return replace(reordered, has_reference=has_clauses and is_only_factor)
 
 
 def _with_phrases(facts: StudyFacts, factor: Factor, phrases: Sequence[CasePhrases]) -> Factor:
@@ -275,13 +274,6 @@ def _with_own_labels(facts: StudyFacts, stored: Factor) -> Factor:
     opening = "for" if len(named_keys) == 1 else f"with {stored.head}"
     phrases = [f"{opening} “{label}”" for label in stored.labels]
     return replace(stored, phrases=phrases, has_own_labels=True, stored=stored)
-
-
-def _with_first_level(factor: Factor, first_level: int, is_reference: bool) -> Factor:
-    """Move a level to the front. If it `is_reference`, the other levels are each compared with it."""
-    other_levels = [level for level in factor.levels if level != first_level]
-    reordered = factor.with_levels([first_level, *other_levels])
-    return replace(reordered, has_reference=is_reference)
 
 
 def _is_scale(setting: str, values: Sequence[Any]) -> bool:
