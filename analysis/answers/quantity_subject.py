@@ -83,11 +83,6 @@ class QuantitySubject:
         return None
 
     @property
-    def concerns_survival(self) -> bool:
-        """Whether the limits on survival apply to the quantity."""
-        return self.measure.quantity.share or self.measure.quantity.survival_role is not None
-
-    @property
     def lacks_percentages(self) -> bool:
         """Whether the quantity is a percentage of a poorly known baseline, so that sentences use its own units."""
         return self.factorial.in_own_units is not self.factorial

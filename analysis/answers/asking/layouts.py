@@ -36,7 +36,7 @@ def study_layout(facts: StudyFacts) -> Layout:
     factors = _swept_factors(facts, [key for key, count in level_counts.items() if count > 1])
     cells = {}
     for point, columns in tidy_columns(study, facts.table).items():
-        place = _place_of(grid[point], factors)
+        place = tuple(factor.values.index(grid[point][factor.key]) for factor in factors)
         labels = [factor.labels[level] for factor, level in zip(factors, place, strict=True)]
         cells[place] = DesignCell(facts.table, point, columns, labels)
     has_reference_point = RANKING_REFERENCE in facts.table.points
@@ -50,11 +50,6 @@ def study_layout(facts: StudyFacts) -> Layout:
         return layout.with_factors([_with_own_labels(facts, factor) for factor in factors])
     is_only_factor = len(factors) == 1
     return layout.with_factors([_worded_factor(facts, factor, is_only_factor) for factor in factors])
-
-
-def _place_of(row: Mapping[str, Any], factors: Sequence[Factor]) -> tuple[int, ...]:
-    """Return the index of each factor's level in a row of the study's grid."""
-    return tuple(factor.values.index(row[factor.key]) for factor in factors)
 
 
 def _swept_factors(facts: StudyFacts, keys: Sequence[str]) -> list[Factor]:

@@ -81,12 +81,13 @@ class QuantityChart:
         shows_effect = is_paired or measure.is_relative or self._is_survival_curve
         shows_baselines = bool(self._factors) and not is_paired
         is_percentage = measure.scale > 1
+        tick_unit = "%" if measure.unit == "%" and not shows_changes else ""  # percentage points have no sign
         return FactorChart(
             factors=[_in_years(factor) for factor in content.factors],
             order=content.order,
             estimates=content.estimates,
             label=self._axis_label(content.change_name),
-            unit=self._tick_unit(shows_changes) if is_percentage else None,
+            unit=tick_unit if is_percentage else None,
             over_sets=have_set_intervals(content.estimates) and not measure.is_relative,
             is_difference=shows_changes or bool(measure.selection.baseline),
             baselines=self._factorial.baselines if shows_baselines else {},
@@ -96,10 +97,6 @@ class QuantityChart:
             change_unit="points" if is_percentage else "",
             starts_at_zero=measure.starts_at_zero and not shows_changes,
         )
-
-    def _tick_unit(self, shows_changes: bool) -> str:
-        """Return the sign after a percentage on the axis. Percentage points have none."""
-        return "%" if self._measure.unit == "%" and not shows_changes else ""
 
     def _content(self, is_paired: bool) -> _Content:
         if self._factors and is_paired:
