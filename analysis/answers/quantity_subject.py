@@ -70,9 +70,7 @@ class QuantitySubject:
         points = sorted(ranged_points(facts).keys() & points_with_values)
         if not points:
             return None
-        point = points[0]
-        if facts.axis and facts.named in points:  # prefer the point that the sentences describe
-            point = facts.named
+        point = facts.named if facts.axis and facts.named in points else points[0]  # as in the sentences
         return RangeResults(facts, self.measure.name, point, baseline=self.baseline)
 
     @property

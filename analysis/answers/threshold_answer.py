@@ -367,10 +367,7 @@ class ThresholdAnswer(MainTable):
             finding = self._finding(f" ({self.interval_name} {self.threshold_interval})")
         first_sentence = f"{capital(finding)}." if status == UNCLEAR else f"{self.opening}, {finding}."
         last_sentence = self._at_threshold() if status == REACHED else self._qualification()
-        sentences = [first_sentence, self._levels_sentence()]
-        if last_sentence:
-            sentences.append(last_sentence)
-        return sentences
+        return [text for text in (first_sentence, self._levels_sentence(), last_sentence) if text]
 
     def _levels_sentence(self) -> str:
         """Return a sentence on the quantity at both ends of the tested range, and under any rival."""
