@@ -165,12 +165,13 @@ class PackageResults(Result):
         runs = self.survival.runs
         if self._is_over_sets:
             key = f"{marks}: {OVER_SETS}s."
+            method.append(f"{marks} show {OVER_SETS}s over the calibrated parameters, from {runs} runs.")
         elif self.survival.low < self.survival.high:
             key = f"{marks}: {MONTE_CARLO}s, from {runs} runs."
+            method.append(key)
         else:
             key = f"Survival and the risk of direct war are rough: {runs} runs are too few for an interval."
-        key_to_sets = f"{marks} show {OVER_SETS}s over the calibrated parameters, from {runs} runs."
-        method.append(key_to_sets if self._is_over_sets else key)
+            method.append(key)
         brief = f"Stakes and red lines are assumed. ±: 95% Monte Carlo margin. {key}"
         if FLEXIBLE_RUSSIA in self.verdicts:
             brief += " A flexible Russia crosses red lines at a price."
