@@ -42,12 +42,8 @@ class QuantitySubject:
         framework_phrase = f"under {self.framework}" if self.framework else ""
         self.scope = " ".join(filter(None, [framework_phrase, experiment.scope]))
         self.words = EffectWords(self.factorial)
-        self.tables = FactorTables(self.factorial, self.words, self.case_name)
-
-    @property
-    def case_name(self) -> str:
-        """The name of the only case, for a table or a chart in which no setting varies."""
-        return self.measure.selection.arm or self.framework or self.experiment.scope
+        only_case = self.measure.selection.arm or self.framework or experiment.scope
+        self.tables = FactorTables(self.factorial, self.words, only_case)
 
     @cached_property
     def paragraph(self) -> Paragraph:
@@ -74,9 +70,7 @@ class QuantitySubject:
         points = sorted(ranged_points(facts).keys() & points_with_values)
         if not points:
             return None
-        point = points[0]
-        if facts.axis and facts.named in points:  # prefer the point that the sentences describe
-            point = facts.named
+        point = facts.named if facts.axis and facts.named in points else points[0]  # as in the sentences
         return RangeResults(facts, self.measure.name, point, baseline=self.baseline)
 
     @property
@@ -85,11 +79,6 @@ class QuantitySubject:
         if not self.factors and self.ranking and self.ranking.effects:
             return self.ranking
         return None
-
-    @property
-    def concerns_survival(self) -> bool:
-        """Whether the limits on survival apply to the quantity."""
-        return self.measure.quantity.share or self.measure.quantity.survival_role is not None
 
     @property
     def lacks_percentages(self) -> bool:

@@ -36,7 +36,7 @@ def study_layout(facts: StudyFacts) -> Layout:
     factors = _swept_factors(facts, [key for key, count in level_counts.items() if count > 1])
     cells = {}
     for point, columns in tidy_columns(study, facts.table).items():
-        place = _place_of(grid[point], factors)
+        place = tuple(factor.values.index(grid[point][factor.key]) for factor in factors)
         labels = [factor.labels[level] for factor, level in zip(factors, place, strict=True)]
         cells[place] = DesignCell(facts.table, point, columns, labels)
     has_reference_point = RANKING_REFERENCE in facts.table.points
@@ -50,11 +50,6 @@ def study_layout(facts: StudyFacts) -> Layout:
         return layout.with_factors([_with_own_labels(facts, factor) for factor in factors])
     is_only_factor = len(factors) == 1
     return layout.with_factors([_worded_factor(facts, factor, is_only_factor) for factor in factors])
-
-
-def _place_of(row: Mapping[str, Any], factors: Sequence[Factor]) -> tuple[int, ...]:
-    """Return the index of each factor's level in a row of the study's grid."""
-    return tuple(factor.values.index(row[factor.key]) for factor in factors)
 
 
 def _swept_factors(facts: StudyFacts, keys: Sequence[str]) -> list[Factor]:
@@ -105,8 +100,8 @@ def what_if_layout(
     facts: StudyFacts,
     after: EstimateTable,
     changes: Mapping[str, Mapping[str, Any]],
-    reworded: Mapping[str, str] | None = None,
-    old_values: Mapping[str, Any] | None = None,
+    reworded: Mapping[str, str],
+    old_values: Mapping[str, Any],
 ) -> Layout:
     """Lay out a comparison with one more factor, whose levels are the unchanged case and each of the `changes`.
 
@@ -120,7 +115,7 @@ def what_if_layout(
     change = _change_factor(facts, changes, reworded)
     if len(changes) == 1:
         [settings] = changes.values()
-        unchanged, changed = change_phrases(settings, old_values or {}, change.phrases[1])
+        unchanged, changed = change_phrases(settings, old_values, change.phrases[1])
         if unchanged.reminder in (WITHOUT_CHANGE, WITHOUT_CHANGES) and facts.only_subject == "the plan":
             unchanged = CasePhrases(CURRENT_PLAN, CURRENT_PLAN)
         change = _with_phrases(facts, change, [unchanged, changed])
@@ -139,7 +134,7 @@ def what_if_layout(
 
 
 def _change_factor(
-    facts: StudyFacts, changes: Mapping[str, Mapping[str, Any]], reworded: Mapping[str, str] | None
+    facts: StudyFacts, changes: Mapping[str, Mapping[str, Any]], reworded: Mapping[str, str]
 ) -> Factor:
     """Return the factor that a what-if adds. Its first level, the unchanged case, is the reference."""
     clauses = [describe_settings(settings, reworded) for settings in changes.values()]
@@ -202,7 +197,7 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     else:
         phrases = [f"for “{label}”" for label in labels]
     noun = facts.factor_noun(key)
-    if key in study.named or key in study.together:  # a user's own name may be a plural, or need an article
+    if facts.is_label(key):  # a user's own name may be a plural, or need an article
         noun = f"“{noun}”"
     factor = Factor(
         key=key, values=values, noun=noun, phrases=phrases, head=facts.parameter_name(key), labels=labels
@@ -211,12 +206,11 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
         return replace(factor, has_reference=True, keeps_order=True)
     if not is_scale:
         return factor
-    if key == setting:
-        rise, fall = map(facts.with_actors, (label_of(key).trend, label_of(key).decline))
-        factor = replace(factor, rise=rise, fall=fall)
-        return replace(factor, axis=facts.with_actors(axis_label(key)), is_share=is_share(setting))
-    axis = f"{factor.head} ({axis_label(setting)})"
-    return replace(factor, axis=axis, is_share=is_share(setting))
+    factor = replace(factor, is_share=is_share(setting))
+    if key != setting:
+        return replace(factor, axis=f"{factor.head} ({axis_label(setting)})")
+    rise, fall = map(facts.with_actors, (label_of(key).trend, label_of(key).decline))
+    return replace(factor, axis=facts.with_actors(axis_label(key)), rise=rise, fall=fall)
 
 
 def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> Factor:
@@ -249,11 +243,11 @@ def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> F
         if reminder := label_of(key).places.get(f"{values[level]} beside {other}"):
             phrases[level] = phrases[level]._replace(reminder=reminder)
     factor = _with_phrases(facts, factor, phrases)
-    if factor.axis:  # a scale keeps its numerical order
+    if factor.axis or reported is None:  # a scale keeps its numerical order
         return factor
-    if reported is None:  # no level is the plan as reported
-        return factor
-    return _with_first_level(factor, reported, is_reference=has_clauses and is_only_factor)
+    other_levels = [level for level in factor.levels if level != reported]
+    reordered = factor.with_levels([reported, *other_levels])
+    return replace(reordered, has_reference=has_clauses and is_only_factor)
 
 
 def _with_phrases(facts: StudyFacts, factor: Factor, phrases: Sequence[CasePhrases]) -> Factor:
@@ -275,13 +269,6 @@ def _with_own_labels(facts: StudyFacts, stored: Factor) -> Factor:
     opening = "for" if len(named_keys) == 1 else f"with {stored.head}"
     phrases = [f"{opening} “{label}”" for label in stored.labels]
     return replace(stored, phrases=phrases, has_own_labels=True, stored=stored)
-
-
-def _with_first_level(factor: Factor, first_level: int, is_reference: bool) -> Factor:
-    """Move a level to the front. If it `is_reference`, the other levels are each compared with it."""
-    other_levels = [level for level in factor.levels if level != first_level]
-    reordered = factor.with_levels([first_level, *other_levels])
-    return replace(reordered, has_reference=is_reference)
 
 
 def _is_scale(setting: str, values: Sequence[Any]) -> bool:
