@@ -29,6 +29,8 @@ from analysis.wording.case_phrases import either, in_place_of
 from analysis.wording.phrases import flagged
 from environment.support.formatting import listed
 
+MOST_CLAUSES = 4
+"""The most levels that each get a clause of their own."""
 OWN_UNITS = ("deliveries",)
 """The units that mean nothing to a reader, so that a change has only its relative size."""
 
@@ -142,8 +144,8 @@ class FactorWords(FactorLevels):
         comparators = [] if is_brief else self.comparators
         if self.is_pair and figure == self._span(others):
             is_evident = self._pivot == self.factor.reported and not self._is_rival
-            case = " either way" if is_evident else f", the same as {reminder(self.factor, self._pivot)}"
-            return against([f"it is {figure}{case}"], comparators)
+            twin = f"{figure}, the same as {reminder(self.factor, self._pivot)}"
+            return against([f"it is {figure} either way" if is_evident else twin], comparators)
         if is_brief and len(rest := [mean for level, mean in self._means.items() if level not in named]) > 1:
             return f"{figure}, against {self.span(rest)} otherwise"
         if not is_brief and (self._loss_claim or self._is_contribution):
@@ -158,9 +160,10 @@ class FactorWords(FactorLevels):
         levels = self.ends if is_flat and self.ends and len(self.levels) > MOST_CASES else self.levels
         cases = [introduction(self.factor, level) for level in levels]
         joint_case = either(cases, "and")
+        repeats_clause = not self._label.places or (len(levels) > MOST_CLAUSES and cases[0].startswith("if "))
         if is_flat and (alternatives := self._alternatives(levels)):
             entries = [f"{stating(self._span(self.levels))} whether {alternatives}"]
-        elif self.is_scale and not (self._label.places or self._label.is_abstract or cases[0] in joint_case):
+        elif self.is_scale and repeats_clause and not (self._label.is_abstract or cases[0] in joint_case):
             entries = [f"{stating(listed(self.figures(levels)) + self._unit)}, respectively, {joint_case}"]
         else:
             is_named = bool(self._loss_claim) or (self.trend_names_factor and not is_flat)
@@ -171,6 +174,8 @@ class FactorWords(FactorLevels):
     def _alternatives(self, levels: Sequence[int]) -> str:
         """Return what follows "whether" for a few conditions whose figures can share a range; otherwise nothing."""
         usual = self.factor.reported if self._label.is_abstract else None  # the others refer to it
+        if usual in (levels[0], levels[-1]):
+            return ""
         cases = [introduction(self.factor, level) for level in levels if level != usual]
         are_conditions = 1 < len(cases) <= MOST_CASES and all(case.startswith("if ") for case in cases)
         rounding_steps = abs(self.effect.change.value) * self._measure.scale * 10**self._digits
