@@ -14,7 +14,7 @@ import pytest
 import ceasefire
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.documents.stored_answer.single_file import answer_file
-from analysis.wording.setting_words import setting_topic
+from analysis.wording.setting_words import setting_trend
 from ceasefire.commands.sweep_results import changes_json
 from environment.errors import BadInput
 from experiments.designs.study import stored_study
@@ -98,11 +98,11 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
     memo_tables, memo = reading.memo_parts(capped.memo(tmp_path / "memo.docx").read_bytes())
     markdown = (capped.folder / "answer.md").read_text("utf-8").replace("\\", "")
     for text in map(reading.flat, [str(capped), str(ceasefire.load(capped.folder)), markdown, memo]):
-        assert "Under a wide range of other assumptions, this result holds." in text
-        assert "between a loss of 10 and a loss of 4 percentage points, and averages a loss of 7." in text
-        assert f"The size of the effect depends on {setting_topic('army_exponent')}" in text
+        assert "Under other plausible assumptions, this loss holds: the average is a 7-point loss" in text
+        assert "range from a 10-point loss to a 4-point loss." in text
+        assert f"The loss grows as {setting_trend('army_exponent')}." in text
         assert "54%, against 58% with 800,000 soldiers" in text
-        assert "With Ukraine alone, the same change lowers that share from 38% to 34%" in text
+        assert "With Ukraine alone, the share falls from 38% to 34%" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
@@ -187,9 +187,9 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     """With 400,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
     grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
-    for quantity, levels in (("survival", ["31%", "38%"]), ("major_attacks", None)):
+    for quantity, levels in (("survival", ("31%", "38%")), ("major_attacks", None)):
         paragraph = results.about(quantity).answer().paragraph
-        alone = re.findall(r"When Ukraine's army has .*?, against (\S+) with Ukraine alone", paragraph)
+        [alone] = re.findall(r"soldiers \(with Ukraine alone, from (\S+) to (\S+)\)", paragraph)
         assert len({*alone}) == 2 and alone == (levels or alone), paragraph
     moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)

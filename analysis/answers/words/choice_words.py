@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
+
 from analysis.answers.words.factor_levels import ALONE, LITTLE, MOST, against, as_circumstance, contrast
 from analysis.answers.words.level_words import (
     CLOSE,
@@ -47,13 +49,16 @@ class ChoiceWords(LevelWords):
         recovers = new != relieved and self._score(places[2]) > self._score(places[1])
         circumstance = "" if relief.start == other.reported else f"{as_circumstance(other, relief.start)}, "
         loss = f"{self.subject} {worsens} from {old} to {new}{self._unit}"
-        gain = f"it {f'{improves} again to' if recovers else 'is still'} {relieved}"
-        level_alone = alone.known.get(places[2]) if alone else None
-        comparators = [] if level_alone is None else [f"{self.level(level_alone)} {ALONE}"]
-        return [
+        gain = f"even then, it {improves} to {relieved}" if recovers else f"it is still {relieved}"
+        clauses = [
             f"{circumstance}{loss} {contrast(factor, harm.start, harm.end)}",
-            against([f"{gain} {contrast(other, relief.start, relief.end)}"], comparators),
+            f"{gain} {contrast(other, relief.start, relief.end)}",
         ]
+        baselines = [self.level(alone.known[place]) for place in places if alone and place in alone.known]
+        for index, (before, after) in enumerate(pairwise(baselines)):
+            clauses[index] += "" if before == after else f" ({ALONE}, from {before} to {after})"
+        comparators = [f"{baselines[0]} {ALONE}"] if len({*baselines}) == 1 else []
+        return [clauses[0], against(clauses[1:], comparators)]
 
     def _setback(self, effect: Effect) -> Effect | None:
         """Return an effect that does harm, if it has a name and more of the other factor is a remedy.

@@ -14,7 +14,6 @@ from operator import itemgetter
 from analysis.answers.words.effect_words import weight
 from analysis.answers.words.level_words import (
     SLIGHT,
-    SLIGHT_FRACTION,
     LevelWords,
     ascending,
     degree,
@@ -54,7 +53,8 @@ def contrast(factor: Factor, old: int, new: int) -> str:
     """Return the phrase for a level in place of another: "with 10,000 rather than 25,000 troops"."""
     if old == factor.reported and not (factor.axis and factor.values[old]):  # the plan needs no words
         return introduction(factor, new)
-    return in_place_of(introduction(factor, new), introduction(factor, old), reminder(factor, old))
+    phrase = in_place_of(introduction(factor, new), introduction(factor, old), reminder(factor, old))
+    return re.sub(r"(?<=rather than )(?=\d)", "the assumed ", phrase) if old == factor.reported else phrase
 
 
 class FactorLevels(LevelWords):
@@ -222,7 +222,7 @@ class FactorLevels(LevelWords):
         for level in levels:
             phrase = self._phrase(level, is_named)
             cases.append(((self._figure(level), self._mark(level, phrase), phrase.split()[0]), phrase))
-            is_named = is_named or self._label.is_abstract or bool(self.factor.values[level])
+            is_named = is_named or bool(self.factor.values[level])
         entries: list[str] = []
         previous = ""
         for (figure, mark, _), group in groupby(cases, key=itemgetter(0)):
@@ -244,7 +244,10 @@ class FactorLevels(LevelWords):
         """Return the phrase for a level. One of several unlike cases says nothing about the others."""
         is_noun = not self.factor.axis and not introduction(self.factor, level).startswith("if ")
         are_unlike = (self.factor.key in ("framework", "case") or is_noun) and not self.is_pair
-        return (reminder if is_named and not are_unlike else introduction)(self.factor, level)
+        lacks_base = (
+            self._label.is_abstract and self.is_pair and not all(self.factor.values)
+        )  # a multiple of zero
+        return (reminder if is_named and not (are_unlike or lacks_base) else introduction)(self.factor, level)
 
     def _loss(self, level: int) -> float:
         """Return the fall to a level as a fraction of the plan's gain over Ukraine alone."""
@@ -272,8 +275,7 @@ class FactorLevels(LevelWords):
         lowest, highest = min(places, key=known.__getitem__), max(places, key=known.__getitem__)
         spread = self._alone.contrast([highest], [lowest]).corrected(self.effect.comparisons)
         are_distinct = self.level(known[lowest]) != self.level(known[highest])
-        is_slight = not self._counts_ceasefires and spread.value < SLIGHT_FRACTION * known[lowest]
-        moves = are_distinct and is_change(spread, self.effect.small) and not is_slight
+        moves = are_distinct and is_change(spread, self.effect.small)
         return None if moves and self.factor.key != "framework" else known[places[0]]
 
     @property

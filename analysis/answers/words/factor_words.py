@@ -26,7 +26,7 @@ from analysis.answers.words.level_words import (
 from analysis.effects.factorial import MOST_CASES, Effect
 from analysis.estimation.vocabulary import POINTS
 from analysis.wording.case_phrases import either, in_place_of
-from analysis.wording.phrases import flagged
+from analysis.wording.phrases import capital, flagged
 from environment.support.formatting import listed
 
 MOST_CLAUSES = 4
@@ -153,8 +153,10 @@ class FactorWords(FactorLevels):
         return against([figure], [*self._entries(others, is_named=True), *comparators])
 
     def _on_all_cases(self) -> list[str]:
-        """Return the claim and then the figures, for a scale or for cases that do not differ."""
+        """Return the claim with a sentence of figures, for a scale or for cases that do not differ."""
         subject = self.subject if self._loss_claim else self.short_subject
+        if self._is_plan and self._alone and not self.comparators:  # a second series follows
+            subject = f"under the plan, {subject}"
         stating = self.stating if self._is_contribution else lambda level: f"{subject} is {level}"
         is_flat = self._is_flat and not self._loss_claim
         levels = self.ends if is_flat and self.ends and len(self.levels) > MOST_CASES else self.levels
@@ -169,7 +171,7 @@ class FactorWords(FactorLevels):
             is_named = bool(self._loss_claim) or (self.trend_names_factor and not is_flat)
             entries = self._entries(levels, is_named, self._unit, stating)
         claim = self._loss_claim or self.claim(self._sized_levels)
-        return [self._flagged(claim), against(entries, self.comparators)]
+        return [self._flagged(f"{claim}. {capital(against(entries, self.comparators))}")]
 
     def _alternatives(self, levels: Sequence[int]) -> str:
         """Return what follows "whether" for a few conditions whose figures can share a range; otherwise nothing."""
@@ -217,6 +219,7 @@ class FactorWords(FactorLevels):
             clause = f"{subject} {movement(effect)} {self._from_and_to}"
         else:
             levels = order if {*order} == {*self.levels} else self.levels
+            levels = sorted(levels) if self.factor.axis else levels
             clause = f"{subject} is {listed(self._entries(levels, True, self._unit))}"
         return self._flagged(against([clause], comparators))
 

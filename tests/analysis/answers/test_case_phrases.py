@@ -39,6 +39,7 @@ from tests.support.toy_designs import toy_results, with_outcomes
 
 WORDING = tomllib.loads(Path(labels.__file__).with_suffix(".toml").read_text("utf-8"))
 KEYS = [*(row.key for row in all_settings()), *talks_schema(), STANCE, "framework"]
+ROLES = ("usual", "usuals", "multiple")
 JOINT_CASES = {"with quiet-days", "multi-tier beside forward-tripwire"}
 """The templates that need a second setting or case. Each has a test of its own."""
 
@@ -67,7 +68,7 @@ def test_every_template_for_a_case_reaches_a_value_of_a_setting(table, position)
     for entry, templates in WORDING[table].items():
         assert keys_of(entry), entry
         key = keys_of(entry)[-1]
-        stored_values = {*templates} - {ANY_VALUE, "usual", "usuals"} if isinstance(templates, dict) else ()
+        stored_values = {*templates} - {ANY_VALUE, *ROLES} if isinstance(templates, dict) else ()
         for stored in set(stored_values) - JOINT_CASES:
             value = float(stored) if re.fullmatch(r"-?[\d.]+", stored) else stored
             if label_of(key).kind == "options":
@@ -105,7 +106,7 @@ def test_a_value_that_is_called_assumed_is_the_default():
         for key, templates in WORDING[table].items()
         if isinstance(templates, dict)
         for stored, template in templates.items()
-        if re.search("the assumed|assumed for", template) and stored != ANY_VALUE
+        if re.search("as assumed|assumed for", template) and stored != ANY_VALUE
     ]
     assert {key.split(".")[0] for key, _ in assumed} == {"reliability", "troops", "us"}
     for key, value in assumed:
@@ -139,9 +140,9 @@ def test_every_value_and_range_of_every_setting_has_phrases():
 
 def test_the_first_mention_of_an_abstract_scale_names_it():
     for key in (key for key in SETTINGS if place_words(key, 0) and not label_of(key).cases):
-        assert setting_name(key) in phrases_of(key, SETTINGS[key].spec.value or 1).introduction or (
-            label_of(key).form == "state.{state}.strength"
-        )
+        introduction = phrases_of(key, SETTINGS[key].spec.value or 1).introduction
+        subject = label_of(key).comparisons.get(ANY_VALUE, setting_name(key)).partition("{times}")[0]
+        assert subject.format(**label_of(key).parts) in introduction and "  " not in introduction
         assert "0" in label_of(key).comparisons or setting_name(key) in phrases_of(key, 0).introduction
 
 
@@ -203,7 +204,9 @@ def test_a_users_words_are_left_as_they_are():
 def test_a_users_quantity_keeps_its_name():
     results = toy_results({"parameters": {"arrival_hours": [6, 72]}}, lambda case: 20 + case["arrival_hours"])
     packages = ceasefire.quantity("the number of aid packages", "exchanges")
-    assert "the number of aid packages rises" in results.about(packages).answer().paragraph
+    assert (
+        "the number of aid packages is about four times as high" in results.about(packages).answer().paragraph
+    )
 
 
 @pytest.mark.slow

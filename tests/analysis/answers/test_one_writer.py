@@ -255,7 +255,7 @@ def test_changes_are_listed_from_the_plan_as_reported():
 def test_a_risk_that_peaks_within_a_scale_is_not_called_a_steady_rise():
     design = {"parameters": {"reliability": [0.1, 0.5, 0.9]}}
     answer = invented(design, (0, 0, 0.001), (200, 0, 0.005), (400, 0, 0.003)).answer()
-    assert "from 0.1% to 0.3% a year, with a peak of 0.5% in between" in answer.paragraph
+    assert re.search(r"is 0\.1% if .* 10% .*, 0\.5% if .* 50% .* and 0\.3% if .* 90% ", answer.paragraph)
 
 
 def test_long_periods_are_named_in_years_but_keep_their_stored_labels():

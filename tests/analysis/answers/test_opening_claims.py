@@ -117,10 +117,9 @@ def test_a_remedy_makes_up_for_a_setback_only_if_the_table_says_so(cases):
             text,
         ).groups()
         plan, slow, remedied = table[18, 0.41], table[168, 0.41], table[168, 0.9]
-        quoted = percentages(re.sub(r"respond \d+%|, against .*? alone", "", text))[:4]
-        assert quoted == pytest.approx([100 * x for x in (plan, slow, table[18, 0.9], remedied)], abs=0.51), (
-            text
-        )
+        quoted = percentages(text)[:3]
+        assert quoted == pytest.approx([100 * x for x in (plan, slow, remedied)], abs=0.51), text
+        assert ("it rises to" in text) == (quoted[2] > quoted[1]), text
         shortfall = results.about("survival").factorial.contrast([(1, 1)], [(0, 0)])
         recovered = (remedied - slow) / (plan - slow)
         low, high = MEANINGS.get(part, (0.8, 1)) if part else RECOVERIES[verb]
@@ -257,7 +256,7 @@ def test_a_difference_is_a_reduction_exactly_if_it_is_negative_in_every_case(key
         name = "reduction" if gaps.max() < 0 else "increase" if gaps.min() > 0 else "difference"
         expected = sorted(-gaps if name == "reduction" else gaps)
         for text in (about.finding(), about.sentences()[0]):
-            levels = re.findall(r"(?:: |against |and |from |to )(-?\d+(?:\.\d+)?)(?![\d%])", text)
+            levels = re.findall(r"(?:: |is |against |and |from |to )(-?\d+(?:\.\d+)?)(?![\d%])", text)
             assert f"the {name} in" in text, text
             assert sorted(map(float, levels)) == pytest.approx(expected, abs=0.5), text
         names.add(name)
@@ -272,9 +271,10 @@ def test_a_scale_is_read_downwards_only_from_the_plan_as_reported(key):
         results = toy_results({"parameters": {key: values}}, lambda x: 20 + 20 * x[key] / reported)
         about, descends = results.about("incursions"), values[-1] == reported
         means = about.tidy().sort_values(key, ascending=not descends)["estimate"].tolist()
+        assert (label_of(key).decline in about.finding()) == descends
         for text in (about.finding(), about.sentences()[0]):
-            assert (label_of(key).decline in text) == descends == ("falls" in text), text
-        levels = re.findall(r"(?:: |, |and )(\d+) ", about.sentences()[0])
+            assert ("falls" in text) == descends, text
+        levels = re.findall(r"(?:is |, |and )(\d+) ", about.sentences()[0])
         assert [*map(float, levels)] == pytest.approx(means, abs=0.5), about.sentences()[0]
 
 
@@ -307,7 +307,9 @@ def test_an_answer_rests_on_the_counting_of_a_rate_exactly_if_the_rate_moves_as_
         answer = results.about(quantity).answer()
         assert (AFTER_COLLAPSE in answer.paragraph) == (survival * attacks > 0), answer.paragraph
         assert (SURVIVORS in answer.notes) == bool(survival)
-        assert not survival or re.search("Rates count only|after a collapse", " ".join(answer.text().split()))
+        assert not survival or re.search(
+            "Rates count only|if a cease-fire collapses", " ".join(answer.text().split())
+        )
 
 
 @pytest.mark.parametrize("cases", SIZES)

@@ -91,7 +91,7 @@ def test_a_change_from_a_poorly_known_level_is_no_percentage(count, is_percentag
     results = counted({INCURSIONS: before}, {INCURSIONS: before + 1})
     about = results.about("incursions")
     assert (about._subject.words.percentage(about.factorial.stated[0][0]) == "100%") == is_percentage
-    levels = re.findall(r": (\S+) a year if .* 20% of the time,? and (\S+) if .* 80%", about.sentences()[0])
+    levels = re.findall(r"is (\S+) a year if .* 20% of the time,? and (\S+) if .* 80%", about.sentences()[0])
     assert np.allclose(np.array(levels, float), [[count / 10, count / 10 + 1]])
     assert LeadingEffect.of(about._experiment, "incursions", "").is_relative == is_percentage
     rise = results.estimate("incursions-change", 1, versus=0)
@@ -113,7 +113,7 @@ def test_two_percentages_of_a_poorly_known_baseline_are_compared_in_their_own_un
     results = counted({ATTACKS: around(3)}, {ATTACKS: around(2)}, alone={ATTACKS: having(2)})
     about = results.about("major_attacks_change")
     assert math.isnan(about.main_effects()["low"].item())
-    assert re.search(r"the increase in .*: 3\.0 a year if .* and 2\.0 if .* 80%", about.answer().paragraph)
+    assert re.search(r"the increase in .* is 3\.0 a year if .* and 2\.0 if .* 80%", about.answer().paragraph)
 
 
 FEWER_ATTACKS = {ATTACKS: around(2), INCURSIONS: around(12), STRIKES: around(15)}
@@ -126,7 +126,8 @@ RISE = "local incursions rise from 10 to 12 a year"
 def test_a_rise_in_incursions_is_stated_beside_a_fall_in_attacks(quantity):
     answer = counted(MORE_ATTACKS, FEWER_ATTACKS).about(quantity).answer()
     text = answer.paragraph
-    assert re.search(r"major attacks [^.]*3\.0 .*2\.0", text) and RISE in text and "deep strikes" not in text
+    assert re.search(r"major attacks [^.]*(\. The figure is )?3\.0 .*2\.0", text)
+    assert RISE in text and "strikes" not in text
     changes = answer_table(answer).set_index("quantity")["estimate"]
     assert changes["change in the number of Russia's local incursions"] == pytest.approx(2)
 

@@ -17,12 +17,12 @@ from tests.support.invented_results import exact_sweep
 @pytest.mark.parametrize(
     ("exact", "ending"),
     [
-        ([96, 98], "slightly more .*: 96% if they never respond and 98% if .* always respond"),
+        ([96, 98], "slightly more .* is 96% if they never respond and 98% if .* always respond"),
         (
             [97.4, 97.6],
-            "almost no difference .*: it is 97 to 98% whether the partners never or always respond",
+            "almost no difference .* is 97 to 98% whether the partners never or always respond",
         ),
-        ([97.12, 97.08], "almost no difference .*: it is 97% whether the partners never or always respond"),
+        ([97.12, 97.08], "almost no difference .* is 97% whether the partners never or always respond"),
     ],
 )
 def test_a_sweep_claims_no_more_than_its_levels_of_survival_show(exact, ending):

@@ -24,6 +24,7 @@ from experiments.designs.study import load_study
 from experiments.settings.keys import schema
 from experiments.settings.labels import Label, label_of
 from experiments.settings.plain_names import plain_specs
+from experiments.settings.table import all_settings
 from experiments.settings.what_ifs import PATTERNS
 
 
@@ -86,11 +87,9 @@ def test_every_entry_of_the_labels_belongs_to_a_setting():
     wording = tomllib.loads(Path(inspect.getfile(Label)).with_suffix(".toml").read_text("utf-8"))
     others = ("framework", "scenario", "model_version", "incentive", "reliability", "us.stance", "usa.nerve")
     used = {label_of(key).form for key in (*example_values(), *others)}
-    assert {
-        form
-        for table in ("labels", "shown_as", "values", "clauses", "comparisons")
-        for form in wording[table]
-    } == used
+    entries = {form for table in ("labels", "shown_as", "values", "clauses") for form in wording[table]}
+    assert entries == used
+    assert wording["comparisons"].keys() <= used | {setting.key for setting in all_settings()}
     assert wording["released"]["labels"].keys() <= used
 
 

@@ -38,9 +38,9 @@ def test_a_title_names_the_framework_whose_levels_it_gives():
     about = about_cost(
         SCALE | {"framework": [*falls]}, lambda x: 100 - falls[x["framework"]] * x["reliability"]
     )
-    assert re.match(r"under the plan, .* falls .* \(from 100 to 60 deliveries", about.finding())
+    assert re.match(r"under the plan, .* falls .* \(from 100 to 60 shipments", about.finding())
     assert re.search(
-        "snapback .* 100 deliveries a year if .* never respond and 52 ", about.answer().paragraph
+        "snapback .* 100 shipments.* a year if .* never respond and 52 ", about.answer().paragraph
     )
 
 

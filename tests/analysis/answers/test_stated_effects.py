@@ -151,7 +151,7 @@ def test_a_title_does_not_deny_a_clear_change_within_the_scale():
     runs["responder_cost"] += (runs["point"] == 2) * (runs["replication"] % 2 * 30 - 14)
     about = ceasefire.Results.from_runs(results.study, runs, results.without_partners).about("cost")
     assert about.main_effects(by_case=True)["clear"].tolist() == [False, True]
-    assert re.search(r"higher .* 50% of the time: 22 deliveries a year, against 20 to 21 ", about.finding())
+    assert re.search(r"higher .* 50% of the time: 22 shipments.* a year, against 20 to 21 ", about.finding())
     assert not re.search("no clear|no difference|barely", about.answer().paragraph)
     assert re.search(
         "higher .* 50% of the time: 22 .*, against 20 .* never respond", about.answer().paragraph

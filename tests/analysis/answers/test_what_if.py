@@ -114,7 +114,7 @@ def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
     draw = np.random.default_rng(seed)
     set_effects = draw.normal(draw.uniform(-0.1, 0.1), 0.05, (200, 1)) + draw.normal(0, 0.01, (200, 4))
     varied = replace(what_if, over_assumptions=OverAssumptions(9, set_effects, {}, {}))
-    [sentence] = [each for each in varied.answer().sentences if "range of other assumptions" in each]
+    [sentence] = [each for each in varied.answer().sentences if "other plausible assumptions" in each]
     sizes = re.compile(r"\d+(?:\.\d+)?").findall
     _, panel = varied.plot(Figure((7.4, 3), layout="constrained").subplots()).figure.axes
     lines = [segment[:, 0] for each in panel.collections for segment in each.get_segments()]
@@ -123,9 +123,7 @@ def test_the_chart_draws_the_range_that_the_paragraph_gives(what_if, seed):
     for axes in (panel, varied.plot(Figure().subplots())):
         words = " ".join(word for text in axes.texts for word in text.get_text().split())
         drawn = re.search(r"other assumptions: \S+ points \(.*?\)", words)[0]
-        mean, *ends = sizes(drawn)
-        is_negligible = "averages close to zero" in sentence and float(mean) < 0.5
-        assert sorted(ends if is_negligible else [mean, *ends]) == sorted(sizes(sentence))
+        assert [*map(float, sizes(drawn))] == [*map(float, sizes(sentence.replace("zero", "0")))]
 
 
 def test_the_chart_shows_the_printed_difference_with_its_interval(what_if):

@@ -5,7 +5,7 @@ import pytest
 import ceasefire
 from analysis.answers.without_effect import scenario_notes, study_notes
 from analysis.wording.deciding_rules import KNOWN_RELIABILITY, rule_notes
-from analysis.wording.limits import MONITORING_LIMIT, PROVOCATION_LIMIT, STRENGTH_LIMIT
+from analysis.wording.limits import MONITORING_LIMIT, PROVOCATION_LIMIT, RANDOM_REPORTS, STRENGTH_LIMIT
 from analysis.wording.setting_words import setting_name
 from environment.errors import notice
 from experiments.designs.study import load_study, parse_study, shipped_studies
@@ -117,7 +117,8 @@ def test_no_built_in_study_has_a_setting_without_effect():
     names = {*shipped_studies()} - {"screening", "all-assumptions"}  # these vary every parameter, used or not
     notes = {note for name in names for note in study_notes(load_study(name))}
     lead_state = rule_notes(["response.fights_usa"], [resolve().framework])
-    assert notes == {MONITORING_LIMIT, PROVOCATION_LIMIT, STRENGTH_LIMIT, KNOWN_RELIABILITY, *lead_state}
+    limits = {MONITORING_LIMIT, PROVOCATION_LIMIT, RANDOM_REPORTS, STRENGTH_LIMIT}
+    assert notes == {*limits, KNOWN_RELIABILITY, *lead_state}
 
 
 def test_a_single_run_says_so_on_standard_error(capsys):

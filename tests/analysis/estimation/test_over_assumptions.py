@@ -82,20 +82,20 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
 @pytest.mark.parametrize(
     ("effect", "at_defaults", "verdict"),
     [
-        (sloping(-0.03, -0.1), -0.06, r"this result holds\. .* averages a loss of \d\."),
-        (sloping(-0.08, 0.12), 0.02, "the gain remains on average, and can reverse"),
-        (constant(-0.05), 0.02, "this result is reversed.* averages a loss of 5"),
-        (constant(0.0), 0.02, "this result does not hold.* a loss of .* and a gain of"),
-        (sloping(-0.1, 0.1), 0.0, "the effect can be larger.* a loss of 9.8 and a gain of 8.5"),
-        (constant(0.08), 0.0, "the effect can be larger.* averages a gain of"),
+        (sloping(-0.03, -0.1), -0.06, r"this loss holds: the average is a \d-point loss"),
+        (sloping(-0.08, 0.12), 0.02, "this gain can reverse"),
+        (constant(-0.05), 0.02, "this gain is reversed: the average is a 5-point loss"),
+        (constant(0.0), 0.02, "this gain does not hold.* from .* loss to .* gain"),
+        (sloping(-0.1, 0.1), 0.0, "the effect can be larger.* a 9.8-point loss to an 8.5-point gain"),
+        (constant(0.08), 0.0, "the effect can be larger: the average is a \\S+ gain"),
     ],
 )
 def test_the_first_words_say_whether_the_sign_can_be_trusted(effect, at_defaults, verdict):
     varied = trial(effect, seed=2)
     sentence = sentences(varied, at_defaults)
-    assert re.match(f"Under a wide range of other assumptions, {verdict}", sentence)
+    assert re.match(f"Under other plausible assumptions, {verdict}", sentence)
     assert "sets" not in sentence
-    *ends, mean = map(float, re.findall(r"\d+(?:\.\d)?", sentence.replace("close to zero", "0")))
+    mean, *ends = map(float, re.findall(r"\d+(?:\.\d)?", sentence.replace("zero", "0")))
     exact_ends = sorted(abs(100 * end) for end in (varied.effect.p05, varied.effect.p95))
     assert [mean, min(ends), max(ends)] == pytest.approx(
         [abs(100 * varied.effect.value), *exact_ends], abs=0.5
@@ -106,7 +106,7 @@ def test_a_change_without_any_effect_tries_no_assumption():
     set_effects = np.zeros((40, PAIRS_PER_SET))
     assert by_influence(pd.DataFrame({"any": range(40)}), set_effects) == []
     words = sentences(OverAssumptions(1, set_effects, {}, {}), 0.0)
-    assert "usually 0 percentage points, and averages close to zero" in words
+    assert words.endswith("the effect stays small: the average is zero.")
 
 
 def test_a_clear_but_minor_dependence_does_not_stand_out():

@@ -66,7 +66,7 @@ def test_each_option_is_a_share_of_all_talks_beside_no_deal():
 def test_the_paragraph_names_agreement_and_the_options_and_a_note_the_issue_that_is_traded():
     answer = about_line([CEDED] * 30 + [ZONE] * 10, [TRADED] * 30 + [ZONE] * 40).answer()
     agreement, cession = answer.sentences[:2]
-    assert re.search("the chance of a deal .* rises .*: 40% .* and 70% ", agreement), agreement
+    assert re.search("the chance of a deal .* rises .* is 40% .* and 70% ", agreement), agreement
     assert cession.endswith("the cession of Donetsk oblast falls from 30% to 0%.")
     assert "a demilitarised Donetsk zone rises from 10% to 70%." in " ".join(answer.text().split())
     assert "Deals also move towards “Size of Ukraine's armed forces: 600,000”." in answer.footnotes()
@@ -134,7 +134,7 @@ def test_an_issue_that_moves_only_in_another_comparison_is_named_in_a_note():
 
 def test_few_talks_decide_nothing_and_have_no_interval_of_zero_width():
     answer = about_line([CEDED] * 2, [CEDED] * 2, size=4).answer()
-    agreement, option, doubt = answer.sentences
+    agreement, doubt, option = answer.sentences
     assert "no clear" in agreement and doubt == TOO_FEW and "does not clearly differ" in option
     numbers = answer_table(answer)
     assert not (numbers["monte_carlo_low_95"] == numbers["monte_carlo_high_95"]).any()
@@ -159,7 +159,7 @@ def test_a_setting_with_named_values_is_compared_in_whole_clauses():
     runs = runs_of([ZONE] * 60, [CEDED] * 20, key="talks.red_lines")
     runs["talks.red_lines"] = runs["talks.red_lines"].map({0: "cost", 1: "russia"})
     finding = TermsResults(talks_experiment(study, runs), ["agreed_line"]).finding()
-    assert finding.startswith("if only Russia treats its red lines as firm rather than if every party would")
+    assert finding.startswith("if only Russia treats its red lines as firm rather than if all are negotiable")
 
 
 def test_lists_show_the_issues_and_an_option_can_still_be_named():
@@ -185,7 +185,7 @@ def test_an_answer_about_gains_leads_with_the_change_in_the_same_talks():
     before = [CEDED] * 40
     after = [TRADED] * 20 + [CEDED] * 60
     answer = answer_about(experiment_of(before, after), "gain_russia", "").answer()
-    assert "in talks that succeed either way" in answer.sentences[0]
+    assert "among talks that succeed in both cases" in answer.sentences[0]
     assert (
         "falls from 0.600 to 0.500" in answer.sentences[0] or "falls from 0.60 to 0.50" in answer.sentences[0]
     )
