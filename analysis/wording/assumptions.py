@@ -17,9 +17,9 @@ class Clauses(str):
 
     @classmethod
     def of(cls, items: Sequence[str]) -> Clauses:
-        """Join clauses with commas or, if any has a comma of its own, with semicolons."""
+        """Join clauses with commas or, if one of several has a comma of its own, with semicolons."""
         if len(items) > 1 and any(", " in item or " and " in item for item in items):
-            mark = ";" if any(", " in item for item in items) else ","
+            mark = ";" if len(items) > 2 and any(", " in item for item in items) else ","
             clauses = cls(f"{mark} ".join([*items[:-1], f"and {items[-1]}"]))
         else:
             clauses = cls(listed(items) if items else "")

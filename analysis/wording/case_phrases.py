@@ -120,7 +120,7 @@ def either(phrases: Sequence[str], link: str = "or", shared_words: int = 3) -> s
     """
     words = [re.split(f" {UNQUOTED}", phrase) for phrase in phrases]
     start = _shared_length(words)
-    if words[0][start - 1] in ("the", *NUMBERS) or words[0][start - 1].isdigit():
+    if words[0][start - 1] in ("the", "a", "an", *NUMBERS) or words[0][start - 1].isdigit():
         start -= 1
     end = _shared_length([each[start + 1 :][::-1] for each in words])
     is_short = max(map(len, words)) - start - end <= MOST_DIFFERENT_WORDS

@@ -46,10 +46,10 @@ class ChoiceWords(LevelWords):
         places.append(_place(harm, harm.end, relief.end))
         old, new, relieved = map(self._figure, places)
         worsens, improves = ("falls", "rises")[:: self._direction]
-        recovers = new != relieved and self._score(places[2]) > self._score(places[1])
+        verb = improves if self._score(places[2]) > self._score(places[1]) else f"{worsens} further"
         circumstance = "" if relief.start == other.reported else f"{as_circumstance(other, relief.start)}, "
         loss = f"{self.subject} {worsens} from {old} to {new}{self._unit}"
-        gain = f"even then, it {improves} to {relieved}" if recovers else f"it is still {relieved}"
+        gain = f"it is still {relieved}" if relieved == new else f"even then, it {verb} to {relieved}"
         clauses = [
             f"{circumstance}{loss} {contrast(factor, harm.start, harm.end)}",
             f"{gain} {contrast(other, relief.start, relief.end)}",
@@ -139,8 +139,11 @@ class ChoiceWords(LevelWords):
         smaller, larger = sorted(gains, key=self._score)
         major, minor = gains[larger], gains[smaller]
         factor, other = self._factors[major.factor], self._factors[minor.factor]
-        is_gain = min(self._score(smaller), self._score(both)) > self._score(origin)
-        are_both_gains = major.is_change and minor.is_change and is_gain
+        small_gain, large_gain, joint_gain = (
+            self._score(x) - self._score(origin) for x in (smaller, larger, both)
+        )
+        are_additive = small_gain > 0 and 0 < joint_gain < 2 * (small_gain + large_gain)
+        are_both_gains = major.is_change and minor.is_change and are_additive
         if not are_both_gains and (minor.is_change or self._factorial.interaction):
             return []
         if not major.is_change or degree(major) == "slightly":

@@ -234,7 +234,7 @@ class FactorLevels(LevelWords):
 
     def _mark(self, level: int, phrase: str) -> str:
         """Return the words that mark an amount as the plan's, on the only scale or before a change."""
-        is_amount = self.is_scale or (self.factor.key == "case" and re.search(r"\d", phrase))
+        is_amount = self.factor.axis or (self.factor.key == "case" and re.search(r"\d", phrase))
         is_reported = is_amount and level == self.factor.reported and self.factor.values[level]
         is_needed = self.has_effect and len(self._factors) == 1 and not re.search("assum|plan", phrase)
         mark = " (as in the plan)" if self.factor.key.startswith("framework.") else " (as assumed)"

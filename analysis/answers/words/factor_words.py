@@ -31,6 +31,8 @@ from environment.support.formatting import listed
 
 MOST_CLAUSES = 4
 """The most levels that each get a clause of their own."""
+GRAVE = 0.8
+"""The fraction of the plan's benefit whose loss a claim names at the first level that causes it."""
 OWN_UNITS = ("deliveries",)
 """The units that mean nothing to a reader, so that a change has only its relative size."""
 
@@ -62,7 +64,7 @@ class FactorWords(FactorLevels):
         has_size = self._size(self.effect) not in ("", "slightly", "marginally")
         return self.levels[-1:] if is_one_way and is_amount and has_size else []
 
-    def claim(self, named: Sequence[int]) -> str:
+    def _claim(self, named: Sequence[int]) -> str:
         """Return the answer in words, about some `named` levels or else about all."""
         effect = self.effect
         introductions = [introduction(self.factor, level) for level in named]
@@ -87,19 +89,12 @@ class FactorWords(FactorLevels):
         """The clause on the part of the plan's benefit that a case costs, or on the first that costs nearly all."""
         if not self._is_loss_of_benefit:
             return ""
-        grave_levels = (level for level in self.levels if not fraction_words(self._loss(level)))
+        grave_levels = (level for level in self.levels if self._loss(level) > GRAVE)
         level = next(grave_levels, self.effect.end)
         loss, case = self._loss(level), introduction(self.factor, level)
         if part := "little" if loss < LITTLE else fraction_words(loss):
             return f"{part} of the plan's benefit is lost {case}"
         return f"the plan {'no longer' if loss >= ALL else 'hardly'} helps cease-fires to last {case}"
-
-    @property
-    def claims(self) -> list[str]:
-        """What can be said about a rise or fall along a scale, from the most specific to the least."""
-        trend = f"{self.subject} {movement(self.effect)} {self.course}"
-        is_trend = self.is_scale and self.ends and self.has_effect
-        return [*filter(None, [self._loss_claim, self.claim([]), trend])] if is_trend else []
 
     @property
     def _is_rival(self) -> bool:
@@ -110,9 +105,9 @@ class FactorWords(FactorLevels):
     def finding(self) -> str:
         """Return the claim with the levels between which it holds, for a title."""
         if named := self._named_levels:
-            return self._flagged(f"{self.claim(named)}: {self._against_others(named, is_brief=True)}")
+            return self._flagged(f"{self._claim(named)}: {self._against_others(named, is_brief=True)}")
         levels = self._from_and_to if self.ends and self.has_effect else self._span(self.levels)
-        return self._flagged(f"{self.claim([])} ({levels})")
+        return self._flagged(f"{self._claim([])} ({levels})")
 
     def clauses(self) -> list[str]:
         """Return the clauses of the answer: the claim and its levels, together or apart."""
@@ -124,7 +119,7 @@ class FactorWords(FactorLevels):
             return [self._flagged(f"{self.subject} {listed(changes)}")]
         if not (named := self._named_levels):
             return self._on_all_cases()
-        clauses = [self._flagged(f"{self._loss_claim or self.claim(named)}: {self._against_others(named)}")]
+        clauses = [self._flagged(f"{self._loss_claim or self._claim(named)}: {self._against_others(named)}")]
         if len(self.levels) < len(self._places) and not self.factor.axis:
             clauses.append(f"of {len(self._places) - 1} changes, no other has a larger effect")
         return clauses
@@ -132,7 +127,9 @@ class FactorWords(FactorLevels):
     @property
     def _is_relative(self) -> bool:
         """Whether the levels are left to the table, because their unit is the model's own."""
-        return bool(self.ends) and self._measure.quantity.unit in OWN_UNITS
+        has_size = self._multiple(self.effect) or self._size(self.effect) not in ("", "far")
+        is_own_unit = self._measure.quantity.unit in OWN_UNITS
+        return bool(is_own_unit and self.ends and (has_size or not self.effect.is_change))
 
     def _relative_change(self, effect: Effect) -> str:
         multiple = effect.is_change and self._multiple(effect)
@@ -170,7 +167,7 @@ class FactorWords(FactorLevels):
         else:
             is_named = bool(self._loss_claim) or (self.trend_names_factor and not is_flat)
             entries = self._entries(levels, is_named, self._unit, stating)
-        claim = self._loss_claim or self.claim(self._sized_levels)
+        claim = self._loss_claim or self._claim(self._sized_levels)
         return [self._flagged(f"{claim}. {capital(against(entries, self.comparators))}")]
 
     def _alternatives(self, levels: Sequence[int]) -> str:
@@ -226,10 +223,8 @@ class FactorWords(FactorLevels):
     def again(self, effect: Effect) -> str:
         """Return the words with which a later sentence refers to an effect."""
         old, new = (reminder(self.factor, level) for level in (effect.start, effect.end))
-        is_from_plan = effect.start == self.factor.reported
-        return (
-            in_place_of(new, old, old) if self.is_scale and len(self.levels) > 2 and not is_from_plan else new
-        )
+        needs_start = self.is_scale and len(self.levels) > 2 and effect.start != self.factor.reported
+        return in_place_of(new, old, old) if needs_start else new
 
     def as_further_quantity(self, subject: str = "", order: Sequence[int] = ()) -> str:
         """Return `in_brief` with the words that lead on to it, and with any level of Ukraine alone."""
@@ -237,10 +232,7 @@ class FactorWords(FactorLevels):
         clause = self.in_brief(subject, order, self.comparators)
         return f"{self.again(self.effect)}, {clause}" if has_case else clause
 
-    def as_row(self, comparators: Sequence[str], is_first: bool = False) -> str:
-        """Return the figures in a row of a grid, each with its case, after a claim that has named the quantity."""
-        stating = (
-            self.stating if is_first and self._counts_ceasefires else f"{self.short_subject} is {{}}".format
-        )
-        entries = self._entries(self.levels, self.trend_names_factor or not is_first, self._unit, stating)
+    def as_row(self, comparators: Sequence[str]) -> str:
+        """Return the figures in a further row of a grid, each with its case."""
+        entries = self._entries(self.levels, True, self._unit, f"{self.short_subject} is {{}}".format)
         return self._flagged(against(entries, comparators))

@@ -86,11 +86,6 @@ class GridWords:
             clauses = [f"{self.row.subject} {trends}", f"across all cases, it is {levels}"]
         elif self.weighing:
             clauses = self.weighing
-        elif claim := self._shared_claim:
-            clauses = [
-                claim,
-                f"{self._case(self._place)}, {self.row.as_row(self.row.comparators, is_first=True)}",
-            ]
         else:
             clauses = self.row.clauses()
             opening = ", ".join(filter(None, [opening, self._case(self._place)]))
@@ -107,18 +102,15 @@ class GridWords:
         places = [moved(self._place, {outer: level}) for level in nearest[1 - MOST_ROWS :]]
         return {self._case(place): self._row(place) for place in places}
 
-    @property
-    def _shared_claim(self) -> str:
-        """The most specific claim that holds in all quoted rows of a grid; empty if there is none."""
-        rows = self._other_rows.values()
-        return next((claim for claim in self.row.claims if rows and all(claim in x.claims for x in rows)), "")
-
     def finding(self) -> str:
         """Return the answer as a clause, for a title."""
         if not self.has_rows:
             clauses = [f"{self.row.subject} {self._trend(self._inner_effects)}"]
         elif self.weighing:
-            clauses = [f"for {self.row.subject}", self.weighing[0]]
+            clauses = [
+                "" if self.row.subject in self.weighing[0] else f"for {self.row.subject}",
+                self.weighing[0],
+            ]
         else:
             clauses = [self._case(self._place), self.row.finding()]
         return ", ".join(filter(None, [self._scope, *clauses]))
@@ -129,7 +121,7 @@ class GridWords:
         effects = [ascending(self.row.as_shown(effect), factor) for effect in comparison]
         effect = weightiest(effects)
         verbs = {movement(each) for each in effects if each.is_change}
-        verb = "rises in some cases and falls in others" if len(verbs) > 1 else movement(effect)
+        verb = "can rise or fall" if len(verbs) > 1 else movement(effect)
         if len(verbs) == 1 and not all(each.is_change for each in effects):
             verb += " in some cases"
         if effect.turn is not None:

@@ -108,10 +108,9 @@ def test_a_value_that_is_called_assumed_is_the_default():
         for stored, template in templates.items()
         if re.search("as assumed|assumed for", template) and stored != ANY_VALUE
     ]
-    assert {key.split(".")[0] for key, _ in assumed} == {"reliability", "troops", "us"}
+    assert {key.split(".")[0] for key, _ in assumed} == {"troops", "us"}
     for key, value in assumed:
-        defaults = ["reliability.coalition", "reliability.usa"] if key == "reliability" else [key]
-        assert {str(SETTINGS[each].spec.value).removesuffix(".0") for each in defaults} == {value}, key
+        assert str(SETTINGS[key].spec.value).removesuffix(".0") == value, key
 
 
 def numeric_values(key):

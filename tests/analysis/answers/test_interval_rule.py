@@ -56,7 +56,7 @@ def test_a_lead_and_a_change_have_their_monte_carlo_intervals_in_the_numbers():
     what_if = ChangeResults(results, after.table, [change])
     *_, moved = (row.estimate for row in what_if.selected("survival"))
     assert re.search(
-        "respond 90% of the time.*, against .* 41% of the time .as assumed", what_if.answer().sentences[0]
+        "respond 90% of the time.*, against .* respond 41% of the time", what_if.answer().sentences[0]
     )
     assert "With ad hoc responses" in what_if.answer().sentences[1]
     assert WIDENED in what_if.answer().notes

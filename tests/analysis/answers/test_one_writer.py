@@ -252,10 +252,27 @@ def test_changes_are_listed_from_the_plan_as_reported():
 
 
 @pytest.mark.slow
-def test_a_risk_that_peaks_within_a_scale_is_not_called_a_steady_rise():
-    design = {"parameters": {"reliability": [0.1, 0.5, 0.9]}}
-    answer = invented(design, (0, 0, 0.001), (200, 0, 0.005), (400, 0, 0.003)).answer()
-    assert re.search(r"is 0\.1% if .* 10% .*, 0\.5% if .* 50% .* and 0\.3% if .* 90% ", answer.paragraph)
+@pytest.mark.parametrize("count", [3, 5, 9])
+def test_the_highest_risk_on_a_scale_is_quoted_with_its_case(count):
+    draw = random.Random(count)
+    reliabilities = [(level + 1) / 10 for level in range(count)]
+    for _ in range(3):
+        peak = draw.randrange(1, count)
+        risks = [0.001, *[0.003] * (count - 1)]
+        risks[peak] = 0.009
+        cases = [(400 * level // count, 0, risk) for level, risk in enumerate(risks)]
+        paragraph = invented({"parameters": {"reliability": reliabilities}}, *cases).answer().paragraph
+        assert f"0.9% if they respond {reliabilities[peak]:.0%} of the time" in paragraph, paragraph
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("saved", [(0, 300), (300, 0), (0, 0)])
+@pytest.mark.parametrize("risks", [(0.005, 0.04), (0.04, 0.005)])
+def test_two_frameworks_have_their_risks_whichever_lasts_longer(saved, risks):
+    design = {"frameworks": ["multi-tier", "collective-defence"]}
+    cases = [(count, 0, risk) for count, risk in zip(saved, risks, strict=True)]
+    paragraph = invented(design, *cases).answer().paragraph
+    assert f"{risks[0]:.1%} under the plan and {risks[1]:.1%} under collective defence" in paragraph
 
 
 def test_long_periods_are_named_in_years_but_keep_their_stored_labels():

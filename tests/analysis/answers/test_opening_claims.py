@@ -33,8 +33,9 @@ MEANINGS = {
     "over half": (0.5, 0.67),
     "about two-thirds": (0.58, 0.75),
     "about three-quarters": (0.68, 0.84),
-    "nearly all": (0.75, 1),
-    "all": (0.9, 100),
+    "about four-fifths": (0.74, 0.88),
+    "hardly": (0.8, 1),
+    "no longer": (0.9, 100),
     "sharply": (0.75, 100),
 }
 """The fractions that a reader would accept for some words."""
@@ -70,7 +71,7 @@ def test_the_lost_part_of_the_benefit_is_that_of_the_quoted_levels(cases):
             for share in (plan, draw.uniform(0.52, plan - 0.04))
         )
         text = text_of(ChangeResults(before, after.table, [{"state.DEU.takes_part": 0}]))
-        if claim := re.search(r", ([^,]+) of the plan's benefit is lost", text):
+        if claim := re.search(r", (?:the plan )?([^,]+) (?:of the plan's benefit is lost|helps)", text):
             new, old = percentages(text)[:2]
             alone = int(re.search(r"(\d+)(?: to \d+)?% with Ukraine alone", text)[1])
             low, high = MEANINGS[claim[1]]
@@ -164,7 +165,9 @@ def test_the_factor_that_matters_more_gains_more_from_the_worst_case(cases):
         elif "neither clearly matters more" in text:
             assert min(gains.values()) > 0 and max(gains.values()) - min(gains.values()) < 0.06, text
         else:
-            assert min(first, second) < 0, text
+            joint_gain = table[60_000, 0.9] - table[10_000, 0.2]
+            assert min(first, second) < 0 or joint_gain > 2 * sum(gains.values()), text
+            assert round(100 * table[60_000, 0.9]) in percentages(text) or "makes" in text, text
         claims[bool(ranked), "neither clearly matters more" in text] += 1
     assert len(claims) == 3
 
@@ -345,3 +348,31 @@ def test_a_scale_is_said_to_rise_or_fall_only_if_no_step_goes_markedly_the_other
         assert is_trend == (steps.min() * steps.max() > 0), about.finding()
         verdicts.add(is_trend)
     assert len(verdicts) == 2
+
+
+def test_a_single_case_is_compared_with_each_baseline_in_the_direction_of_its_levels():
+    draw, comparatives = random.Random(1), set()
+    for seed in range(16):
+        mean, runs = draw.choice([4, 15, 17.5, 20, 45]), draw.choice([1, 48, 48])
+        text = text_of(toy_results(PLAN, lambda _, mean=mean: mean, runs=runs, seed=seed), "incursions")
+        level = float(re.search(r" is (\S+) a year", text)[1])
+        comparisons = re.findall(r"(lower|higher|high|same) (?:than|as) with [\w ]+ \((\S+)\)", text)
+        assert len(comparisons) + text.count("against") == 2, text
+        for comparative, baseline in comparisons:
+            low, high = {"lower": (0, 1), "same": (0.87, 1.15)}.get(comparative, (1, 10))
+            assert low < level / float(baseline) < high, text
+            comparatives.add(comparative)
+    assert comparatives >= {"lower", "higher", "same"}
+
+
+@pytest.mark.parametrize("key", ["monitoring.us_share", "endings.collapse_hours", "response.without_us"])
+def test_figures_and_values_that_share_a_clause_have_the_same_order(key):
+    draw = random.Random(key)
+    values = [60, 120, 240] if key.endswith("hours") else [0.2, 0.5, 0.8]
+    shares = dict(zip(values, sorted([0.6, 0.75, 0.9], reverse=draw.random() < 0.5), strict=True))
+    results = with_outcomes({"parameters": {key: values}}, lambda x: (shares[x[key]], 1, 0.05))
+    figures, cases = text_of(results).rpartition(" is ")[2].split(", respectively, ")
+    estimates = results.tidy("survival").sort_values(key)["estimate"]
+    assert percentages(figures) == pytest.approx(100 * estimates, abs=0.51)
+    numbers = [*map(int, re.findall(r"\d+", cases))][:3]
+    assert numbers == [value if value > 1 else round(100 * value) for value in values]

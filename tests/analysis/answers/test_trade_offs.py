@@ -77,7 +77,7 @@ def test_two_factors_give_a_table_and_their_main_effects():
         "fewer cease-fires" in answer.sentences[0]
         and "bad faith by Russia becomes likelier" in answer.sentences[0]
     )
-    assert all(f"{100 * share:.0f}" in answer.sentences[1] for share in shares.to_numpy().flat)
+    assert all(f"{100 * share:.0f}" in answer.sentences[0] for share in shares.to_numpy().flat)
 
 
 @pytest.mark.slow
