@@ -197,8 +197,9 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
         case, when = _worded(label_of(key).cases, key, value), _worded({"*": "{when}"}, day_key, day)
         introduction = case.replace("if ", f"if, {when}, ", 1) if case and when else _in_plain_words(phrase)
         changed = CasePhrases(introduction, "with that change")
+    is_lone_rate = "%" in unchanged.reminder and "%" not in changed.introduction
     is_redundant = "instead of" in changed.introduction or unchanged.reminder == changed.reminder
-    return [_only(WITHOUT_CHANGE) if is_redundant else unchanged, changed]
+    return [_only(WITHOUT_CHANGE) if is_redundant or is_lone_rate else unchanged, changed]
 
 
 def _joint_case(key: str, value: Any, settings: Mapping[str, Any]) -> str:

@@ -31,6 +31,7 @@ MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
 LITTLE, MOST, ALL = 0.2, 0.6, 0.95
 """The fraction below which a part is little, and those from which it is most or all."""
+UNENFORCED = ("observe-only", "none")
 ALONE = f"with {UKRAINE_ALONE}"
 
 
@@ -82,6 +83,9 @@ class FactorLevels(LevelWords):
         self._places = {level: place for level, place in places.items() if place in factorial.known}
         self._means = {level: self.shown(factorial.known[place]) for level, place in self._places.items()}
         self._pivot = self.factor.reported if self.factor.reported in self._places else min(self._places)
+        unenforced = [level for level in self._places if self.factor.values[level] in UNENFORCED]
+        if len(unenforced) == 1 and len(self._places) == 2 and self.factor.key == "framework":
+            [self._pivot] = unenforced
         is_plan_and_another = self._pivot == self.factor.reported and len(self._places) == 2
         self.is_scale = bool(self.factor.axis) and not (self.factor.has_reference or is_plan_and_another)
         if self._is_uneven if self.is_scale else self._differs_only_elsewhere:

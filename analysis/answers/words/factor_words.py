@@ -25,7 +25,7 @@ from analysis.answers.words.level_words import (
 )
 from analysis.effects.factorial import MOST_CASES, Effect
 from analysis.estimation.vocabulary import POINTS
-from analysis.wording.case_phrases import either, in_place_of
+from analysis.wording.case_phrases import either
 from analysis.wording.phrases import capital, flagged
 from environment.support.formatting import listed
 
@@ -33,8 +33,6 @@ MOST_CLAUSES = 4
 """The most levels that each get a clause of their own."""
 GRAVE = 0.8
 """The fraction of the plan's benefit whose loss a claim names at the first level that causes it."""
-OWN_UNITS = ("deliveries",)
-"""The units that mean nothing to a reader, so that a change has only its relative size."""
 
 
 class FactorWords(FactorLevels):
@@ -126,10 +124,10 @@ class FactorWords(FactorLevels):
 
     @property
     def _is_relative(self) -> bool:
-        """Whether the levels are left to the table, because their unit is the model's own."""
+        """Whether the levels are left to the table, because the unit of cost means little to a reader."""
         has_size = self._multiple(self.effect) or self._size(self.effect) not in ("", "far")
-        is_own_unit = self._measure.quantity.unit in OWN_UNITS
-        return bool(is_own_unit and self.ends and (has_size or not self.effect.is_change))
+        is_cost = self._measure.quantity.key == "cost"
+        return bool(is_cost and self.ends and (has_size or not self.effect.is_change))
 
     def _relative_change(self, effect: Effect) -> str:
         multiple = effect.is_change and self._multiple(effect)
@@ -180,7 +178,7 @@ class FactorWords(FactorLevels):
         rounding_steps = abs(self.effect.change.value) * self._measure.scale * 10**self._digits
         if not (are_conditions and rounding_steps < 1.5 and is_close(self.effect)):
             return ""
-        return either([case.removeprefix("if ") for case in cases], shared_words=2)
+        return either([case.removeprefix("if ") for case in cases], shared_words=1)
 
     def _flagged(self, clause: str) -> str:
         return flagged(clause, [each.change for each in self.judged if each.is_change or each.turn])
@@ -223,8 +221,10 @@ class FactorWords(FactorLevels):
     def again(self, effect: Effect) -> str:
         """Return the words with which a later sentence refers to an effect."""
         old, new = (reminder(self.factor, level) for level in (effect.start, effect.end))
-        needs_start = self.is_scale and len(self.levels) > 2 and effect.start != self.factor.reported
-        return in_place_of(new, old, old) if needs_start else new
+        if not self.is_scale or len(self.levels) == 2 or effect.start == self.factor.reported:
+            return new
+        pair = either([new, old], "rather than")
+        return self.course if pair.endswith(f" {old}") else pair
 
     def as_further_quantity(self, subject: str = "", order: Sequence[int] = ()) -> str:
         """Return `in_brief` with the words that lead on to it, and with any level of Ukraine alone."""
