@@ -153,7 +153,7 @@ class GridWords:
         sentences = []
         for case, row in self._other_rows.items():
             alone = [] if row.comparators == self.row.comparators else row.comparators
-            has_room = row.has_effect and len(self._other_rows) * len(row.levels) <= MOST_ROWS
+            has_room = row.has_effect and len(self._other_rows) * len(row.levels) < MOST_ROWS
             clause = row.as_row(alone) if has_room else row.in_brief(row.short_subject, comparators=alone)
             sentences.append(sentence(case, clause))
         return sentences
