@@ -139,7 +139,8 @@ def without_known_unit(phrase: str, earlier: str) -> str:
     >>> without_known_unit("with 60,000 troops", "with 10,000 troops")
     'with 60,000'
     """
-    amount = re.fullmatch(r"((?:with|at) [\d,.]+|if .+ (?:hour|day|week|month|year)s?(?= to ))( .+)", phrase)
+    amounts = r"(?:with|at) [\d,.]+|with an? [\d.]+% chance|if .+ (?:hour|day|week|month|year)s?(?= to )"
+    amount = re.fullmatch(f"({amounts})( .+)", phrase)
     return amount[1] if amount and earlier.endswith(amount[2]) else phrase
 
 

@@ -33,6 +33,8 @@ LISTS = ("states", "state", "parties", "measures", "issues", "options")
 MULTIPLES = {"0.5": "half", "1": "exactly", "2": "twice"}
 PARTS = {3: "a third", 4: "a quarter", 5: "a fifth", 6: "a sixth", 8: "an eighth", 10: "a tenth"}
 FRACTIONS = {1 / count: name for count, name in PARTS.items()} | {2 / 3: "two-thirds"}
+GRADES = {0.75: "weak", 1.5: "moderate", 2.75: "strong", 4.5: "very strong"}
+"""The words for a multiple of the default, by the value below which they apply."""
 NEARLY_EQUAL = 0.06
 """The relative distance from a default within which a rounded multiple would hide the change."""
 WHOLE_YEARS = {str(round(years * length)): years for years in range(2, 101) for length in (365, 365.25)}
@@ -388,8 +390,9 @@ def _clause(key: str, value: object) -> str:
 def from_template(templates: Mapping[str, str], key: str, value: object, **further: str) -> str:
     """Return the template for a value, filled with the usual words and any `further` ones; empty if there is none."""
     label, words = label_of(key), value_name(key, value)
-    stored = _stored(label, plain(value))
+    stored, ratio = _stored(label, plain(value)), _ratio_to_usual(key, value) or 0
     fields = {
+        "grade": next((grade for limit, grade in GRADES.items() if ratio < limit), "extreme"),
         "label": label.phrase,
         "value": words,
         "a": with_article(words.removeprefix("between ").replace(" and ", " to ")),

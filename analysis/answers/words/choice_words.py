@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from itertools import pairwise
-
-from analysis.answers.words.factor_levels import ALONE, LITTLE, MOST, against, as_circumstance, contrast
+from analysis.answers.words.factor_levels import LITTLE, MOST, as_circumstance, contrast, introduction
 from analysis.answers.words.level_words import (
     CLOSE,
     LevelWords,
@@ -14,7 +12,8 @@ from analysis.answers.words.level_words import (
     reverse,
     topic,
 )
-from analysis.effects.factorial import Effect, Factor, Factorial, Place
+from analysis.effects.factorial import Effect, Factor, Place
+from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 
 ENOUGH = "can make up for"
@@ -29,7 +28,7 @@ def is_circumstance(factor: Factor) -> bool:
 class ChoiceWords(LevelWords):
     """The words that weigh the two factors of a full grid."""
 
-    def clauses(self, alone: Factorial | None) -> list[str]:
+    def clauses(self) -> list[str]:
         """Return the claim on both factors, and then its evidence; nothing unless they can be weighed."""
         has_turn = any(effect.turn is not None for effect in self._factorial.listed)
         if len(self.main_effects) != 2 or has_turn or any(factor.key == "case" for factor in self._factors):
@@ -37,28 +36,19 @@ class ChoiceWords(LevelWords):
         if any(map(is_circumstance, self._factors)) or self._measure.selection.baseline:
             return []
         setbacks = [*filter(None, map(self._setback, self.main_effects))] if self._measure.better else []
-        return self._on_remedy(setbacks[0], alone) if setbacks else self._on_weights(alone)
+        return self._on_remedy(setbacks[0]) if setbacks else self._on_weights()
 
-    def _evidence(self, harm: Effect, relief: Effect, alone: Factorial | None) -> list[str]:
-        """Return the clauses on three figures: before some `harm`, after it, and after it with some `relief`."""
-        factor, other = self._factors[harm.factor], self._factors[relief.factor]
-        places = [_place(harm, harm.start, relief.start), _place(harm, harm.end, relief.start)]
-        places.append(_place(harm, harm.end, relief.end))
-        old, new, relieved = map(self._figure, places)
-        worsens, improves = ("falls", "rises")[:: self._direction]
-        verb = improves if self._score(places[2]) > self._score(places[1]) else f"{worsens} further"
-        circumstance = "" if relief.start == other.reported else f"{as_circumstance(other, relief.start)}, "
-        loss = f"{self.subject} {worsens} from {old} to {new}{self._unit}"
-        gain = f"it is still {relieved}" if relieved == new else f"even then, it {verb} to {relieved}"
-        clauses = [
-            f"{circumstance}{loss} {contrast(factor, harm.start, harm.end)}",
-            f"{gain} {contrast(other, relief.start, relief.end)}",
-        ]
-        baselines = [self.level(alone.known[place]) for place in places if alone and place in alone.known]
-        for index, (before, after) in enumerate(pairwise(baselines)):
-            clauses[index] += "" if before == after else f" ({ALONE}, from {before} to {after})"
-        comparators = [f"{baselines[0]} {ALONE}"] if len({*baselines}) == 1 else []
-        return [clauses[0], against(clauses[1:], comparators)]
+    def _on_gains(self, first: Effect, second: Effect) -> list[str]:
+        """Return the clauses on the worst case, and on two gains from it, apart and together."""
+        entries = []
+        for gain, other in ((first, second), (second, first)):
+            figure = self._figure(_place(gain, gain.end, other.start))
+            entries.append(f"{figure} {introduction(self._factors[gain.factor], gain.end)}")
+        entries.append(f"{self._figure(_place(first, first.end, second.end))} with both changes")
+        level = self._figure(_place(first, first.start, second.start)) + self._unit
+        circumstance = as_circumstance(self._factors[first.factor], first.start)
+        case = introduction(self._factors[second.factor], second.start)
+        return [f"{circumstance}, {self.subject} is {level} {case}", f"it becomes {listed(entries)}"]
 
     def _setback(self, effect: Effect) -> Effect | None:
         """Return an effect that does harm, if it has a name and more of the other factor is a remedy.
@@ -99,7 +89,7 @@ class ChoiceWords(LevelWords):
             return "would not make up for"
         return f"would make up for {fraction_words(fraction) or 'most'} of the harm from"
 
-    def _on_remedy(self, setback: Effect, alone: Factorial | None) -> list[str]:
+    def _on_remedy(self, setback: Effect) -> list[str]:
         """Return the clauses on what a remedy does with a setback, and without it."""
         factor, remedy = self._factors[setback.factor], self._factors[1 - setback.factor]
         levels = remedy.levels[remedy.reported or 0 :]
@@ -107,9 +97,15 @@ class ChoiceWords(LevelWords):
         harmed, *remedied = (_place(setback, setback.end, level) for level in levels)
         verbs = {place: self._recovery(setback, origin, harmed, place) for place in remedied}
         best = next((place for place in remedied if verbs[place] == ENOUGH), max(remedied, key=self._score))
-        cure = setback._replace(factor=1 - setback.factor, start=levels[0], end=best[1 - setback.factor])
-        claim = f"{label_of(remedy.key).remedy} {verbs[best]} {label_of(factor.key).setback}"
-        return [claim, *self._evidence(setback, cure, alone)]
+        circumstance = "" if remedy.reported is not None else f"{as_circumstance(remedy, levels[0])}, "
+        old, new, relieved = map(self._figure, (origin, harmed, best))
+        loss = f"{self.subject} {'falls' if self._direction > 0 else 'rises'} from {old} to {new}{self._unit}"
+        harm = label_of(factor.key).setback
+        return [
+            f"{label_of(remedy.key).remedy} {verbs[best]} {harm}",
+            f"{circumstance}{loss} {contrast(factor, setback.start, setback.end)}",
+            f"despite {harm}, it is {relieved} {contrast(remedy, levels[0], best[1 - setback.factor])}",
+        ]
 
     def _figure(self, place: Place) -> str:
         return self.level(self._factorial.known[place])
@@ -128,7 +124,7 @@ class ChoiceWords(LevelWords):
         whole = effect._replace(start=0, end=factor.levels[-1])
         return f"{topic(factor)} ({self._words.span(whole)})" if factor.axis else topic(factor)
 
-    def _on_weights(self, alone: Factorial | None) -> list[str]:
+    def _on_weights(self) -> list[str]:
         """Return the clauses on what each factor gains from the worst case; nothing if a clear gain is then absent."""
         first, second = map(self._improvement, self.main_effects)
         origin, both = _place(first, first.start, second.start), _place(first, first.end, second.end)
@@ -150,15 +146,14 @@ class ChoiceWords(LevelWords):
             size = "much" if major.is_change else "a clear"
             claim = f"neither {self._tried(major)} nor {self._tried(minor)} makes {size} difference to {self.subject}"
             figure = f"{self.short_subject} is {self.span([*self._factorial.known.values()], with_unit=True)}"
-            comparators = [f"{self.span([*alone.known.values()])} {ALONE}"] if alone and alone.known else []
-            return [claim, against([f"{figure} in every combination"], comparators)]
+            return [claim, f"{figure} in every combination"]
         if not minor.is_change:
             claim = f"{topic(factor)} matters, but {topic(other)} makes {no_difference(minor)}"
         elif not self._between(major, smaller, larger).is_change:
             claim = f"both {topic(factor)} and {topic(other)} matter, and neither clearly matters more"
         else:
             claim = f"{topic(factor)} matters more than {topic(other)}"
-        return [claim, *self._evidence(reverse(major), minor, alone)]
+        return [claim, *self._on_gains(major, minor)]
 
 
 def _place(effect: Effect, level: int, other_level: int) -> Place:

@@ -31,7 +31,7 @@ MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
 LITTLE, MOST, ALL = 0.2, 0.6, 0.95
 """The fraction below which a part is little, and those from which it is most or all."""
-UNENFORCED = ("observe-only", "none")
+UNENFORCED = ("none", "observe-only")
 ALONE = f"with {UKRAINE_ALONE}"
 
 
@@ -83,9 +83,9 @@ class FactorLevels(LevelWords):
         self._places = {level: place for level, place in places.items() if place in factorial.known}
         self._means = {level: self.shown(factorial.known[place]) for level, place in self._places.items()}
         self._pivot = self.factor.reported if self.factor.reported in self._places else min(self._places)
-        unenforced = [level for level in self._places if self.factor.values[level] in UNENFORCED]
-        if len(unenforced) == 1 and len(self._places) == 2 and self.factor.key == "framework":
-            [self._pivot] = unenforced
+        unenforced = [self.factor.values.index(name) for name in UNENFORCED if name in self.factor.values]
+        if unenforced and len(self._places) == len(places) == 2 and self.factor.key == "framework":
+            self._pivot = unenforced[0]
         is_plan_and_another = self._pivot == self.factor.reported and len(self._places) == 2
         self.is_scale = bool(self.factor.axis) and not (self.factor.has_reference or is_plan_and_another)
         if self._is_uneven if self.is_scale else self._differs_only_elsewhere:
@@ -163,14 +163,15 @@ class FactorLevels(LevelWords):
 
     @cached_property
     def _leaders(self) -> list[int]:
-        """The first few of several cases, if each is well ahead of all others and is not the unchanged plan."""
+        """The first few of several cases, if they are alike, well ahead of all others, and not the unchanged plan."""
         if self.factor.axis or self.is_pair or len(self._places) > MOST_LEVELS:
             return []
         rest = [level for level in self._ranking[1:] if self._is_behind(level, self._ranking[0])]
         leaders = [level for level in self._ranking if level not in rest]
         is_news = self.factor.reported not in leaders or self.factor.key == "framework"
         are_ahead = rest and all(self._is_behind(*pair) for pair in product(rest, leaders))
-        return leaders if is_news and are_ahead else []
+        are_alike = all(degree(self._effect(level, leaders[0])) == "slightly" for level in leaders[1:])
+        return leaders if is_news and are_ahead and are_alike else []
 
     def _is_behind(self, level: int, leader: int) -> bool:
         lead = self._effect(level, leader)
@@ -237,20 +238,17 @@ class FactorLevels(LevelWords):
         return entries
 
     def _mark(self, level: int, phrase: str) -> str:
-        """Return the words that mark an amount as the plan's, on the only scale or before a change."""
-        is_amount = self.factor.axis or (self.factor.key == "case" and re.search(r"\d", phrase))
-        is_reported = is_amount and level == self.factor.reported and self.factor.values[level]
+        """Return the words that mark a level within the only scale as the plan's."""
+        is_reported = self.is_scale and level == self.factor.reported and level not in self.ends
         is_needed = self.has_effect and len(self._factors) == 1 and not re.search("assum|plan", phrase)
         mark = " (as in the plan)" if self.factor.key.startswith("framework.") else " (as assumed)"
         return mark if is_reported and is_needed else ""
 
     def _phrase(self, level: int, is_named: bool) -> str:
-        """Return the phrase for a level. One of several unlike cases says nothing about the others."""
+        """Return the phrase for a level. It cannot refer to unlike cases, or be a multiple of zero."""
         is_noun = not self.factor.axis and not introduction(self.factor, level).startswith("if ")
         are_unlike = (self.factor.key in ("framework", "case") or is_noun) and not self.is_pair
-        lacks_base = (
-            self._label.is_abstract and self.is_pair and not all(self.factor.values)
-        )  # a multiple of zero
+        lacks_base = self._label.is_abstract and self.is_pair and not all(self.factor.values)
         return (reminder if is_named and not (are_unlike or lacks_base) else introduction)(self.factor, level)
 
     def _loss(self, level: int) -> float:
@@ -261,7 +259,7 @@ class FactorLevels(LevelWords):
     def _is_loss_of_benefit(self) -> bool:
         """Whether the `effect` costs part of a clear gain of the plan over Ukraine alone."""
         effect = self.effect
-        is_from_plan = self.factor.has_reference or self.factor.reported in {*self.levels} - {effect.end}
+        is_from_plan = self.factor.has_reference or self.factor.reported == effect.start
         is_fall = self.ends and effect.is_change and effect.change.value < 0
         if not (self._is_plan and is_from_plan and is_fall and self._counts_ceasefires and self.comparators):
             return False

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 
 from analysis.answers.words.factor_levels import (
     ALL,
-    LITTLE,
     FactorLevels,
     against,
     contrast,
@@ -14,6 +13,7 @@ from analysis.answers.words.factor_levels import (
     reminder,
 )
 from analysis.answers.words.level_words import (
+    SLIGHT_FRACTION,
     course_along,
     degree,
     doubt_sentence,
@@ -89,8 +89,9 @@ class FactorWords(FactorLevels):
             return ""
         grave_levels = (level for level in self.levels if self._loss(level) > GRAVE)
         level = next(grave_levels, self.effect.end)
-        loss, case = self._loss(level), introduction(self.factor, level)
-        if part := "little" if loss < LITTLE else fraction_words(loss):
+        loss, case = self._loss(level), contrast(self.factor, self._pivot, level)
+        case = case if self.is_scale else introduction(self.factor, level)
+        if part := "little" if loss < SLIGHT_FRACTION else fraction_words(loss):
             return f"{part} of the plan's benefit is lost {case}"
         return f"the plan {'no longer' if loss >= ALL else 'hardly'} helps cease-fires to last {case}"
 
@@ -110,11 +111,7 @@ class FactorWords(FactorLevels):
     def clauses(self) -> list[str]:
         """Return the clauses of the answer: the claim and its levels, together or apart."""
         if self._is_relative:
-            start, *ends = self.ends if self.is_pair or len(self.levels) > MOST_CASES else self.levels
-            cases = [contrast(self.factor, start, ends[0]), *(reminder(self.factor, end) for end in ends[1:])]
-            verdicts = [self._relative_change(self._effect(start, end)) for end in ends]
-            changes = [" ".join(pair) for pair in zip(verdicts, cases, strict=True)]
-            return [self._flagged(f"{self.subject} {listed(changes)}")]
+            return [self._relative_clause]
         if not (named := self._named_levels):
             return self._on_all_cases()
         clauses = [self._flagged(f"{self._loss_claim or self._claim(named)}: {self._against_others(named)}")]
@@ -125,9 +122,21 @@ class FactorWords(FactorLevels):
     @property
     def _is_relative(self) -> bool:
         """Whether the levels are left to the table, because the unit of cost means little to a reader."""
-        has_size = self._multiple(self.effect) or self._size(self.effect) not in ("", "far")
-        is_cost = self._measure.quantity.key == "cost"
-        return bool(is_cost and self.ends and (has_size or not self.effect.is_change))
+        changes = [effect for effect in self.judged if effect.is_change]
+        have_sizes = all(self._multiple(each) or self._size(each) not in ("", "far") for each in changes)
+        return self._measure.quantity.key == "cost" and have_sizes and bool(self.ends or not self.factor.axis)
+
+    @property
+    def _relative_clause(self) -> str:
+        start, *ends = self.ends if self.is_scale and len(self.levels) > MOST_CASES else self.levels
+        if not self.is_scale:
+            start, ends = self._pivot, [effect.end for effect in self.judged]
+        cases: dict[str, list[str]] = {}
+        for end in ends:
+            case = reminder(self.factor, end) if cases else contrast(self.factor, start, end)
+            cases.setdefault(self._relative_change(self._effect(start, end)), []).append(case)
+        changes = [f"{verdict} {listed(alike, 'or')}" for verdict, alike in cases.items()]
+        return self._flagged(f"{self.subject} {listed(changes)}")
 
     def _relative_change(self, effect: Effect) -> str:
         multiple = effect.is_change and self._multiple(effect)
@@ -163,7 +172,8 @@ class FactorWords(FactorLevels):
         elif self.is_scale and repeats_clause and not (self._label.is_abstract or cases[0] in joint_case):
             entries = [f"{stating(listed(self.figures(levels)) + self._unit)}, respectively, {joint_case}"]
         else:
-            is_named = bool(self._loss_claim) or (self.trend_names_factor and not is_flat)
+            lacks_antecedent = is_flat and reminder(self.factor, levels[-1]).startswith("if ")
+            is_named = bool(self._loss_claim) or (self.trend_names_factor and not lacks_antecedent)
             entries = self._entries(levels, is_named, self._unit, stating)
         claim = self._loss_claim or self._claim(self._sized_levels)
         return [self._flagged(f"{claim}. {capital(against(entries, self.comparators))}")]
@@ -203,13 +213,13 @@ class FactorWords(FactorLevels):
         """Return a clause on a further quantity, between the same ends, or in each case of an earlier `order`."""
         subject, effect = subject or self.subject, self.effect
         if self._is_relative:
-            return self._flagged(f"{subject} {self._relative_change(effect)}")
+            change = self._flagged(f"{subject} {self._relative_change(effect)}")
+            return change if self.ends else self._relative_clause
         if self.is_pair and not self.has_effect and len({*self.figures(self.levels)}) > 1:
             others = [*self._entries([self._pivot], is_named=True), *comparators]
             return f"{subject} {self.predicate(effect)}: {against([self._span([effect.end])], others)}"
         if not self.has_effect:
-            verdict = "barely changes" if is_close(effect) else "does not clearly differ between these cases"
-            clause = f"{subject} {verdict} ({self._span(self.levels)})"
+            clause = f"{subject} {self.predicate(effect)} ({self._span(self.levels)} in each case)"
         elif self.ends and len(order) <= 2:
             clause = f"{subject} {movement(effect)} {self._from_and_to}"
         else:
@@ -229,7 +239,7 @@ class FactorWords(FactorLevels):
     def as_further_quantity(self, subject: str = "", order: Sequence[int] = ()) -> str:
         """Return `in_brief` with the words that lead on to it, and with any level of Ukraine alone."""
         has_case = self.has_effect and self.ends and len(order) <= 2 and (self.is_scale or self._is_rival)
-        clause = self.in_brief(subject, order, self.comparators)
+        clause = self.in_brief(subject, order, self.comparators if self.has_effect else ())
         return f"{self.again(self.effect)}, {clause}" if has_case else clause
 
     def as_row(self, comparators: Sequence[str]) -> str:

@@ -34,7 +34,7 @@ class GridWords:
         is_full = len(factorial.known) == math.prod(len(factor.levels) for factor in self._factors)
         self._is_grid = len(self._factors) == 2 and is_full and not factorial.layout.wanted
         self.has_rows = self._is_grid or len(self._factors) == 1
-        self.weighing = ChoiceWords(factorial).clauses(alone) if self._is_grid else []
+        self.weighing = ChoiceWords(factorial).clauses() if self._is_grid else []
         self._comparisons = sorted(one_for_each_factor(factorial.stated), key=self._priority)
         self._inner_effects = self._comparisons[0]
         self._inner = self._inner_effects[0].factor
@@ -131,7 +131,7 @@ class GridWords:
     @property
     def comparator(self) -> str:
         """The sentence on Ukraine alone, unless the first row has that level."""
-        is_given = self.weighing or (self.has_rows and self.row.comparators)
+        is_given = self.has_rows and not self.weighing and self.row.comparators
         if is_given or not (self._alone and self._alone.known):
             return ""
         if baseline := MovedBaseline.of(self._factorial, [factor.key for factor in self._factors]):

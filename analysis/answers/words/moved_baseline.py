@@ -50,7 +50,8 @@ class MovedBaseline(NamedTuple):
         if old is None or new is None or words.level(old) == words.level(new):
             figures = f"is {words.span([*known.values()], with_unit=True)}, depending on {topic(factor)}"
         elif factor.key == "case":
-            figures = f"{'rises' if new > old else 'falls'} from {words.level(old)} to {words.level(new)}"
+            change = f"this change {'raises' if new > old else 'lowers'} {words.short_subject}"
+            return sentence(ALONE, f"{change} from {words.level(old)} to {words.level(new)}")
         else:
             start, end = reminder(factor, stated.start), reminder(factor, stated.end)
             figures = f"is {words.level(old)} {start} and {words.level(new)} {without_known_unit(end, start)}"

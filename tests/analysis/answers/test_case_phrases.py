@@ -40,7 +40,7 @@ from tests.support.toy_designs import toy_results, with_outcomes
 WORDING = tomllib.loads(Path(labels.__file__).with_suffix(".toml").read_text("utf-8"))
 KEYS = [*(row.key for row in all_settings()), *talks_schema(), STANCE, "framework"]
 ROLES = ("usual", "usuals", "multiple")
-JOINT_CASES = {"with quiet-days", "multi-tier beside forward-tripwire"}
+JOINT_CASES = {"with quiet-days", "multi-tier beside forward-tripwire", "multi-tier beside two-sided"}
 """The templates that need a second setting or case. Each has a test of its own."""
 
 
@@ -91,7 +91,12 @@ def test_a_template_for_two_settings_reaches_their_what_if():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("rival", "phrase"), [("forward-tripwire", "with the force in the rear"), ("snapback", "under the plan")]
+    ("rival", "phrase"),
+    [
+        ("forward-tripwire", "with the force in the rear"),
+        ("two-sided", "if it binds only Russia"),
+        ("snapback", "under the plan"),
+    ],
 )
 def test_a_template_for_two_frameworks_reaches_only_their_comparison(rival, phrase):
     results = with_outcomes({"frameworks": ["multi-tier", rival]}, lambda _: (0.7, 1, 0.05), runs=20)
@@ -108,9 +113,20 @@ def test_a_value_that_is_called_assumed_is_the_default():
         for stored, template in templates.items()
         if re.search("as assumed|assumed for", template) and stored != ANY_VALUE
     ]
-    assert {key.split(".")[0] for key, _ in assumed} == {"troops", "us"}
+    assert {key.split(".")[0] for key, _ in assumed} == {"troops"}
     for key, value in assumed:
         assert str(SETTINGS[key].spec.value).removesuffix(".0") == value, key
+
+
+@pytest.mark.parametrize("key", ["talks.pressure", "response.open_war"])
+def test_the_grade_of_an_abstract_setting_rises_with_its_value(key):
+    grades = ["weak", "moderate", "strong", "very strong", "extreme"]
+    draw = random.Random(key)
+    ratios = sorted([1, *(draw.uniform(0.05, 5.5) for _ in range(60))])
+    phrases = [phrases_of(key, ratio * SETTINGS[key].spec.value).reminder for ratio in ratios]
+    ranks = [grades.index(re.search("|".join(grades), phrase)[0]) for phrase in phrases]
+    assert ranks == sorted(ranks) and len({*ranks}) == len(grades)
+    assert grades[ranks[ratios.index(1)]] == "moderate"
 
 
 def numeric_values(key):

@@ -215,7 +215,10 @@ def test_a_ranking_says_when_the_outcomes_of_its_leader_disagree():
     answer = with_outcomes(
         design, lambda x: (0.8, 1, 0.06) if x["arrival_hours"] == 72 else (0.7, 1, 0.05)
     ).answer()
-    assert answer.to_explain == "survival" and "fighting during the cease-fire is more" in answer.sentences[1]
+    assert (
+        answer.to_explain == "survival"
+        and "violence during the cease-fire rises by 20%" in answer.sentences[1]
+    )
 
 
 @pytest.mark.slow

@@ -120,7 +120,7 @@ def test_a_remedy_makes_up_for_a_setback_only_if_the_table_says_so(cases):
         plan, slow, remedied = table[18, 0.41], table[168, 0.41], table[168, 0.9]
         quoted = percentages(text)[:3]
         assert quoted == pytest.approx([100 * x for x in (plan, slow, remedied)], abs=0.51), text
-        assert ("it rises to" in text) == (quoted[2] > quoted[1]), text
+        assert f"Despite a slower response, it is {quoted[2]:.0f}%" in text
         shortfall = results.about("survival").factorial.contrast([(1, 1)], [(0, 0)])
         recovered = (remedied - slow) / (plan - slow)
         low, high = MEANINGS.get(part, (0.8, 1)) if part else RECOVERIES[verb]
@@ -158,6 +158,11 @@ def test_the_factor_that_matters_more_gains_more_from_the_worst_case(cases):
             parameters, dict(zip(product(*parameters.values()), shares, strict=True)), seed
         )
         text = text_of(results)
+        if figures := re.search(r" is (\d+)% .* becomes (\d+)% (.*), (\d+)% .* and (\d+)% with both", text):
+            places = [(60_000, 0.2), (10_000, 0.9)][:: 1 if "60,000" in figures[3] else -1]
+            levels = [100 * table[place] for place in [(10_000, 0.2), *places, (60_000, 0.9)]]
+            assert [*map(int, figures.group(1, 2, 4, 5))] == pytest.approx(levels, abs=0.51), text
+        assert figures or "matter" not in text, text
         gains = {topic: table[case] - table[10_000, 0.2] for topic, case in topics.items()}
         if ranked := re.search(r", ([^,]+) matters more than ([^.]+)", text):
             lead = results.about("survival").factorial.contrast([(1, 0)], [(0, 1)])
@@ -376,3 +381,44 @@ def test_figures_and_values_that_share_a_clause_have_the_same_order(key):
     assert percentages(figures) == pytest.approx(100 * estimates, abs=0.51)
     numbers = [*map(int, re.findall(r"\d+", cases))][:3]
     assert numbers == [value if value > 1 else round(100 * value) for value in values]
+
+
+@pytest.mark.parametrize("cases", SIZES)
+def test_a_scale_loses_part_of_the_benefit_only_from_its_first_level(cases):
+    draw, verdicts = random.Random(cases), set()
+    for seed in range(cases):
+        hours = draw.choice([[6, 18, 72], [18, 72, 168]])
+        shares = dict(
+            zip(hours, accumulate([0.9, *(-draw.uniform(0.03, 0.1) for _ in range(2))]), strict=True)
+        )
+        results, table = survival_grid({"arrival_hours": hours}, {(x,): shares[x] for x in hours}, seed)
+        text = text_of(results)
+        if claim := re.search(r", ([^,]+) of the plan's benefit is lost [^.]+ rather than ", text):
+            alone = int(re.search(r"(\d+)% with Ukraine alone", text)[1]) / 100
+            low, high = MEANINGS[claim[1]]
+            assert low <= (table.iloc[0] - table.iloc[-1]) / (table.iloc[0] - alone) <= high, text
+        verdicts.add((hours[0], bool(claim)))
+    assert verdicts == {(6, False), (18, True)}
+
+
+@pytest.mark.parametrize("cases", SIZES)
+def test_cases_share_the_lead_only_if_they_are_alike(cases):
+    draw, verdicts = random.Random(cases), set()
+    for seed in range(cases):
+        lead = draw.choice([0, 0.04])
+        shares = {("snapback",): 0.6, ("ad-hoc",): 0.8, ("collective-defence",): 0.8 + lead}
+        design = {"frameworks": [name for (name,) in shares]}
+        results = with_outcomes(
+            design, lambda x, shares=shares: (shares[x["framework"],], 1, 0.05), 200, seed
+        )
+        span = re.search(r"most likely .*?: (\d+)(?: to (\d+))?%", text_of(results))
+        assert not span or int(span[2] or span[1]) - int(span[1]) <= 3, text_of(results)
+        verdicts.add(bool(span))
+    assert len(verdicts) == 2
+
+
+def test_an_amount_is_set_against_ukraine_alone_exactly_if_it_differs_in_either_direction():
+    for seed, level in enumerate([8, 11, 14.5, 15, 15.5, 19, 25]):  # Ukraine alone has 15
+        results = toy_results({"parameters": {"arrival_hours": [18, 72]}}, lambda _, x=level: x, seed=seed)
+        text = text_of(results, "incursions")
+        assert ("Ukraine alone" in text) == (abs(level - 15) > 1), text

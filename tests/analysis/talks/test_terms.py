@@ -135,7 +135,7 @@ def test_an_issue_that_moves_only_in_another_comparison_is_named_in_a_note():
 def test_few_talks_decide_nothing_and_have_no_interval_of_zero_width():
     answer = about_line([CEDED] * 2, [CEDED] * 2, size=4).answer()
     agreement, doubt, option = answer.sentences
-    assert "no clear" in agreement and doubt == TOO_FEW and "does not clearly differ" in option
+    assert "no clear" in agreement and doubt == TOO_FEW and "shows no clear change" in option
     numbers = answer_table(answer)
     assert not (numbers["monte_carlo_low_95"] == numbers["monte_carlo_high_95"]).any()
 
