@@ -238,8 +238,9 @@ class FactorLevels(LevelWords):
         return entries
 
     def _mark(self, level: int, phrase: str) -> str:
-        """Return the words that mark a level within the only scale as the plan's."""
-        is_reported = self.is_scale and level == self.factor.reported and level not in self.ends
+        """Return the words that mark a level of the only factor as the plan's, if it is a chance or within a scale."""
+        is_within = self.is_scale and level not in self.ends
+        is_reported = level == self.factor.reported and (is_within or "%" in phrase)
         is_needed = self.has_effect and len(self._factors) == 1 and not re.search("assum|plan", phrase)
         mark = " (as in the plan)" if self.factor.key.startswith("framework.") else " (as assumed)"
         return mark if is_reported and is_needed else ""

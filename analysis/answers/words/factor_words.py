@@ -236,10 +236,10 @@ class FactorWords(FactorLevels):
         pair = either([new, old], "rather than")
         return self.course if pair.endswith(f" {old}") else pair
 
-    def as_further_quantity(self, subject: str = "", order: Sequence[int] = ()) -> str:
+    def as_further_quantity(self, order: Sequence[int] = ()) -> str:
         """Return `in_brief` with the words that lead on to it, and with any level of Ukraine alone."""
         has_case = self.has_effect and self.ends and len(order) <= 2 and (self.is_scale or self._is_rival)
-        clause = self.in_brief(subject, order, self.comparators if self.has_effect else ())
+        clause = self.in_brief("", order, self.comparators if self.has_effect else ())
         return f"{self.again(self.effect)}, {clause}" if has_case else clause
 
     def as_row(self, comparators: Sequence[str]) -> str:

@@ -1,5 +1,6 @@
 """Answers about the agreed terms and about gains, on invented talks whose numbers can be counted by hand."""
 
+import random
 import re
 
 import numpy as np
@@ -63,12 +64,12 @@ def test_each_option_is_a_share_of_all_talks_beside_no_deal():
     assert (tidy["low"] < tidy["high"]).all()
 
 
-def test_the_paragraph_names_agreement_and_the_options_and_a_note_the_issue_that_is_traded():
+def test_the_paragraph_names_the_options_and_agreement_and_a_note_the_issue_that_is_traded():
     answer = about_line([CEDED] * 30 + [ZONE] * 10, [TRADED] * 30 + [ZONE] * 40).answer()
-    agreement, cession = answer.sentences[:2]
-    assert re.search("the chance of a deal .* rises .* is 40% .* and 70% ", agreement), agreement
+    cession, zone, agreement = answer.sentences
     assert cession.endswith("the cession of Donetsk oblast falls from 30% to 0%.")
-    assert "a demilitarised Donetsk zone rises from 10% to 70%." in " ".join(answer.text().split())
+    assert zone.endswith("a demilitarised Donetsk zone rises from 10% to 70%.")
+    assert re.search("The chance of a deal .* rises .*from 40% to 70%", agreement), agreement
     assert "Deals also move towards “Size of Ukraine's armed forces: 600,000”." in answer.footnotes()
     assert "The terms differ in 30 of the 40 talks that agree in both cases." in answer.footnotes()
 
@@ -132,10 +133,21 @@ def test_an_issue_that_moves_only_in_another_comparison_is_named_in_a_note():
     assert any("also move clearly on “Size of Ukraine's armed forces”" in note for note in answer.notes)
 
 
+def test_talks_always_end_in_an_option_exactly_if_no_deal_has_another():
+    draw, verdicts = random.Random(1), set()
+    for _ in range(8):
+        counts = [draw.choice([0, 0, 1, 20]) for _ in range(2)]
+        cases = ([ZONE] * draw.randint(10, 60) + [CEDED] * count for count in counts)
+        is_constant = "always end in a demilitarised Donetsk zone" in about_line(*cases).answer().paragraph
+        assert is_constant == (not any(counts)), counts
+        verdicts.add(is_constant)
+    assert len(verdicts) == 2
+
+
 def test_few_talks_decide_nothing_and_have_no_interval_of_zero_width():
     answer = about_line([CEDED] * 2, [CEDED] * 2, size=4).answer()
-    agreement, doubt, option = answer.sentences
-    assert "no clear" in agreement and doubt == TOO_FEW and "shows no clear change" in option
+    _, agreement, doubt = answer.sentences
+    assert "no clear" in agreement and doubt == TOO_FEW
     numbers = answer_table(answer)
     assert not (numbers["monte_carlo_low_95"] == numbers["monte_carlo_high_95"]).any()
 
