@@ -33,7 +33,7 @@ LISTS = ("states", "state", "parties", "measures", "issues", "options")
 MULTIPLES = {"0.5": "half", "1": "exactly", "2": "twice"}
 PARTS = {3: "a third", 4: "a quarter", 5: "a fifth", 6: "a sixth", 8: "an eighth", 10: "a tenth"}
 FRACTIONS = {1 / count: name for count, name in PARTS.items()} | {2 / 3: "two-thirds"}
-GRADES = {0.75: "weak", 1.5: "moderate", 2.75: "strong", 4.5: "very strong"}
+GRADES = {0.99: "weak", 1.01: "moderate", 1.75: "fairly strong", 2.75: "strong", 4.5: "very strong"}
 """The words for a multiple of the default, by the value below which they apply."""
 NEARLY_EQUAL = 0.06
 """The relative distance from a default within which a rounded multiple would hide the change."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from analysis.answers.words.factor_levels import LITTLE, MOST, as_circumstance, contrast, introduction
+from analysis.answers.words.factor_levels import LITTLE, as_circumstance, contrast, introduction, reminder
 from analysis.answers.words.level_words import (
     CLOSE,
     LevelWords,
@@ -13,10 +13,13 @@ from analysis.answers.words.level_words import (
     topic,
 )
 from analysis.effects.factorial import Effect, Factor, Place
+from analysis.estimation.quantities import RISKS
 from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 
 ENOUGH = "can make up for"
+MOST = 0.6
+"""The fraction of a setback from which a remedy might make up for it."""
 
 
 def is_circumstance(factor: Factor) -> bool:
@@ -40,30 +43,28 @@ class ChoiceWords(LevelWords):
 
     def _on_gains(self, first: Effect, second: Effect) -> list[str]:
         """Return the clauses on the worst case, and on two gains from it, apart and together."""
-        entries = []
-        for gain, other in ((first, second), (second, first)):
-            figure = self._figure(_place(gain, gain.end, other.start))
-            entries.append(f"{figure} {introduction(self._factors[gain.factor], gain.end)}")
-        entries.append(f"{self._figure(_place(first, first.end, second.end))} with both changes")
+        factor, other = self._factors[first.factor], self._factors[second.factor]
+        entries = [
+            f"{self._figure(_place(first, first.end, second.start))} {reminder(factor, first.end)}",
+            f"{self._figure(_place(first, first.start, second.end))} {introduction(other, second.end)}",
+            f"{self._figure(_place(first, first.end, second.end))} with both changes",
+        ]
         level = self._figure(_place(first, first.start, second.start)) + self._unit
-        circumstance = as_circumstance(self._factors[first.factor], first.start)
-        case = introduction(self._factors[second.factor], second.start)
-        return [f"{circumstance}, {self.subject} is {level} {case}", f"it becomes {listed(entries)}"]
+        worst = f"{self.subject} is {level} {introduction(factor, first.start)}"
+        return [f"{as_circumstance(other, second.start)}, {worst}", f"it becomes {listed(entries)}"]
 
     def _setback(self, effect: Effect) -> Effect | None:
         """Return an effect that does harm, if it has a name and more of the other factor is a remedy.
 
         It starts from the plan as reported or, if the remedy was tried at more levels, from the best level.
-        On a scale, a setback is less of what can be a remedy, or more of anything else.
         """
         factor, remedy = self._factors[effect.factor], self._factors[1 - effect.factor]
-        label = label_of(factor.key)
         setback = reverse(self._improvement(effect))
         if factor.reported not in (None, setback.end):
             setback = setback._replace(start=factor.reported or 0)
         is_from_plan = setback.start == factor.reported and remedy.reported is not None
         is_start = is_from_plan or len(remedy.levels) > len(factor.levels)
-        is_named = label.setback and (not factor.axis or (setback.end < setback.start) == bool(label.remedy))
+        is_named = self._is_adverse(setback) if factor.axis else label_of(factor.key).setback
         places = (_place(effect, level, remedy.reported or 0) for level in (setback.start, setback.end))
         unremedied = self._between(setback, *places)
         is_harm = (
@@ -71,6 +72,12 @@ class ChoiceWords(LevelWords):
         )
         has_remedy = remedy.axis and label_of(remedy.key).remedy and remedy.reported != remedy.levels[-1]
         return unremedied if is_start and is_named and is_harm and has_remedy else None
+
+    def _is_adverse(self, effect: Effect) -> bool:
+        """Return whether a move along a scale is a named setback: less of a remedy, or more of anything else."""
+        factor = self._factors[effect.factor]
+        label = label_of(factor.key)
+        return bool(factor.axis and label.setback) and (effect.end < effect.start) == bool(label.remedy)
 
     def _between(self, effect: Effect, old: Place, new: Place) -> Effect:
         return effect._replace(change=self._factorial.contrast([new], [old]).corrected(effect.comparisons))
@@ -125,7 +132,7 @@ class ChoiceWords(LevelWords):
         return f"{topic(factor)} ({self._words.span(whole)})" if factor.axis else topic(factor)
 
     def _on_weights(self) -> list[str]:
-        """Return the clauses on what each factor gains from the worst case; nothing if a clear gain is then absent."""
+        """Return the clauses on what each factor gains from the worst case; nothing if one is absent or a setback."""
         first, second = map(self._improvement, self.main_effects)
         origin, both = _place(first, first.start, second.start), _place(first, first.end, second.end)
         gains = {
@@ -140,7 +147,9 @@ class ChoiceWords(LevelWords):
         )
         are_additive = small_gain > 0 and 0 < joint_gain < 2 * (small_gain + large_gain)
         are_both_gains = major.is_change and minor.is_change and are_additive
-        if not are_both_gains and (minor.is_change or self._factorial.interaction):
+        is_price = self._measure.quantity.key in ("cost", *RISKS)  # which a stronger response should raise
+        is_perverse = not is_price and any(x.is_change and self._is_adverse(x) for x in (major, minor))
+        if is_perverse or (not are_both_gains and (minor.is_change or self._factorial.interaction)):
             return []
         if not major.is_change or degree(major) == "slightly":
             size = "much" if major.is_change else "a clear"

@@ -29,8 +29,8 @@ from experiments.settings.labels import label_of
 
 MOST_LEVELS = 6
 """The most levels of a factor that are all quoted."""
-LITTLE, MOST, ALL = 0.2, 0.6, 0.95
-"""The fraction below which a part is little, and those from which it is most or all."""
+LITTLE, ALL = 0.2, 0.95
+"""The fraction below which a part is little, and that from which it is all."""
 UNENFORCED = ("none", "observe-only")
 ALONE = f"with {UKRAINE_ALONE}"
 
@@ -193,12 +193,6 @@ class FactorLevels(LevelWords):
         """The two levels of a change that sums up all levels: a pair, or a scale without a turn; otherwise none."""
         is_one_course = self.is_pair or (self.is_scale and self.effect.turn is None)
         return [self.effect.start, self.effect.end] if is_one_course else []
-
-    @property
-    def trend_names_factor(self) -> bool:
-        """Whether the words for a move along a scale say enough for the short phrases of its levels."""
-        has_words = self.factor.rise or self.factor.fall
-        return self.is_scale and bool(has_words and "*" in self._label.places)
 
     def _figure(self, level: int) -> str:
         return self.level(self._means[level])

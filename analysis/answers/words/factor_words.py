@@ -111,7 +111,11 @@ class FactorWords(FactorLevels):
     def clauses(self) -> list[str]:
         """Return the clauses of the answer: the claim and its levels, together or apart."""
         if self._is_relative:
-            return [self._relative_clause]
+            start, *ends = self.ends if self.is_pair or len(self.levels) > MOST_CASES else self.levels
+            cases = [contrast(self.factor, start, ends[0]), *(reminder(self.factor, end) for end in ends[1:])]
+            verdicts = [self._relative_change(self._effect(start, end)) for end in ends]
+            changes = [" ".join(pair) for pair in zip(verdicts, cases, strict=True)]
+            return [self._flagged(f"{self.subject} {listed(changes)}")]
         if not (named := self._named_levels):
             return self._on_all_cases()
         clauses = [self._flagged(f"{self._loss_claim or self._claim(named)}: {self._against_others(named)}")]
@@ -122,21 +126,9 @@ class FactorWords(FactorLevels):
     @property
     def _is_relative(self) -> bool:
         """Whether the levels are left to the table, because the unit of cost means little to a reader."""
-        changes = [effect for effect in self.judged if effect.is_change]
-        have_sizes = all(self._multiple(each) or self._size(each) not in ("", "far") for each in changes)
-        return self._measure.quantity.key == "cost" and have_sizes and bool(self.ends or not self.factor.axis)
-
-    @property
-    def _relative_clause(self) -> str:
-        start, *ends = self.ends if self.is_scale and len(self.levels) > MOST_CASES else self.levels
-        if not self.is_scale:
-            start, ends = self._pivot, [effect.end for effect in self.judged]
-        cases: dict[str, list[str]] = {}
-        for end in ends:
-            case = reminder(self.factor, end) if cases else contrast(self.factor, start, end)
-            cases.setdefault(self._relative_change(self._effect(start, end)), []).append(case)
-        changes = [f"{verdict} {listed(alike, 'or')}" for verdict, alike in cases.items()]
-        return self._flagged(f"{self.subject} {listed(changes)}")
+        has_size = self._multiple(self.effect) or self._size(self.effect) not in ("", "far")
+        is_cost = self._measure.quantity.key == "cost"
+        return bool(is_cost and self.ends and (has_size or not self.effect.is_change))
 
     def _relative_change(self, effect: Effect) -> str:
         multiple = effect.is_change and self._multiple(effect)
@@ -173,7 +165,8 @@ class FactorWords(FactorLevels):
             entries = [f"{stating(listed(self.figures(levels)) + self._unit)}, respectively, {joint_case}"]
         else:
             lacks_antecedent = is_flat and reminder(self.factor, levels[-1]).startswith("if ")
-            is_named = bool(self._loss_claim) or (self.trend_names_factor and not lacks_antecedent)
+            has_trend = self.is_scale and (self.factor.rise or self.factor.fall) and "*" in self._label.places
+            is_named = bool(self._loss_claim or (has_trend and not lacks_antecedent))
             entries = self._entries(levels, is_named, self._unit, stating)
         claim = self._loss_claim or self._claim(self._sized_levels)
         return [self._flagged(f"{claim}. {capital(against(entries, self.comparators))}")]
@@ -206,20 +199,20 @@ class FactorWords(FactorLevels):
         others = [] if self._leaders else self.judged[1:]
         unclear = [effect for effect in others if not effect.is_change and degree(effect) != "slightly"]
         figures = dict.fromkeys(self._figure(effect.end) for effect in unclear)
+        figures.pop(self._figure(self._pivot), None)
         gap = f"from {self._figure(self._pivot)} to {listed([*figures], 'or')}"
-        return f"The change {gap} is too small to be sure of." if unclear else ""
+        return f"The change {gap} is too small to be sure of." if figures else ""
 
     def in_brief(self, subject: str = "", order: Sequence[int] = (), comparators: Sequence[str] = ()) -> str:
         """Return a clause on a further quantity, between the same ends, or in each case of an earlier `order`."""
         subject, effect = subject or self.subject, self.effect
         if self._is_relative:
-            change = self._flagged(f"{subject} {self._relative_change(effect)}")
-            return change if self.ends else self._relative_clause
+            return self._flagged(f"{subject} {self._relative_change(effect)}")
         if self.is_pair and not self.has_effect and len({*self.figures(self.levels)}) > 1:
             others = [*self._entries([self._pivot], is_named=True), *comparators]
             return f"{subject} {self.predicate(effect)}: {against([self._span([effect.end])], others)}"
         if not self.has_effect:
-            clause = f"{subject} {self.predicate(effect)} ({self._span(self.levels)} in each case)"
+            clause = f"{subject} {self.predicate(effect)} ({self._span(self.levels)})"
         elif self.ends and len(order) <= 2:
             clause = f"{subject} {movement(effect)} {self._from_and_to}"
         else:

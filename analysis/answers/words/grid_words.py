@@ -7,7 +7,7 @@ from functools import cached_property
 
 from analysis.answers.words.choice_words import ChoiceWords, is_circumstance
 from analysis.answers.words.effect_words import EffectWords, weightiest
-from analysis.answers.words.factor_levels import ALONE, as_circumstance
+from analysis.answers.words.factor_levels import ALONE, against, as_circumstance
 from analysis.answers.words.factor_words import FactorWords
 from analysis.answers.words.level_words import ascending, doubt_sentence, movement
 from analysis.answers.words.moved_baseline import MovedBaseline
@@ -40,6 +40,8 @@ class GridWords:
         self._inner = self._inner_effects[0].factor
         self._place = self._first_place()
         self.row = self._row(self._place)
+        varies_alone = self.weighing and alone and len({*map(self.row.level, alone.known.values())}) > 1
+        self._comparators = self.row.comparators if self.has_rows and not varies_alone else []
 
     def _priority(self, effects: list[Effect]) -> tuple[bool, ...]:
         """Return a key that puts the inner factor of a grid first. It is one that matters and can be chosen."""
@@ -85,7 +87,8 @@ class GridWords:
             levels = self.row.span([*map(self.row.shown, self._factorial.known.values())], with_unit=True)
             clauses = [f"{self.row.subject} {trends}", f"across all cases, it is {levels}"]
         elif self.weighing:
-            clauses = self.weighing
+            *clauses, evidence = self.weighing
+            clauses.append(against([evidence], self._comparators))
         else:
             clauses = self.row.clauses()
             opening = ", ".join(filter(None, [opening, self._case(self._place)]))
@@ -130,9 +133,8 @@ class GridWords:
 
     @property
     def comparator(self) -> str:
-        """The sentence on Ukraine alone, unless the first row has that level."""
-        is_given = self.has_rows and not self.weighing and self.row.comparators
-        if is_given or not (self._alone and self._alone.known):
+        """The sentence on Ukraine alone, unless the first sentences have that level."""
+        if self._comparators or not (self._alone and self._alone.known):
             return ""
         if baseline := MovedBaseline.of(self._factorial, [factor.key for factor in self._factors]):
             return baseline.sentence(self.row.effect)

@@ -118,15 +118,14 @@ def test_a_value_that_is_called_assumed_is_the_default():
         assert str(SETTINGS[key].spec.value).removesuffix(".0") == value, key
 
 
-@pytest.mark.parametrize("key", ["talks.pressure", "response.open_war"])
-def test_the_grade_of_an_abstract_setting_rises_with_its_value(key):
-    grades = ["weak", "moderate", "strong", "very strong", "extreme"]
-    draw = random.Random(key)
-    ratios = sorted([1, *(draw.uniform(0.05, 5.5) for _ in range(60))])
+def test_the_grade_of_pressure_rises_with_its_value_and_only_the_default_is_moderate():
+    grades = ["weak", "moderate", "fairly strong", "strong", "very strong", "extreme"]
+    draw, key = random.Random(1), "talks.pressure"
+    ratios = sorted([1, *(draw.randint(1, 120) / 20 for _ in range(60))])
     phrases = [phrases_of(key, ratio * SETTINGS[key].spec.value).reminder for ratio in ratios]
     ranks = [grades.index(re.search("|".join(grades), phrase)[0]) for phrase in phrases]
     assert ranks == sorted(ranks) and len({*ranks}) == len(grades)
-    assert grades[ranks[ratios.index(1)]] == "moderate"
+    assert ["moderate" in phrase for phrase in phrases] == [ratio == 1 for ratio in ratios]
 
 
 def numeric_values(key):

@@ -422,3 +422,15 @@ def test_an_amount_is_set_against_ukraine_alone_exactly_if_it_differs_in_either_
         results = toy_results({"parameters": {"arrival_hours": [18, 72]}}, lambda _, x=level: x, seed=seed)
         text = text_of(results, "incursions")
         assert ("Ukraine alone" in text) == (abs(level - 15) > 1), text
+
+
+def test_two_factors_are_weighed_only_if_neither_works_against_its_name():
+    parameters = {"arrival_hours": [6, 96], "reliability": [0.3, 0.8]}
+    for seed, (slowness, reliability) in enumerate(product([-0.1, 0.1], repeat=2)):
+        shares = [0.75, 0.75 + reliability, 0.75 + slowness, 0.75 + slowness + reliability]
+        results, _ = survival_grid(
+            parameters, dict(zip(product(*parameters.values()), shares, strict=True)), seed
+        )
+        text = text_of(results)
+        assert ("matter" in text) == (slowness < 0 < reliability), text
+        assert "with Ukraine alone" in results.about("survival").answer().paragraph
