@@ -277,8 +277,9 @@ class FactorLevels(LevelWords):
 
     @property
     def comparators(self) -> list[str]:
-        """The entry for Ukraine alone, in a list that is empty without a `level_alone`."""
-        return [] if self.level_alone is None else [f"{self.level(self.level_alone)} {ALONE}"]
+        """The entry for the baseline, in a list that is empty without a `level_alone`."""
+        arm = self._alone and self._alone.measure.selection.arm
+        return [] if self.level_alone is None else [f"{self.level(self.level_alone)} with {arm}"]
 
 
 def against(entries: Sequence[str], others: Sequence[str]) -> str:

@@ -7,7 +7,7 @@ from functools import cached_property
 
 from analysis.answers.words.choice_words import ChoiceWords, is_circumstance
 from analysis.answers.words.effect_words import EffectWords, weightiest
-from analysis.answers.words.factor_levels import ALONE, against, as_circumstance
+from analysis.answers.words.factor_levels import against, as_circumstance
 from analysis.answers.words.factor_words import FactorWords
 from analysis.answers.words.level_words import ascending, doubt_sentence, movement
 from analysis.answers.words.moved_baseline import MovedBaseline
@@ -133,12 +133,13 @@ class GridWords:
 
     @property
     def comparator(self) -> str:
-        """The sentence on Ukraine alone, unless the first sentences have that level."""
+        """The sentence on the baseline, unless the first sentences have that level."""
         if self._comparators or not (self._alone and self._alone.known):
             return ""
         if baseline := MovedBaseline.of(self._factorial, [factor.key for factor in self._factors]):
             return baseline.sentence(self.row.effect)
-        return sentence(ALONE, f"{self.row.short_subject} is {self.row.span([*self._alone.known.values()])}")
+        clause = f"{self.row.short_subject} is {self.row.span([*self._alone.known.values()])}"
+        return sentence(f"with {self._alone.measure.selection.arm}", clause)
 
     @property
     def doubt(self) -> str:

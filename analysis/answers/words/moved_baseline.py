@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from analysis.answers.exports.number_rows import NumberRow, effect_rows
-from analysis.answers.words.factor_levels import ALONE, reminder
+from analysis.answers.words.factor_levels import ALONE, introduction, reminder
 from analysis.answers.words.level_words import LevelWords, topic
 from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial
@@ -53,7 +53,7 @@ class MovedBaseline(NamedTuple):
             change = f"this change {'raises' if new > old else 'lowers'} {words.short_subject}"
             return sentence(ALONE, f"{change} from {words.level(old)} to {words.level(new)}")
         else:
-            start, end = reminder(factor, stated.start), reminder(factor, stated.end)
+            start, end = introduction(factor, stated.start), reminder(factor, stated.end)
             figures = f"is {words.level(old)} {start} and {words.level(new)} {without_known_unit(end, start)}"
         return sentence(ALONE, f"{words.short_subject} {figures}")
 

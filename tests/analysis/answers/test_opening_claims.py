@@ -417,13 +417,6 @@ def test_cases_share_the_lead_only_if_they_are_alike(cases):
     assert len(verdicts) == 2
 
 
-def test_an_amount_is_set_against_ukraine_alone_exactly_if_it_differs_in_either_direction():
-    for seed, level in enumerate([8, 11, 14.5, 15, 15.5, 19, 25]):  # Ukraine alone has 15
-        results = toy_results({"parameters": {"arrival_hours": [18, 72]}}, lambda _, x=level: x, seed=seed)
-        text = text_of(results, "incursions")
-        assert ("Ukraine alone" in text) == (abs(level - 15) > 1), text
-
-
 def test_two_factors_are_weighed_only_if_neither_works_against_its_name():
     parameters = {"arrival_hours": [6, 96], "reliability": [0.3, 0.8]}
     for seed, (slowness, reliability) in enumerate(product([-0.1, 0.1], repeat=2)):

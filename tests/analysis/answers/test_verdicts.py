@@ -247,7 +247,7 @@ def test_an_answer_about_gains_first_compares_the_same_talks_and_then_says_that_
     gains = np.linspace(0.2, 0.4, 30)
     answer = gains_in_talks(gains, [*gains, *[0.0] * 30])
     [shared] = answer.sentences
-    assert "Ukraine's gain from an agreement is unchanged in the 30 talks that agree in both cases" in shared
+    assert "Ukraine's gain from a deal is unchanged in the 30 talks that agree in both cases" in shared
     assert "he chance of an agreement rises from 30% to 60%" in " ".join(answer.footnotes())
     assert [row[1].split()[0] for row in answer.rows[-2:]] == ["0.30", "0.15"]
     assert [row[1].split(", ")[-1] for row in answer.rows[-2:]] == ["30 agreements", "60 agreements"]

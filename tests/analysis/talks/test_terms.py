@@ -85,10 +85,7 @@ def test_an_answer_says_what_nearly_all_deals_concede(ceding, deals):
     assert "red lines" in " ".join(answer_about(experiment_of(case, case), "agreed", "").answer().notes)
 
 
-@pytest.mark.parametrize(
-    ("unguaranteed", "is_reversed"), [((40, 5), True), ((5, 40), False), ((5, 5), False)]
-)
-def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguaranteed, is_reversed):
+def paragraph_with_baseline(unguaranteed):
     study = parse_study({"parameters": {"talks.pressure": [0, 1]}, "runs": RUNS, "seed": 1}, "test")
     full, baselines = (
         runs_of(*([ZONE] * count for count in counts)).query("arm == 'full'")
@@ -96,8 +93,21 @@ def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguarantee
     )
     runs = pd.concat([baselines.assign(arm="observe-only"), full], ignore_index=True)
     runs["baseline"] = runs["point"]
-    paragraph = answer_about(talks_experiment(study, runs), "agreed", "").answer().paragraph
-    assert ("only monitoring, the order is reversed" in paragraph) == is_reversed
+    return answer_about(talks_experiment(study, runs), "agreed", "").answer().paragraph
+
+
+@pytest.mark.parametrize(
+    ("unguaranteed", "is_reversed"), [((40, 5), True), ((5, 40), False), ((5, 5), False)]
+)
+def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguaranteed, is_reversed):
+    assert ("only monitoring, the order is reversed" in paragraph_with_baseline(unguaranteed)) == is_reversed
+
+
+@pytest.mark.parametrize("unguaranteed", [(5, 5), (30, 30), (5, 30)])
+def test_talks_are_set_against_monitoring_only_exactly_if_that_is_the_same_in_every_case(unguaranteed):
+    paragraph = paragraph_with_baseline(unguaranteed)
+    is_steady = len({*unguaranteed}) == 1
+    assert re.findall(r"(\d+)% with monitoring only", paragraph) == [str(unguaranteed[0])] * is_steady
 
 
 def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
