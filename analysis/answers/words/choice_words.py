@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import product
+
 from analysis.answers.words.factor_levels import LITTLE, as_circumstance, contrast, introduction, reminder
 from analysis.answers.words.level_words import (
     CLOSE,
@@ -14,7 +16,6 @@ from analysis.answers.words.level_words import (
 )
 from analysis.effects.factorial import Effect, Factor, Place
 from analysis.estimation.quantities import RISKS
-from environment.support.formatting import listed
 from experiments.settings.labels import label_of
 
 ENOUGH = "can make up for"
@@ -44,14 +45,14 @@ class ChoiceWords(LevelWords):
     def _on_gains(self, first: Effect, second: Effect) -> list[str]:
         """Return the clauses on the worst case, and on two gains from it, apart and together."""
         factor, other = self._factors[first.factor], self._factors[second.factor]
-        entries = [
-            f"{self._figure(_place(first, first.end, second.start))} {reminder(factor, first.end)}",
-            f"{self._figure(_place(first, first.start, second.end))} {introduction(other, second.end)}",
-            f"{self._figure(_place(first, first.end, second.end))} with both changes",
+        corners = product((second.start, second.end), (first.start, first.end))
+        worst, major, minor, best = (self._figure(_place(first, x, y)) for y, x in corners)
+        origin = f"{self.subject} is {worst}{self._unit} {introduction(factor, first.start)}"
+        return [
+            f"{as_circumstance(other, second.start)}, {origin}",
+            f"it becomes {major} {reminder(factor, first.end)}, or {minor} {introduction(other, second.end)}",
+            f"with both changes, it is {best}",
         ]
-        level = self._figure(_place(first, first.start, second.start)) + self._unit
-        worst = f"{self.subject} is {level} {introduction(factor, first.start)}"
-        return [f"{as_circumstance(other, second.start)}, {worst}", f"it becomes {listed(entries)}"]
 
     def _setback(self, effect: Effect) -> Effect | None:
         """Return an effect that does harm, if it has a name and more of the other factor is a remedy.

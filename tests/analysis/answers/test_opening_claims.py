@@ -158,7 +158,7 @@ def test_the_factor_that_matters_more_gains_more_from_the_worst_case(cases):
             parameters, dict(zip(product(*parameters.values()), shares, strict=True)), seed
         )
         text = text_of(results)
-        if figures := re.search(r" is (\d+)% .* becomes (\d+)% (.*), (\d+)% .* and (\d+)% with both", text):
+        if figures := re.search(r" is (\d+)% .* becomes (\d+)% (.*), or (\d+)% .* it is (\d+)%", text):
             places = [(60_000, 0.2), (10_000, 0.9)][:: 1 if "60,000" in figures[3] else -1]
             levels = [100 * table[place] for place in [(10_000, 0.2), *places, (60_000, 0.9)]]
             assert [*map(int, figures.group(1, 2, 4, 5))] == pytest.approx(levels, abs=0.51), text
