@@ -102,7 +102,7 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
         assert "range from a 10-point loss to a 4-point loss." in text
         assert f"The loss grows as {setting_trend('army_exponent')}." in text
         assert "54%, against 58% with 800,000 soldiers" in text
-        assert "With Ukraine alone, the share falls from 38% to 34%" in text
+        assert "With Ukraine alone, this change lowers the share from 38% to 34%" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
@@ -187,10 +187,11 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     """With 400,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
     grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
-    for quantity, levels in (("survival", ("31%", "38%")), ("major_attacks", None)):
+    for quantity, levels in (("survival", ("31", "38")), ("major_attacks", ("8.4", "9.3"))):
         paragraph = results.about(quantity).answer().paragraph
-        [alone] = re.findall(r"soldiers \(with Ukraine alone, from (\S+) to (\S+)\)", paragraph)
-        assert len({*alone}) == 2 and alone == (levels or alone), paragraph
+        [alone] = re.findall(r"With Ukraine alone, .*", paragraph)
+        assert tuple(re.findall(r"\d+(?:\.\d)?", alone)) == levels, paragraph
+        assert alone.endswith("depending on the size of Ukraine's army.")
     moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 400_000})

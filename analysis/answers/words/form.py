@@ -45,7 +45,7 @@ def shortened(answer: Answer, form: Form) -> Answer:
         answer = _without(answer, [BASIS])
     caution = form.certainty if form.certainty == TOO_FEW else ""
     asked_parts = [*form.additions, *reversed(form.rows)]
-    parts = [*asked_parts, caution, form.trade_off, BASIS, form.comparator, form.certainty]
+    parts = [*asked_parts, caution, form.comparator, form.trade_off, BASIS, form.certainty]
     omitted = [part for part in parts if part in (BASIS, *answer.sentences)]
     for part in parts:
         others = [other for other in omitted if other != part]
