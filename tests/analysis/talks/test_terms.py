@@ -8,16 +8,20 @@ import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
+from agents.talks.preferences import Preferences
 from analysis.answers.several_quantities import answer_about
 from analysis.answers.words.level_words import TOO_FEW
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quantity
 from analysis.talks.agreement import talks_rows
+from analysis.talks.answer import WAIVER, assumption_notes
 from analysis.talks.experiment import talks_experiment
 from analysis.talks.terms_results import TermsResults
 from analysis.wording.notes import in_brief
+from environment.talks.packages import issue_of, red_lines
 from experiments.designs.study import parse_study
 from experiments.talks.outcomes import OUTCOMES
+from experiments.talks.setting import resolve_talks
 
 RUNS = 100
 CEDED = {"agreed_line": "withdrawal", "agreed_army": "800", "gain_russia": 0.6}
@@ -258,3 +262,22 @@ def test_the_table_of_a_few_equal_talks_has_no_interval_of_zero_width():
     [few] = talks_rows(runs[runs["replication"] < 4], ["talks.pressure"]).to_dict("records")
     assert not [name for name in few if name.endswith("_low") and few[name] == few[f"{name[:-4]}_high"]]
     assert (row["agreed_more_low"], row["agreed_more_high"]) == (-0.25, 0.25)  # three of twelve talks
+
+
+@pytest.mark.slow
+def test_an_answer_says_that_russia_bargains_exactly_if_the_model_waives_a_red_line():
+    draw, outcomes = random.Random(1), set()
+    for _ in range(20):
+        settings = {"talks.red_lines": draw.choice(["russia", "russia", "russia", "absolute"])}
+        for name in draw.sample(["line", "deployment", "sequence", "army"], 2):
+            options = [option.name for option in issue_of(name).options]
+            settings[f"table.{name}"] = "|".join(draw.sample(options, draw.randint(1, 2)))
+        setting = resolve_talks(settings=settings)
+        preferences = Preferences(setting.space, setting.values, np.empty(0))
+        is_waived = not all(preferences.refuses(line) for line in red_lines() if line.party == "Russia")
+        experiment = experiment_of([ZONE] * 30, [ZONE] * 60, **settings)
+        paragraph = answer_about(experiment, "agreed", "").answer().paragraph
+        assert (WAIVER in paragraph) == (WAIVER in " ".join(assumption_notes(setting))) == is_waived, settings
+        assert ("sign only if" in paragraph) != is_waived, paragraph
+        outcomes.add(is_waived)
+    assert outcomes == {True, False}
