@@ -427,3 +427,19 @@ def test_two_factors_are_weighed_only_if_neither_works_against_its_name():
         text = text_of(results)
         assert ("matter" in text) == (slowness < 0 < reliability), text
         assert "with Ukraine alone" in results.about("survival").answer().paragraph
+
+
+def test_a_rise_or_fall_in_any_row_shows_in_its_levels():
+    """One row has far fewer attacks than the other, and so needs more decimals."""
+    parameters = {"reliability": [0.1, 0.41], "incentive": ["low", "high"]}
+    for seed in range(4):
+        draw = random.Random(seed)
+        rates = {"low": draw.uniform(0.06, 0.1), "high": draw.uniform(2, 4)}
+        results = with_outcomes(
+            {"parameters": parameters},
+            lambda x, rates=rates: (0.99, rates[x["incentive"]] * (1.5 - x["reliability"]), 0.05),
+            runs=20_000,
+            seed=seed,
+        )
+        [row] = results.about("major_attacks").form().rows
+        assert len({*re.findall(r"\d\.\d+", row)}) == 2, row
