@@ -156,7 +156,6 @@ class GridWords:
         sentences = []
         for case, row in self._other_rows.items():
             alone = [] if row.comparators == self.row.comparators else row.comparators
-            has_room = row.has_effect and len(self._other_rows) * len(row.levels) < MOST_ROWS
-            clause = row.as_row(alone) if has_room else row.in_brief(row.short_subject, comparators=alone)
-            sentences.append(sentence(case, clause))
+            has_room = len(self._other_rows) * len(row.levels) < MOST_ROWS
+            sentences.append(sentence(case, row.as_row(alone, has_room)))
         return sentences

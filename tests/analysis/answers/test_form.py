@@ -133,6 +133,7 @@ def test_an_effect_is_given_for_each_named_case_and_is_not_averaged():
         levels = re.findall(r"\b(\d+)%(?! of the time| with Ukraine)", row)
         low, middle, high = (f"{100 * x:.0f}" for x in survival.query("russia == @name")["estimate"])
         assert levels == ([low, middle, high] if name == "knows" else [low, high])
+        assert ("the same change raises the share" in row) == (name != "knows")
 
 
 HIDDEN = {"schedule.secret.day": 0, "schedule.secret.public": 0}
