@@ -83,7 +83,7 @@ class Label:
     @property
     def is_circumstance(self) -> bool:
         """Whether the setting describes the world, so that nobody can choose it."""
-        return self.is_abstract or self.form in _wording()["kinds"]["circumstances"]
+        return (self.is_abstract and not self.remedy) or self.form in _wording()["kinds"]["circumstances"]
 
 
 @lru_cache(maxsize=4096)

@@ -127,10 +127,11 @@ class ChoiceWords(LevelWords):
         return effect._replace(start=worst, end=best)
 
     def _tried(self, effect: Effect) -> str:
-        """Return the factor of an effect with the range of any scale."""
+        """Return the factor of an effect with the range of any scale that has everyday units."""
         factor = self._factors[effect.factor]
         whole = effect._replace(start=0, end=factor.levels[-1])
-        return f"{topic(factor)} ({self._words.span(whole)})" if factor.axis else topic(factor)
+        has_range = factor.axis and not label_of(factor.key).is_abstract
+        return f"{topic(factor)} ({self._words.span(whole)})" if has_range else topic(factor)
 
     def _on_weights(self) -> list[str]:
         """Return the clauses on what each factor gains from the worst case; nothing if one is absent or a setback."""
