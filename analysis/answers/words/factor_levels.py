@@ -279,7 +279,8 @@ class FactorLevels(LevelWords):
     def comparators(self) -> list[str]:
         """The entry for the baseline, in a list that is empty without a `level_alone`."""
         arm = self._alone and self._alone.measure.selection.arm
-        return [] if self.level_alone is None else [f"{self.level(self.level_alone)} with {arm}"]
+        case = ALONE if arm == UKRAINE_ALONE else "without a guarantee"
+        return [] if self.level_alone is None else [f"{self.level(self.level_alone)} {case}"]
 
 
 def against(entries: Sequence[str], others: Sequence[str]) -> str:

@@ -111,7 +111,7 @@ def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguarantee
 def test_talks_are_set_against_monitoring_only_exactly_if_that_is_the_same_in_every_case(unguaranteed):
     paragraph = paragraph_with_baseline(unguaranteed)
     is_steady = len({*unguaranteed}) == 1
-    assert re.findall(r"(\d+)% with monitoring only", paragraph) == [str(unguaranteed[0])] * is_steady
+    assert re.findall(r"(\d+)% without a guarantee", paragraph) == [str(unguaranteed[0])] * is_steady
 
 
 def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
