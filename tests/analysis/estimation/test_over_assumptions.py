@@ -86,7 +86,7 @@ def test_the_range_and_the_share_are_those_of_the_true_effects_and_not_of_the_no
         (sloping(-0.08, 0.12), 0.02, "this gain can reverse"),
         (constant(-0.05), 0.02, "this gain is reversed: the average is a 5-point loss"),
         (constant(0.0), 0.02, "this gain does not hold.* from .* loss to .* gain"),
-        (sloping(-0.1, 0.1), 0.0, "the effect can be larger.* a 9.8-point loss to an 8.5-point gain"),
+        (sloping(-0.1, 0.1), 0.0, "the effect can go either way.* a 9.8-point loss to an 8.5-point gain"),
         (constant(0.08), 0.0, "the effect can be larger: the average is a \\S+ gain"),
     ],
 )
