@@ -36,6 +36,7 @@ WITHOUT_CHANGES = "without these changes"
 STANDARD = "at the assumed level"
 MOST_DIFFERENT_WORDS = 3
 """The length up to which the differing parts of several phrases are listed within one."""
+MOST_REMINDER_WORDS = 15
 UNQUOTED = "(?![^“]*”)"
 """Ends a pattern that must not match within quotation marks, which enclose a user's own words."""
 
@@ -200,7 +201,8 @@ def change_phrases(settings: Mapping[str, Any], old: Mapping[str, Any], phrase: 
         changed = CasePhrases(introduction, "with that change")
     is_lone_rate = "%" in unchanged.reminder and "%" not in changed.introduction
     is_redundant = "instead of" in changed.introduction or unchanged.reminder == changed.reminder
-    return [_only(WITHOUT_CHANGE) if is_redundant or is_lone_rate else unchanged, changed]
+    is_long = len(unchanged.reminder.split()) > MOST_REMINDER_WORDS
+    return [_only(WITHOUT_CHANGE) if is_redundant or is_lone_rate or is_long else unchanged, changed]
 
 
 def _joint_case(key: str, value: Any, settings: Mapping[str, Any]) -> str:
