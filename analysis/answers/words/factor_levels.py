@@ -267,7 +267,7 @@ class FactorLevels(LevelWords):
         """The quantity with Ukraine alone; None if it has none, or if it moves with a setting."""
         known = self._alone.known if self._alone else {}
         places = [place for place in (self._places[self._pivot], *self._places.values()) if place in known]
-        if not (self._alone and places):
+        if not (self._alone and places and self._alone.measure.selection.arm == UKRAINE_ALONE):
             return None
         lowest, highest = min(places, key=known.__getitem__), max(places, key=known.__getitem__)
         spread = self._alone.contrast([highest], [lowest]).corrected(self.effect.comparisons)
@@ -277,10 +277,8 @@ class FactorLevels(LevelWords):
 
     @property
     def comparators(self) -> list[str]:
-        """The entry for the baseline, in a list that is empty without a `level_alone`."""
-        arm = self._alone and self._alone.measure.selection.arm
-        case = ALONE if arm == UKRAINE_ALONE else "without a guarantee"
-        return [] if self.level_alone is None else [f"{self.level(self.level_alone)} {case}"]
+        """The entry for Ukraine alone, in a list that is empty without a `level_alone`."""
+        return [] if self.level_alone is None else [f"{self.level(self.level_alone)} {ALONE}"]
 
 
 def against(entries: Sequence[str], others: Sequence[str]) -> str:

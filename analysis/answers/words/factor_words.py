@@ -235,13 +235,10 @@ class FactorWords(FactorLevels):
         clause = self.in_brief("", order, self.comparators if self.has_effect else ())
         return f"{self.again(self.effect)}, {clause}" if has_case else clause
 
-    def as_row(self, comparators: Sequence[str], has_room: bool) -> str:
-        """Return the figures in a further row of a grid: each with its case or, without room, the ends."""
-        if self.has_effect and has_room:
-            entries = self._entries(self.levels, True, self._unit, f"{self.short_subject} is {{}}".format)
-        elif self.has_effect and self.ends and not self._is_relative:
-            verb = "raises" if self.effect.change.value > 0 else "lowers"
-            entries = [f"the same change {verb} {self.short_subject} {self._from_and_to}"]
-        else:
+    def as_row(self, comparators: Sequence[str]) -> str:
+        """Return the clause on a further row of a grid."""
+        if not (self.has_effect and self.ends):
             return self.in_brief(self.short_subject, comparators=comparators)
-        return self._flagged(against(entries, comparators))
+        verb = "raises" if self.effect.change.value > 0 else "lowers"
+        clause = f"the same change {verb} {self.short_subject} {self._from_and_to}"
+        return self._flagged(against([clause], comparators))

@@ -3,20 +3,21 @@
 from __future__ import annotations
 
 import math
-from functools import cached_property
 
 from analysis.answers.words.choice_words import ChoiceWords, is_circumstance
 from analysis.answers.words.effect_words import EffectWords, weightiest
-from analysis.answers.words.factor_levels import against, as_circumstance
+from analysis.answers.words.factor_levels import ALONE, against, as_circumstance
 from analysis.answers.words.factor_words import FactorWords
 from analysis.answers.words.level_words import ascending, doubt_sentence, movement
 from analysis.answers.words.moved_baseline import MovedBaseline
 from analysis.answers.words.statements import sentence
 from analysis.effects.factorial import Effect, Factorial, Place, evenly_chosen, moved, one_for_each_factor
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.wording.phrases import flagged_in_brackets
 from environment.support.formatting import listed
 
 MOST_ROWS = 3
+BASELINES = {UKRAINE_ALONE: ALONE, MONITORING_ONLY: "without a guarantee"}
 
 
 class GridWords:
@@ -94,17 +95,6 @@ class GridWords:
             opening = ", ".join(filter(None, [opening, self._case(self._place)]))
         return [sentence(opening, clauses[0]), *map(sentence, clauses[1:])]
 
-    @cached_property
-    def _other_rows(self) -> dict[str, FactorWords]:
-        """The further rows of a grid by their phrases, the nearest first."""
-        if not self._case(self._place) or self.weighing:
-            return {}
-        outer = 1 - self._inner
-        levels = {*evenly_chosen(self._factors[outer].levels, MOST_ROWS)} - {self._place[outer]}
-        nearest = sorted(levels, key=lambda level: abs(level - self._place[outer]))
-        places = [moved(self._place, {outer: level}) for level in nearest[1 - MOST_ROWS :]]
-        return {self._case(place): self._row(place) for place in places}
-
     def finding(self) -> str:
         """Return the answer as a clause, for a title."""
         if not self.has_rows:
@@ -139,7 +129,7 @@ class GridWords:
         if baseline := MovedBaseline.of(self._factorial, [factor.key for factor in self._factors]):
             return baseline.sentence(self.row.effect)
         clause = f"{self.row.short_subject} is {self.row.span([*self._alone.known.values()])}"
-        return sentence(f"with {self._alone.measure.selection.arm}", clause)
+        return sentence(BASELINES[self._alone.measure.selection.arm], clause)
 
     @property
     def doubt(self) -> str:
@@ -152,10 +142,16 @@ class GridWords:
 
     @property
     def further_rows(self) -> list[str]:
-        """A sentence on each further row of a grid."""
-        sentences = []
-        for case, row in self._other_rows.items():
+        """A sentence on each further row of a grid, the nearest first."""
+        if not self._case(self._place) or self.weighing:
+            return []
+        outer = 1 - self._inner
+        levels = {*evenly_chosen(self._factors[outer].levels, MOST_ROWS)} - {self._place[outer]}
+        nearest = sorted(levels, key=lambda level: abs(level - self._place[outer]))
+        sentences = {}
+        for level in nearest[1 - MOST_ROWS :]:
+            place = moved(self._place, {outer: level})
+            case, row = self._case(place), self._row(place)
             alone = [] if row.comparators == self.row.comparators else row.comparators
-            has_room = len(self._other_rows) * len(row.levels) < MOST_ROWS
-            sentences.append(sentence(case, row.as_row(alone, has_room)))
-        return sentences
+            sentences[case] = sentence(case, row.as_row(alone))
+        return [*sentences.values()]

@@ -39,9 +39,7 @@ def test_a_title_names_the_framework_whose_levels_it_gives():
         SCALE | {"framework": [*falls]}, lambda x: 100 - falls[x["framework"]] * x["reliability"]
     )
     assert re.match(r"under the plan, .* falls .* \(from 100 to 60 shipments", about.finding())
-    assert re.search(
-        "snapback .* 100 shipments.* a year if .* never respond and 52 ", about.answer().paragraph
-    )
+    assert re.search("snapback.* lowers the figure from 100 to 52 shipments", about.answer().paragraph)
 
 
 @pytest.mark.parametrize(

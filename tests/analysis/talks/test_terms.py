@@ -111,7 +111,7 @@ def test_an_answer_says_if_its_order_is_reversed_without_a_guarantee(unguarantee
 def test_talks_are_set_against_monitoring_only_exactly_if_that_is_the_same_in_every_case(unguaranteed):
     paragraph = paragraph_with_baseline(unguaranteed)
     is_steady = len({*unguaranteed}) == 1
-    assert re.findall(r"(\d+)% without a guarantee", paragraph) == [str(unguaranteed[0])] * is_steady
+    assert re.findall(r"Without a guarantee, .* (\d+)%", paragraph) == [str(unguaranteed[0])] * is_steady
 
 
 def test_a_term_on_troops_counts_by_itself_and_red_lines_are_named_only_if_they_are_firm():
@@ -201,7 +201,7 @@ def test_the_expected_gain_counts_failed_talks_as_zero():
 @pytest.mark.parametrize("quantities", [["gain_russia"], ["agreed", "gain_russia"]])
 def test_a_mean_gain_that_falls_only_through_further_agreements_is_said_to_be_unchanged(quantities):
     result = answer_about(experiment_of([CEDED] * 30, [CEDED] * 30 + [ZONE] * 30), quantities, "")
-    sentence = result.sentences()[len(quantities) - 1]
+    [sentence] = [text for text in result.sentences() if "gain" in text]
     assert "the 30 talks that agree in both cases" in sentence and "with the same terms" in sentence
     assert "falls" not in result.finding()
 
@@ -281,3 +281,14 @@ def test_an_answer_says_that_russia_bargains_exactly_if_the_model_waives_a_red_l
         assert ("sign only if" in paragraph) != is_waived, paragraph
         outcomes.add(is_waived)
     assert outcomes == {True, False}
+
+
+@pytest.mark.slow
+def test_the_levels_of_an_option_on_a_scale_include_its_peak():
+    for seed in range(5):
+        draw = random.Random(seed)
+        ceded = [draw.randint(0, 5), draw.randint(50, 60), draw.randint(20, 25)]
+        zones = [draw.randint(70, 80), draw.randint(25, 35), 0]
+        cases = [[CEDED] * x + [ZONE] * y for x, y in zip(ceded, zones, strict=True)]
+        [cession] = [text for text in about_line(*cases).form().sentences if "cession" in text]
+        assert f" {max(ceded)}%" in cession, cession
