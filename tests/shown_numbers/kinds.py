@@ -204,7 +204,7 @@ KINDS = {
         quantities=("agreed_line_withdrawal", "agreed_line_zone", "agreed_line_current", "no_agreement"),
         about="agreed_line",
         comparisons=4,
-        stated=(45, 75, 10, 40),
+        stated=(10, 40, 45, 75),
         units=400,
         others=SHARED_TALKS,
     ),
