@@ -13,6 +13,8 @@ describes an agent's activity in words. `talks` has the negotiators of a treaty.
 party is asked.
 """
 
-from packaging_support.names import FormerNames, install
+from functools import partial
 
-install(FormerNames)
+from packaging_support.names import submodule
+
+__getattr__ = partial(submodule, __name__)

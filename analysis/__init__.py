@@ -8,10 +8,6 @@ import os
 import sys
 from contextlib import suppress
 
-from packaging_support.names import FormerNames, install
-
-install(FormerNames)
-
 if "matplotlib" not in sys.modules and (asked := os.environ.pop("MPLBACKEND", "")):
     try:
         import matplotlib

@@ -17,9 +17,10 @@ from functools import partial
 import numpy as np
 import pandas as pd
 
-from analysis.effects.panel import runs_needed
-from analysis.estimation.estimates import deciding_pairs
-from analysis.estimation.quantities import compensated, war_risk
+from analysis.effects.precision import runs_needed
+from analysis.estimation.estimates import effective_units as deciding_pairs
+from analysis.estimation.residuals import adjusted_outcome as compensated
+from analysis.estimation.residuals import war_risk
 from benchmarks import units
 from benchmarks.common import Figures, alternate, finish, middle, say_machine
 from experiments import compiled as engine

@@ -19,7 +19,7 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from analysis.conclusions.grid import conclude
+from analysis.conclusions.grid import write_outputs as conclude
 from benchmarks.common import Figures, Took, finish, say_machine
 from benchmarks.workers import Piece, WarmPool, halves, warm_pool
 from environment.engine.compiler.kernel import ROOT

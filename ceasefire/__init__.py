@@ -26,9 +26,8 @@ ROOT = Path(__file__).resolve().parents[1 if _IS_CHECKOUT else 0]
 
 def _use_checkout() -> None:
     """Put this checkout on the import path. Raise ImportError if another package shadows one of its folders."""
-    ours = [str(ROOT), str(ROOT / "packaging_support" / "short_names")]
-    if sys.path[:2] != ours:
-        sys.path[:0] = ours
+    if sys.path[:1] != [str(ROOT)]:
+        sys.path.insert(0, str(ROOT))
     for name in sorted(path.parent.name for path in ROOT.glob("*/__init__.py")):
         spec = importlib.util.find_spec(name)
         found = Path(spec.origin).resolve().parent if spec and spec.origin else None
@@ -42,13 +41,12 @@ def _use_checkout() -> None:
 if _IS_CHECKOUT:
     _use_checkout()
 
-from packaging_support.names import VERSION, FormerNames, install, load_module, submodule  # noqa: E402
+from packaging_support.names import VERSION, install, load_module, submodule  # noqa: E402
 from packaging_support.upgrades import check_loaded_libraries  # noqa: E402
 
 __version__ = VERSION
 check_loaded_libraries()
 install()
-install(FormerNames)
 
 if TYPE_CHECKING:
     from agents.coalition import State

@@ -12,6 +12,8 @@ Read in this order:
 `talks` simulates the negotiations before a cease-fire. `engine`, `mesa_support`, `support` and `errors` are machinery.
 """
 
-from packaging_support.names import FormerNames, install
+from functools import partial
 
-install(FormerNames)
+from packaging_support.names import submodule
+
+__getattr__ = partial(submodule, __name__)

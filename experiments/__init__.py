@@ -1,5 +1,7 @@
 """Define scenarios and studies, run them, and store their results."""
 
-from packaging_support.names import FormerNames, install
+from functools import partial
 
-install(FormerNames)
+from packaging_support.names import submodule
+
+__getattr__ = partial(submodule, __name__)

@@ -31,7 +31,6 @@ from analysis.estimation.residuals import adjusted_outcome
 from analysis.formats.released_keys import LEVELS, LIKELY_ROWS
 from experiments.storage.layout import LIKELY
 from experiments.uncertainty.parameter_sets import COLUMN
-from packaging_support.names import load_module
 
 STORED_QUANTITIES = (*LEVELS, COMMITMENTS_KEPT, VIOLENCE)
 """The quantities whose means the file stores."""
@@ -121,12 +120,6 @@ class ArmDraws:
         amount = mean(self.means[key])
         return amount / mean(self.means[f"{key}_over"]) if f"{key}_over" in self.means else amount
 
-    def posterior(self, key: str) -> Any:
-        """Return one of `STORED_QUANTITIES` as the ``PosteriorEstimate`` of earlier releases."""
-        return _released().posterior(self, key)
-
-    guess = posterior  # the name in release 0.3.0
-
     def as_json(self) -> dict[str, Any]:
         """Return the means as JSON values that `read` accepts."""
         return {
@@ -192,20 +185,6 @@ class Gain:
         value = float(np.clip(self.over_sets(key).value, *bounds))
         p05, p95 = interval_over_sets(each_set.value, noise_of(each_set), value, bounds)
         return Estimate(value, p05=p05, p95=p95)
-
-    def posteriors(self) -> Any:
-        """Return the ``PosteriorEstimate`` of earlier releases for every key of `LIKELY_ROWS`."""
-        return _released().posteriors(self)
-
-    guesses = posteriors  # the name in release 0.3.0
-
-    def draws(self) -> Any:
-        """Return the ``PosteriorDraws`` of earlier releases."""
-        return _released().draws(self)
-
-
-def _released() -> Any:
-    return load_module("compat.posterior")
 
 
 def stored_difference(gains: Mapping[int, Gain], key: str, point: int, other: int) -> Estimate:

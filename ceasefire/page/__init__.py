@@ -6,3 +6,9 @@ static files. `request` and `estimates` pass a visitor's settings to the library
 
 `mesa` assembles the Mesa dashboard from the parts in `dashboard`. Both products share `replay` and `theme`.
 """
+
+from functools import partial
+
+from packaging_support.names import submodule
+
+__getattr__ = partial(submodule, __name__)

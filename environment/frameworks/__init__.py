@@ -4,7 +4,3 @@ The built-in frameworks are the files in ``environment/data/frameworks/``; the p
 declares their clauses, `triggers` what opens a tier, and `measures` what a tier can do. `framework` loads them,
 `checks` validates them, and `text` describes them in English. `environment.events` applies them to a breach.
 """
-
-from packaging_support.names import former_names
-
-__getattr__ = former_names(__name__)  # released as a module

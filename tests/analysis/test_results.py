@@ -14,7 +14,6 @@ import pandas as pd
 import pytest
 from click.testing import Result
 
-from analysis.effects.deterrence import estimate_effects
 from analysis.estimation.paired_runs import relative_fall
 from analysis.formats.point_columns import with_parameters
 from analysis.formats.table_files import csv_text
@@ -27,6 +26,7 @@ from experiments.storage.folder import store_file
 from experiments.storage.store import OpenedFiles
 from experiments.sweep import run_sweep
 from tests.support.command_line import ceasefire
+from tests.support.effect_tables import estimate_effects
 from tests.support.stored_sweeps import GRID, digests
 
 TABLES = (".csv", ".xlsx", ".dta")

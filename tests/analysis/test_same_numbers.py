@@ -16,7 +16,7 @@ from analysis.effects.reach_text import reach_sentence
 from analysis.estimation.quantities import HEADLINE
 from analysis.figures import sweep as drawing
 from analysis.results import Results
-from ceasefire.page.tools.folders import stored
+from ceasefire.page.tools.folders import stored_answer as stored
 from environment.support.formatting import format_percent
 from tests.support.command_line import printed, table_in
 

@@ -10,10 +10,8 @@ import sys
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import pytest
 
-from analysis.effects import estimates
 from environment.engine.compiler.code_cache import VARIABLE, CodeStore
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, CeasefireError
@@ -59,7 +57,10 @@ def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path)
 
 @pytest.mark.slow
 def test_processes_of_commands_start_from_a_script_without_a_main_guard(tmp_path):
-    text = "from commands.workers import shared\nwith shared('script', 2) as pool: print(*pool.map(abs, [-1, -2]))"
+    text = (
+        "from ceasefire.commands.workers import shared\n"
+        "with shared('script', 2) as pool: print(*pool.map(abs, [-1, -2]))"
+    )
     done = script(tmp_path, text)
     assert (done.stdout, done.stderr) == ("1 2\n", "")
 
@@ -121,12 +122,6 @@ def test_parameters_are_found_by_everyday_words(word, key):
 def test_searching_for_motive_finds_attack_gains_but_not_tension_gain():
     keys = ceasefire("run", "--explain", "motive").stdout.split()
     assert "ladder.deep_strike.gain" in keys and "tension.gain" not in keys
-
-
-def test_estimates_under_their_earlier_names_take_the_confidence_third():
-    treated, control = np.random.default_rng(1).random((2, 50))
-    for estimate in (estimates.relative_fall, estimates.mean_difference):
-        assert estimate(treated, control).low < estimate(treated, control, 0.5).low
 
 
 @pytest.mark.slow

@@ -14,7 +14,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.integrate import quad
 
-from agents.reasoning.policy import SUFFIX, Solved, case_key, load, mixed, save, sector_key, tier_key
+from agents.reasoning.policy import SUFFIX, case_key, load, mixed, save, sector_key, tier_key
+from agents.russia import Solved
 from ceasefire.solvers.exact import iteration, joint
 from ceasefire.solvers.exact.solution import as_arrays
 from environment.engine.compiled_scenario import RUSSIA

@@ -196,27 +196,22 @@ def test_the_list_is_sorted_by_date_and_names_the_question_of_each_answer(root):
     assert [created[name] for name in folder_list.folders(root)] == sorted(created.values(), reverse=True)
 
 
-def test_the_route_keeps_its_released_keys_for_a_request_that_names_only_a_folder(root):
-    released, own = (folders.stored(root, {"folder": "sweep", **more}) for more in ({}, {"about": ""}))
-    assert [point["point"] for point in released["points"]] == [0, 1] and "holds" in released["heads"]
-    assert {"title", "made", "caveats", "what_if", "path", "varied", "runs", "basis"} <= released.keys()
-    assert "points" not in own and own["lead"] == released["lead"]
-
-
 def test_opening_a_folder_neither_simulates_nor_runs_its_authors_code(root, monkeypatch):
     monkeypatch.setattr("ceasefire.page.tools.folder_runs.simulate_many", None)
     monkeypatch.setattr("analysis.storage.replays.replay", None)
     assert ceasefire.load(root / "failed").failed
     for more in ({}, {"about": "violations"}, {"memo": True}):
-        assert "refusal" not in folders.stored(root, {"folder": "failed", **more})
+        assert "refusal" not in folders.stored_answer(root, {"folder": "failed", **more})
     assert "words" in folders.stored_run(root, {"folder": "failed"})
     assert not (root / "imported").exists()
-    assert folders.stored(root, {"folder": "sweep", "about": "tier_opened"})["refusal"]  # a count of events
+    assert folders.stored_answer(root, {"folder": "sweep", "about": "tier_opened"})[
+        "refusal"
+    ]  # a count of events
 
 
 def test_the_downloaded_program_gives_the_same_answer(root, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    found = folders.stored(root, {"folder": "own-class", "about": "russia_probes"})
+    found = folders.stored_answer(root, {"folder": "own-class", "about": "russia_probes"})
     Path("program.py").write_text(found["code"], "utf-8")
     assert runpy.run_path("program.py")["results"].answer().lead == found["lead"]
 
@@ -226,7 +221,7 @@ def test_an_old_folder_names_its_model_version_once_and_where_python_does(root, 
     monkeypatch.setattr(folders, "answer_chart", lambda result: {})
     results = ceasefire.load(root / "old")
     printed = " ".join(repr(results.about(about) if about else results).split())
-    notes = " ".join(folders.stored(root, {"folder": "old", "about": about})["notes"])
+    notes = " ".join(folders.stored_answer(root, {"folder": "old", "about": about})["notes"])
     assert notes.count("Made by model version 3") == 1
     assert notes in printed.replace(f"{SAME_DAYS} ", "")
 
@@ -234,20 +229,20 @@ def test_an_old_folder_names_its_model_version_once_and_where_python_does(root, 
 def test_a_quantity_that_the_runs_lack_is_refused_with_the_librarys_reason(root):
     with pytest.raises(BadInput) as fault:
         ceasefire.load(root / "old").about("contribution")
-    found = folders.stored(root, {"folder": "old", "about": "contribution"})
+    found = folders.stored_answer(root, {"folder": "old", "about": "contribution"})
     assert fault.value.allowed in found["refusal"] and found["quantities"]
 
 
 def test_a_folder_is_refused_if_it_is_elsewhere_damaged_or_has_a_link(root, tmp_path):
     with pytest.raises(BadInput, match="one of the list"):
-        folders.stored(root, {"folder": f"../{root.name}/sweep"})
+        folders.stored_answer(root, {"folder": f"../{root.name}/sweep"})
     shard = next(shutil.copytree(root / "what-if", tmp_path / "copy").glob("changed/runs/*"))
     assert folders.stored_question(tmp_path, {"folder": "copy"})
     shard.unlink()
     assert folders.stored_question(tmp_path, {"folder": "copy"}) == ""
     shard.symlink_to(root / "what-if" / "changed" / "runs" / shard.name)
     with pytest.raises(BadInput, match="without links"):
-        folders.stored(tmp_path, {"folder": "copy"})
+        folders.stored_answer(tmp_path, {"folder": "copy"})
 
 
 @pytest.mark.parametrize(
@@ -255,14 +250,14 @@ def test_a_folder_is_refused_if_it_is_elsewhere_damaged_or_has_a_link(root, tmp_
 )
 def test_runs_that_cannot_be_replayed_are_not_offered(root, name, monkeypatch):
     monkeypatch.setattr(folders, "answer_chart", lambda result: {})
-    assert folders.stored(root, {"folder": name})["cases"] == []
+    assert folders.stored_answer(root, {"folder": name})["cases"] == []
     assert "cannot replay" in folders.stored_run(root, {"folder": name})["words"]
 
 
 def test_both_sides_of_a_what_if_replay_under_the_model_that_made_them(root):
     before, after = (
         folders.stored_run(root, {"folder": "what-if", **case})["settings"]
-        for case in folders.stored(root, {"folder": "what-if"})["cases"]
+        for case in folders.stored_answer(root, {"folder": "what-if"})["cases"]
     )
     assert after == before | ceasefire.load(root / "what-if").changes[0] and before["model_version"] == 10
 

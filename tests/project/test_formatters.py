@@ -64,7 +64,7 @@ def test_the_search_finds_formatters_and_leaves_sentences(body, is_found):
 
 
 @pytest.mark.quick_cases(3)
-@pytest.mark.parametrize("folder", [name for name in FOLDERS if name != "compat"])
+@pytest.mark.parametrize("folder", FOLDERS)
 def test_no_other_module_defines_a_number_formatter(folder):
     sources = {
         path.relative_to(ROOT).as_posix(): path.read_text("utf-8")

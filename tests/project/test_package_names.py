@@ -4,8 +4,6 @@ import ast
 import hashlib
 import importlib
 import importlib.util
-import os
-import pickle
 import subprocess
 import sys
 from pathlib import Path
@@ -23,7 +21,6 @@ from packaging_support.names import (
     as_installed,
     checkout_name,
     folder_path,
-    former_places,
     load_module,
 )
 from tests.support.command_line import python
@@ -66,8 +63,6 @@ def test_prose_that_looks_like_an_import_is_left_alone() -> None:
         "agents.russia",
         "environment.rules.tiers",
         "experiments.talks.engine",
-        "game.core",
-        "page.article.grid",
     ],
 )
 def test_a_module_is_the_same_under_both_names(name: str) -> None:
@@ -82,7 +77,6 @@ def test_unknown_module_names_are_not_found() -> None:
         "ceasefire.agents.nothing",
         "ceasefire.json",
         "agents.nothing",
-        "page.nothing",
     ):
         assert importlib.util.find_spec(name) is None, name
     with pytest.raises(ModuleNotFoundError, match=r"ceasefire\.agents\.nothing"):
@@ -98,7 +92,7 @@ def test_the_names_in_the_api_reference_work_as_typed() -> None:
 
 
 def test_a_package_has_no_attribute_for_an_unknown_module() -> None:
-    for package in (ceasefire, ceasefire.game, ceasefire.analysis, ceasefire.analysis.answers):
+    for package in (ceasefire, ceasefire.game, ceasefire.agents, ceasefire.page):
         assert not any(hasattr(package, name) for name in ("nothing", "__wrapped__", "json", ""))
 
 
@@ -130,22 +124,6 @@ def test_a_conflicting_package_imported_first_is_named_in_the_error(tmp_path: Pa
     assert last.startswith("ImportError: the package 'agents' resolves to") and str(tmp_path) in last
 
 
-def test_a_row_in_the_table_is_enough_to_keep_a_name(monkeypatch: pytest.MonkeyPatch) -> None:
-    module = importlib.import_module("api.extras")
-    assert not hasattr(module, "loader")
-    monkeypatch.setitem(former_places(), "api.extras:loader", ["packaging_support.names:load_module"])
-    assert module.loader is load_module
-
-
-@pytest.mark.slow
-def test_current_names_are_imported_without_reading_the_table_of_former_names() -> None:
-    program = (
-        "from ceasefire import compare, main, run; from packaging_support.names import former_places; "
-        "print(former_places.cache_info().misses)"
-    )
-    assert python("-c", program).stdout == "0\n"
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("package", ["solvers", "publishing"])
 def test_a_missing_backend_is_ignored_whichever_package_is_imported_first(package: str) -> None:
@@ -154,36 +132,6 @@ def test_a_missing_backend_is_ignored_whichever_package_is_imported_first(packag
     )
 
 
-SHORT_NAMES = folder_path("packaging_support") / "short_names"
-
-
-def test_every_folder_of_the_package_has_a_short_name() -> None:
-    assert {path.stem for path in SHORT_NAMES.glob("*.py")} == set(INNER)
-    for name in INNER:
-        assert Path(importlib.import_module(name).__file__) == SHORT_NAMES / f"{name}.py"
-
-
-def test_a_pickle_finds_its_class_by_the_short_name_of_its_module() -> None:
-    assert pickle.loads(b"cgame.core\nGame\n.") is ceasefire.Game
-
-
 def test_a_digest_names_a_file_of_the_package_as_a_wheel_does() -> None:
-    path = folder_path("compat") / "__init__.py"
-    assert files_digest([path]) == hashlib.sha256(b"compat/__init__.py\0%b\0" % path.read_bytes()).hexdigest()
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["page.probe", "page.former_probe", "ceasefire.page.former_probe"])
-def test_a_module_runs_as_the_main_one_under_a_short_or_former_name(name: str, tmp_path: Path) -> None:
-    """Workers find a function of the main module through ``sys.modules``."""
-    (tmp_path / "probe.py").write_text(
-        "import sys\nprint(__name__, sys.modules['__main__'].__spec__.name, *sys.argv[1:])\n", "utf-8"
-    )
-    (tmp_path / "sitecustomize.py").write_text(
-        "import ceasefire.page\nfrom packaging_support.names import former_places\n"
-        f"ceasefire.page.__path__.append({str(tmp_path)!r})\n"
-        "former_places()['page.former_probe'] = ['page.probe']\n",
-        "utf-8",
-    )
-    done = python("-m", name, "texts", PYTHONPATH=os.pathsep.join([str(tmp_path), str(ROOT)]))
-    assert done.stdout == "__main__ ceasefire.page.probe texts\n"
+    path = folder_path("api") / "__init__.py"
+    assert files_digest([path]) == hashlib.sha256(b"api/__init__.py\0%b\0" % path.read_bytes()).hexdigest()

@@ -103,7 +103,6 @@ def test_imports_run_one_way() -> None:
         "ceasefire",
         "__main__",
         "app",
-        "compat",
     ]
     layers = ((edge, *(name.partition(".")[0] for name in edge)) for edge in graph.edges)
     assert [edge for edge, one, other in layers if other in order[order.index(one) + 1 :]] == []
@@ -203,7 +202,7 @@ def test_only_entry_points_import_the_web_app() -> None:
     importers = {name.removeprefix("ceasefire/") for name in PRODUCT if "page" in libraries(name)}
     outside = {name for name in importers if not name.startswith("page/")}
     assert "app.py" in outside
-    assert outside <= {"commands/app.py", "commands/regeneration.py", "app.py", "compat/web_app.py"}
+    assert outside <= {"commands/app.py", "commands/regeneration.py", "app.py"}
 
 
 def test_project_imports_are_absolute_from_imports_without_a_star() -> None:

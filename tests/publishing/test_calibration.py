@@ -18,17 +18,15 @@ from ceasefire.publishing.calibration.sampler import Sampled, sample_posterior
 from ceasefire.publishing.calibration.space import (
     fitted_targets,
     hypercube,
-    keys,
-    places,
     priors,
     settings,
     summaries,
     unscaled,
-    values,
 )
 from ceasefire.publishing.calibration.surrogate import check_surrogate, fit_surrogate
 from environment.parameters import schema
 from experiments.uncertainty.posterior import draws
+from experiments.uncertainty.priors import keys, places, values
 from tests.support.command_line import ceasefire
 
 GOAL, SPREAD = np.array([1.0, -0.5]), np.array([0.5, 1.0])

@@ -18,10 +18,10 @@ from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.formats.named_numbers import number
 from ceasefire.api.sweeps import comparison
 from ceasefire.commands import paper, regeneration
-from ceasefire.commands.findings import Step, basis, remaining_steps, run_steps
+from ceasefire.commands.findings import basis, remaining_steps, run_steps
+from ceasefire.commands.regeneration import Step
 from ceasefire.commands.step_folders import claim_folder, key_of_runs
 from ceasefire.commands.workers import format_duration
-from ceasefire.compat.findings import points_section, sections, signs_section, talks_section
 from ceasefire.page import document
 from ceasefire.page.article import answers
 from ceasefire.publishing import findings as findings_document
@@ -226,56 +226,6 @@ def test_a_waiting_time_is_rounded_up():
 
 
 STUDY = 'title = "Speed"\nquestion = "Does speed matter?"\nruns = 500\n'
-
-
-def test_points_section_lists_survival_by_design_point(tmp_path):
-    (tmp_path / "study.toml").write_text(STUDY, "utf-8")
-    (tmp_path / "headline.csv").write_text(
-        "violator,parameter,value,holds,holds_low,holds_high,attacks,attacks_low,attacks_high\n"
-        "strongly,,,0.25,0.2,0.3,4.4,4.1,4.7\nstrongly,assumption;answer,as assumed;as agreed,0.6,0.5,0.7,1.25,1,1.5\n",
-        "utf-8",
-    )
-    text = points_section(tmp_path)
-    assert "60.0% [50.0, 70.0]" in text and "1.25 [1.00, 1.50]" in text and "High incentive" in text
-    assert "25.0%" not in text, "monitoring only is not a design point of the study"
-
-
-def test_talks_section_lists_agreement_and_acceptance(tmp_path):
-    (tmp_path / "study.toml").write_text(STUDY, "utf-8")
-    (tmp_path / "talks.csv").write_text(
-        "parameter,value,agreed,agreed_low,agreed_high,agreed_with_response,accepts_ukraine_with_response,"
-        "accepts_russia_with_response,zone_with_response\nreliability,0.41,0.67,0.6,0.73,0.25,0.6,0.2,0.1\n",
-        "utf-8",
-    )
-    text = talks_section(tmp_path)
-    assert "67.0% [60.0, 73.0]" in text and "| 60.0%" in text and "500 negotiations" in text
-
-
-def test_signs_section_counts_verdicts_and_lists_failed_tests(tmp_path):
-    (tmp_path / "signs.csv").write_text(
-        "name,outcome,expected,violator,difference,low,high,verdict\n"
-        "one,violence,falls,marginally,-2,-3,-1,as expected\ntwo,violence,rises,strongly,-8,-12,-5,wrong\n",
-        "utf-8",
-    )
-    text = signs_section(tmp_path)
-    assert (
-        "Of 2 directional tests" in text
-        and "| two " in text
-        and "-8 [-12, -5]" in text
-        and "| one " not in text
-    )
-
-
-def test_every_table_names_the_command_that_makes_it(tmp_path):
-    places = PaperResults(load_plan(), tmp_path)
-    assert findings_document.sections is sections and sections(places) == []
-    (tmp_path / "signs").mkdir()
-    (tmp_path / "signs" / "signs.csv").write_text("name,verdict\none,as expected\n", "utf-8")
-    label, found = sections(places, {"signs": "A finding."})
-    assert label.startswith("## Results at fixed parameters") and "theory\n\nA finding.\n\n" in found
-    assert "Of 1 directional tests" in found and found.endswith(
-        "From `ceasefire validate --signs --runs 800 --out results/paper/signs`."
-    )
 
 
 @pytest.fixture

@@ -22,7 +22,7 @@ from click.testing import CliRunner, Result
 import ceasefire
 from analysis.answers.charts.estimates_chart import draw_estimates
 from analysis.documents.rendering import typeset
-from analysis.documents.report.report_data import report_data
+from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.estimation.quantities import LASTS, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
@@ -420,7 +420,7 @@ def test_numbers_are_listed_with_their_source_and_command(built):
 
 @pytest.mark.parametrize("study", ["reliability", "frameworks", "first-month"])
 def test_a_number_has_the_same_name_in_the_paper_and_in_the_report_of_its_study(built, results, study):
-    data = report_data(open_results(results.folder(study)))
+    data = report_context(open_results(results.folder(study)))
     tables = [*headline_tables(data), effect_tables(data)[0], design_table(data)]
     reported = {each.name: each for table in tables for each in table.numbers}
     assert reported.keys() - built.numbers.keys() <= {f"{study}.{key}" for key in ("seed", "shards")}

@@ -152,16 +152,6 @@ def test_earlier_talks_resume_with_their_own_columns(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("svg_only")
-def test_the_released_chart_of_talks_is_still_drawn_from_their_table(tmp_path):
-    from analysis.figures.talks import draw_talks
-
-    files = draw_talks(pd.read_csv(unpacked("talks", tmp_path) / "talks.csv"), "My caption.")
-    assert files.keys() == {"zone.svg", "zone.png", "zone.pdf"}
-    assert b"the share of talks that agree is 0.25" in files["zone.svg"]
-
-
-@pytest.mark.slow
 def test_a_stored_explanation_keeps_its_question_and_its_numbers(tmp_path):
     results = ceasefire.load(unpacked("why", tmp_path))
     answer = results.answer()

@@ -12,7 +12,6 @@ import io
 import json
 import lzma
 import math
-import pickle
 import re
 import tarfile
 import tomllib
@@ -27,7 +26,6 @@ import pytest
 from analysis.answers.changes import ChangeResults
 from analysis.closed_forms import ClosedForms
 from analysis.results import Results
-from analysis.storage.likely import ADDED
 from ceasefire import main
 from environment.errors import CeasefireError, FolderInUse
 from environment.frameworks import framework as frameworks
@@ -35,15 +33,16 @@ from environment.talks import parameters as talks
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
-from packaging_support.names import VERSION, former_places
+from packaging_support.names import VERSION
 from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
-from tests.released.signatures import accepts, parsed, signature_of
 from tests.support.command_line import ceasefire
 from tests.support.tiers import long_except
 
 HERE = Path(__file__).parent
 RELEASES = sorted(path.parent.name for path in HERE.glob("*/inventory.json"))
+DOCUMENTED = ["1.5.0"]
+"""The release whose documented commands and names must keep working. Input files are checked for all."""
 STORED = sorted(path.name.removesuffix(".tar.xz") for path in (HERE / "results").glob("*.tar.xz"))
 
 
@@ -145,23 +144,10 @@ def lost_commands(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
                 yield f"ceasefire {words} without {each['opts'][0]}"
 
 
-ALTERED = {
-    "ceasefire brief --runs default: 600": "2,000, so that its headline is that of `compare`; --runs 600 still works",
-    "ceasefire brief --runs default: 400": "likewise",
-    "ceasefire findings --runs default: 1000": "2,000; the default still gives the published size",
-    "ceasefire run --engine default: mesa": "the engines print and write the same bytes",
-    "ceasefire validate --runs default: 200": "still 200, but another number with --signs",
-    "ceasefire validate --signs flag: True": "still works alone; a file may follow",
-    "ceasefire validate --signs default: False": "still off unless it is given",
-    "ceasefire validate --draws default: 40": "still 40, but all of them with --events",
-}
-"""Intended changes, each with the reason why it breaks nothing for users."""
-
-
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", DOCUMENTED)
 def test_commands_and_options_still_exist_with_their_choices_and_defaults(version: str) -> None:
     lost = lost_commands(released(version)["commands"], today.commands(main))
-    assert [each for each in lost if each not in ALTERED] == []
+    assert [*lost] == []
 
 
 def test_a_lost_option_choice_range_or_default_is_named() -> None:
@@ -181,7 +167,7 @@ def test_a_lost_option_choice_range_or_default_is_named() -> None:
     }
 
 
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", DOCUMENTED)
 def test_errors_keep_their_exit_codes(version: str) -> None:
     codes = today.exit_codes()
     assert {name: codes.get(name) for name in released(version)["exit_codes"]} == released(version)[
@@ -271,48 +257,6 @@ def lost_imports(known: dict[str, Any]) -> Iterator[str]:
                 yield from (f"{module}.{name}({each}=)" for each in said["parameters"] if each not in now)
 
 
-MODULES = {path.parent.name: path for path in sorted(HERE.glob("*/modules.txt"))}
-"""By release, the file that has each module with its public functions and classes, documented or not."""
-GONE = {
-    "agents.ladder": "best_known best_unknown struck",  # steps that only compiled code could call
-    "environment.loop": "pull",
-    "analysis.documents.paper.plan": "Term",  # inner workings of the paper and of what commands print
-    "analysis.documents.paper.study_estimates": "PairedRuns added_chance added_war fall mean mean_in quantity "
-    "relative_change relative_decrease share share_of_deadlines weighted_sum yearly_rate",
-    "analysis.documents.printed_sweep": "percent_range",
-    "commands.sweep_results": "print_summary",
-    "page.server": "PageFiles",
-    "page.texts": "condition",
-}
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("version", MODULES)
-def test_modules_that_were_joined_or_moved_keep_their_names(version: str) -> None:
-    if not IN_CI:
-        pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
-    lost, gone = {}, {}
-    for module, *names in map(str.split, MODULES[version].read_text("utf-8").splitlines()):
-        if module != "experiments.ready":  # prepares the process that imports it for forking
-            loaded = importlib.import_module(module)
-            lost[module] = " ".join(name for name in names if not hasattr(loaded, name))
-            gone[module] = " ".join(name for name in GONE.get(module, "").split() if name in names)
-    assert {module: names for module, names in lost.items() if names != gone[module]} == {}
-
-
-OTHER_CALLS = {
-    # Steps of the event loop. They are compiled without a Python wrapper, so a call from Python crashed the process.
-    "agents.ukraine": "trust_in_partners",
-    "agents.weighing": "backing_lost retaliation value_levels",
-    "environment.events.commitments": "decide",
-    "environment.events.responses": "on_arrival",
-    "environment.loop": "push",
-    "environment.questions": "honours",
-    # Declarations of the engine's records, whose fields belong to a model version.
-    "environment.outcomes": "Totals",
-    "environment.state": "Cases State Violations",
-}
-"""Released names that are now called differently."""
 CHANGED_BEFORE_0_3 = {
     "agents.russia": "Persisting.at_opportunity Russia.at_opportunity",  # only with the keyword `situation`
     "agents.ukraine": "Holding.at_opportunity Ukraine.at_opportunity",
@@ -335,97 +279,6 @@ CHANGED_BEFORE_0_3 = {
 """Undocumented calls of earlier releases that 0.3.0 already refused. Its own forms of these calls are checked."""
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("version", RELEASES)
-def test_released_functions_classes_and_methods_still_take_their_arguments(version: str) -> None:
-    if not IN_CI:
-        pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
-    excused = [OTHER_CALLS, *[CHANGED_BEFORE_0_3] * (version in ("0.1.0", "dd537c1", "0.2.0"))]
-    changed = []
-    for line in (HERE / version / "signatures.txt").read_text("utf-8").splitlines():
-        module, name, old = line.split(" ", 2)
-        if name.partition(".")[0] in GONE.get(module, "").split():
-            continue
-        if not any(name in names.get(module, "").split() for names in excused):
-            try:
-                new = signature_of(attrgetter(name)(importlib.import_module(module)))
-            except AttributeError:
-                new = None
-            if new is None or not accepts(new, parsed(old)):
-                changed.append(f"{line} is now {new}")
-    assert changed == []
-
-
-@pytest.mark.parametrize(
-    ("new", "works"),
-    [
-        ("(a, b=..., *, c=...)", True),
-        ("(a=..., b=..., c=..., d=..., **more)", True),
-        ("(b, a=..., *, c=...)", False),
-        ("(a, x=..., *, c=..., **more)", False),
-        ("(a, b, *, c=...)", False),
-        ("(a, *, b=..., c=...)", False),
-        ("(a, /, b=..., *, c=...)", False),
-        ("(a, b=..., *, c=..., d)", False),
-        ("(a, b=...)", False),
-    ],
-)
-def test_a_signature_may_only_gain_optional_arguments(new: str, works: bool) -> None:
-    assert accepts(parsed(new), parsed("(a, b=..., *, c=...)")) is works
-
-
-def test_a_private_parameter_counts_for_the_position_of_later_ones() -> None:
-    old = parsed("(a, _b=..., c=...)")
-    assert accepts(old, old)
-    assert not accepts(parsed("(a, c=..., _b=...)"), old)
-
-
-def test_former_names_are_aliases_of_the_current_objects() -> None:
-    from agents.russia import Solved
-    from experiments import cluster
-    from experiments.running import cluster as moved
-
-    assert cluster is moved
-    assert (
-        importlib.import_module("environment.basics").add
-        is importlib.import_module("environment.agenda").schedule
-    )
-    assert importlib.import_module("agents.policy").Solved is Solved
-    assert importlib.import_module("environment.framework.schema").Framework is frameworks.Framework
-    with pytest.raises(ModuleNotFoundError):
-        importlib.import_module("environment.framework.never")
-
-
-@pytest.mark.slow
-def test_every_former_name_leads_somewhere_and_no_other_does() -> None:
-    if not IN_CI:
-        pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
-    for former in former_places().keys() - {"experiments.ready"}:  # prepares its process for forking
-        module, _, name = former.partition(":")
-        loaded = importlib.import_module(module)
-        assert not name or hasattr(loaded, name), former
-        assert not hasattr(loaded, "never_released"), former
-
-
-def test_a_pickle_finds_its_class_in_a_module_that_has_moved() -> None:
-    assert pickle.loads(b"canalysis.solvers.closed_forms\nClosedForms\n.") is ClosedForms
-
-
-def test_a_module_can_be_asked_for_a_name_while_it_is_imported(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """Python 3.15.0 does so for the annotations of a dataclass."""
-    (tmp_path / "old_home.py").write_text(
-        "import sys\nfrom packaging_support.names import former_names\n__getattr__ = former_names(__name__)\n"
-        "getattr(sys.modules[__name__], 'int', None)\nkept = 1\n",
-        "utf-8",
-    )
-    (tmp_path / "new_home.py").write_text("from old_home import kept\nmoved = kept + 1\n", "utf-8")
-    monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.setitem(former_places(), "old_home", ["new_home"])
-    assert importlib.import_module("old_home").moved == 2
-
-
 NEED_EXTRAS = {
     "page.mesa": "solara",
     "ceasefire.page.mesa": "solara",
@@ -435,7 +288,7 @@ NEED_EXTRAS = {
 """Documented modules that need an extra, each with a package of it. Any other must work without extras."""
 
 
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", DOCUMENTED)
 def test_documented_imports_still_work(version: str) -> None:
     known = released(version)["imports"]
     assert [*lost_imports({module: known[module] for module in known if module not in NEED_EXTRAS})] == []
@@ -446,7 +299,7 @@ def test_documented_imports_still_work(version: str) -> None:
     ("version", "module"),
     [
         (version, module)
-        for version in RELEASES
+        for version in DOCUMENTED
         for module in NEED_EXTRAS
         if module in released(version)["imports"]
     ],
@@ -474,7 +327,7 @@ def test_a_lost_name_member_or_parameter_is_named() -> None:
     ]  # fmt: skip
 
 
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", DOCUMENTED)
 def test_events_of_the_log_keep_their_names(version: str) -> None:
     assert [*without([*released(version)["events"]], today.events())] == []
 
@@ -506,7 +359,7 @@ def lost_outputs(
 ) -> Iterator[str]:
     """Yield the released exit codes, keys and columns that today's commands do not produce."""
     own = commands_of(version, names)
-    latest = {name: words for each in RELEASES for name, words in commands_of(each, names).items()}
+    latest = {name: words for each in DOCUMENTED for name, words in commands_of(each, names).items()}
     shared = {name: latest[name] for name in names if name in latest}
     outputs = run(tuple((shared if own.items() <= shared.items() else own).items()))
     for name in own:
@@ -521,7 +374,7 @@ def lost_outputs(
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", DOCUMENTED)
 def test_output_keeps_its_keys_columns_and_exit_codes(
     version: str, run_once: Callable[[Commands], dict[str, Any]]
 ) -> None:
@@ -534,7 +387,7 @@ ARMS = "trace keys scenarios."
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")  # the report embeds its figures as SVG
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", DOCUMENTED)
 def test_output_of_the_other_commands_keeps_its_keys_and_columns(
     version: str, run_once: Callable[[Commands], dict[str, Any]]
 ) -> None:
@@ -624,7 +477,7 @@ def test_version_7_results_keep_their_posterior_means_and_partners_contribution(
     results = Results(stored)
     guesses = results.likely().set_index("quantity")
     assert set(guesses["reliability"]) == {0.5}
-    assert (round(guesses["best"]["holds"], 2), round(guesses["best"][ADDED], 3)) == (0.98, 0.012)
+    assert (round(guesses["best"]["holds"], 2), round(guesses["best"]["added"], 3)) == (0.98, 0.012)
     effects = results.effects("violence")
     assert [*effects["partners"].round(3)] == [0, 0.378, 0.421]
     assert [*effects["ukraine_acts"].round(3)] == [0.323] * 3

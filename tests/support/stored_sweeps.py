@@ -92,11 +92,12 @@ def sweep_little(folder: Path) -> None:
 
 def sweep_grid(folder: Path) -> None:
     """Sweep two parameters; the folder has the runs and their effects alone."""
-    from analysis.effects.deterrence import effect_csv, estimate_effects
+    from analysis.effects.deterrence import effect_csv
     from experiments.designs.study import parse_study
     from experiments.storage.folder import store_file
     from experiments.storage.store import load
     from experiments.sweep import run_sweep
+    from tests.support.effect_tables import estimate_effects
 
     run_sweep(parse_study(GRID, "test"), folder, workers=1, seed=3, simulate="compiled", progress=False)
     effects = estimate_effects(load(folder), list(GRID["parameters"]), GRID["outcomes"])

@@ -7,8 +7,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Self
 
-from packaging_support.names import load_module
-
 
 @dataclass(frozen=True)
 class Assessment:
@@ -25,11 +23,6 @@ class Assessment:
 
     by_set: Mapping[str, Any] | None = None
     loopholes: Sequence[str] | None = None
-
-    @property
-    def draws(self) -> Any:
-        """`by_set` as the ``PosteriorDraws`` of earlier releases."""
-        return self.by_set and load_module("compat.posterior").PosteriorDraws.read(self.by_set)
 
     def as_json(self) -> dict[str, Any]:
         """Return the content of the file as plain values."""

@@ -129,7 +129,7 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
             lambda data: [(name, date.isoformat()) for name, date in folder_list.dated_folders(root).items()]
         ),
         "stored-question": Endpoint(lambda data: folders.stored_question(root, data), slow=True),
-        "stored": Endpoint(lambda data: folders.stored(root, data), slow=True),
+        "stored": Endpoint(lambda data: folders.stored_answer(root, data), slow=True),
         "stored-run": Endpoint(lambda data: folders.stored_run(root, data), slow=True),
         "ask": Endpoint(ask_more.ask, slow=True),
         "answer": Endpoint(quick_answer, slow=True),

@@ -7,7 +7,6 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.changes import ChangeResults
 from analysis.answers.experiment_results import ExperimentResults
 from analysis.answers.result import Result
 from analysis.estimation.arms import YEAR
@@ -16,8 +15,6 @@ from analysis.estimation.quantity_names import name_of
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, TOPIC
 from analysis.estimation.vocabulary import Measure
 from analysis.opening import open_result
-from analysis.results import Results
-from analysis.sensitivity.sampled_results import SampledResults
 from analysis.wording.labels import outcome_words
 from analysis.wording.phrases import capital
 from ceasefire.page.answer import answer_chart, answer_memo, answer_tables, answer_words
@@ -26,26 +23,9 @@ from ceasefire.page.tools.folder_runs import replay_request, watchable_cases
 from ceasefire.page.tools.setting_list import SURVIVAL_LABELS
 from environment.errors import BadInput, CeasefireError
 from experiments.storage.folder import read_provenance
-from packaging_support.names import load_module
 
 type Topics = dict[str, dict[str, str]]
 """The labels of quantities, by topic and name."""
-
-
-def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
-    """Return `stored_answer`. A request for only a ``folder`` of a sweep also gets the released keys of the route."""
-    found, folder = stored_answer(root, data), folder_of(root, data.get("folder"))
-    if data.keys() & {"about", "memo"}:
-        return found
-    results = _opened(folder, _last_change(folder))
-    if isinstance(results, SampledResults):
-        results = results.pooled or results
-    elif isinstance(results, ChangeResults):
-        results = Results(folder)
-    if not isinstance(results, Results):
-        return found
-    released: dict[str, Any] = load_module("compat.stored_route").stored_table(results, folder)
-    return found | released
 
 
 def stored_answer(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from typing import Any
 import numpy as np
 import pytest
 
-from analysis.documents.briefing import measurements, shipped
+from analysis.documents.briefing import shipped
 from analysis.documents.briefing.annexes import annex_studies, annex_table
 from analysis.documents.briefing.answers import WORDS, Briefing
 from analysis.documents.briefing.assessment_file import Assessment
@@ -27,7 +27,6 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED
 from analysis.estimation.quantity_estimates import estimate, estimate_change
 from analysis.formats.released_keys import CONTRIBUTION_KEY
-from analysis.storage.likely import PosteriorDraws
 from ceasefire.api.briefings import loopholes
 from ceasefire.api.precomputed_briefings import cited_groups, simulate
 from environment.frameworks import framework as frameworks
@@ -195,13 +194,6 @@ def test_a_briefing_has_the_three_arms_of_compare(name):
 
 def test_an_unsolvable_scenario_has_no_list_of_loopholes():
     assert loopholes(resolve(settings={"verification.attempts": 2, "monitoring.night": 0.5})) is None
-
-
-def test_an_assessment_reads_back():
-    made = Assessment(PosteriorDraws({HOLDS: np.array([0.5, math.nan])}, {HOLDS: 0.01}).as_json(), ["One."])
-    again = Assessment.read(json.dumps(made.as_json()))
-    assert again.loopholes == ["One."]
-    assert np.array_equal(again.draws.values[HOLDS], [0.5, math.nan], equal_nan=True)
 
 
 @pytest.mark.quick_cases(1)
@@ -624,26 +616,6 @@ def test_a_briefing_has_the_numbers_of_its_runs():
     runs = over_sets(simulate_many, resolve("observe-only"), 1, range(8))
     expected = estimate(QUANTITIES[HOLDS], Arm({**runs, "replication": np.arange(8)}))
     assert measured.get(HOLDS, "marginally", AGREED).value == pytest.approx(expected.value)
-
-
-def test_the_released_classes_and_functions_still_work(monkeypatch):
-    study, key = brief_study("observe-only", {}, 20, 1), (HOLDS, "marginally", AGREED)
-    old = measurements.Measurements(study, {key: Estimate(0.9, 0.8, 0.95, 0.1)})
-    assert old.get(*key) == old.estimates[key] == Estimate(0.9, 0.8, 0.95, 0.1)
-    assert "90% [80, 95]" in printed_lead(Briefing(old))[0]
-
-    runs = runs_of(("full", OBSERVE_ONLY)).assign(case=AGREED).drop(columns=["point", "status"])
-    expected = estimate(QUANTITIES[HOLDS], Arm(runs[runs["arm"] == "full"]))
-    assert measurements.estimates_of(study, runs)[key] == expected
-
-    draws = PosteriorDraws(
-        dict.fromkeys((HOLDS, CONTRIBUTION_KEY), np.linspace(0, 0.2, 101)),
-        {HOLDS: 0.0, CONTRIBUTION_KEY: 0.0},
-    )
-    monkeypatch.setattr("ceasefire.compat.briefing.known_draws", lambda _: draws)
-    assessment = shipped.assessed(resolve("multi-tier"))
-    assert assessment.loopholes == shipped.load("multi-tier").assessment.loopholes
-    assert assessment.guesses[CONTRIBUTION_KEY].value == pytest.approx(0.1) and shipped.simulate is simulate
 
 
 @pytest.mark.usefixtures("unrendered")

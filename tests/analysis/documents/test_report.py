@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import csv
 import json
-import pickle
 import re
 import shutil
 from dataclasses import replace
@@ -30,8 +29,6 @@ from analysis.formats.point_columns import joined
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
 from analysis.storage.results_folder import ResultsFolder, open_unchecked
-from ceasefire.compat.analysis_functions import estimate_effects
-from ceasefire.compat.talks_charts import talks_words
 from ceasefire.publishing.trace import trace
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study, override
@@ -75,20 +72,6 @@ def test_a_report_rebuilt_in_another_process_is_byte_identical(copy):
         assert not any(str(mark).encode() in written for mark in (copy, ROOT, "CreationDate", "/ModDate")), (
             name
         )
-
-
-def test_the_released_class_has_its_tables_by_parameter_and_value(folder):
-    from analysis.documents.report.report_data import ReportData
-    from analysis.documents.report.report_data import report_data as released
-
-    loaded = released(open_unchecked(folder))
-    data = ReportData(loaded.stored, loaded.runs, loaded.commands, "MIT")
-    for table in (data.primary, data.effects, data.headline):
-        assert {*table["parameter"]} - {""} == {";".join(data.study.varied())}
-    assert data.distinct_names == {} and data.failed == 0 and len(data.without_partners) == 40
-    assert [*data.gains] == [*data.arms["marginally"]] == [0, 1, 2]
-    assert effect_tables(data)[0].csv() == (folder / "report" / "tables" / "effect.csv").read_text("utf-8")
-    assert pickle.loads(pickle.dumps(estimate_effects)) is estimate_effects
 
 
 def test_the_manifest_names_every_file(folder):
@@ -626,17 +609,6 @@ def test_values_that_differ_only_in_punctuation_get_distinct_names(folder):
     other = ReportContext(stored, data.runs, data.commands)
     table = effect_table(other, rows)
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
-
-
-def test_talks_are_compared_with_the_same_talks_without_a_guarantee(data):
-    data.__dict__["talks"] = data.results.primary  # as if they had been talks
-    table = effect_tables(data)[0]
-    assert "the same talks without any guarantee" in table.caption and "observe-only" not in table.caption
-    assert all("observe-only" not in number.what for number in table.numbers)
-    names = ("accepts_ukraine_with_response", "accepts_russia_with_response", "agreed")
-    row = {f"{name}{end}": x for name in names for end, x in (("", 0.5), ("_low", 0.2), ("_high", 0.7))}
-    output = talks_words(pd.DataFrame([row | {"parameter": "table.term", "value": "15|50"}]))
-    assert "a 15-year guarantee or a 50-year guarantee" in output and output.count("0.50 [0.20, 0.70]") == 3
 
 
 def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):

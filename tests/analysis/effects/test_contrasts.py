@@ -15,7 +15,7 @@ from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
 from analysis.effects.contrasts import LEAST_RESAMPLES, PAIRS, contrasts, p_values, simultaneous_intervals
-from analysis.effects.deterrence import added_risk, effect_part, estimate_effects
+from analysis.effects.deterrence import added_risk, effect_part
 from analysis.effects.front import dominates, pareto_front
 from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions, wald_test
 from analysis.effects.panel import Panel, build_panel, paired_estimates
@@ -24,6 +24,7 @@ from analysis.estimation import estimates
 from analysis.estimation.estimates import Estimate, Paired, corrected_interval
 from analysis.estimation.paired_runs import relative_fall
 from environment.errors import BadInput
+from tests.support.effect_tables import estimate_effects
 
 CASES = {"mild": (0.35, 0.30, 0.15), "skewed": (0.12, 0.45, 0.02)}
 """Probability of an ending with monitoring only, share of zero outcomes, and probability under the framework."""

@@ -9,8 +9,8 @@ import pandas as pd
 import pytest
 
 from analysis.documents.printed_sweep import effect_table, headline_lines
-from analysis.effects.deterrence import as_improvements, effect_csv, estimate_effects
-from analysis.effects.study_tables import headline_table, read_headline
+from analysis.effects.deterrence import as_improvements, effect_csv
+from analysis.effects.study_tables import read_headline
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import rate
 from analysis.estimation.quantities import HEADLINE
@@ -26,6 +26,7 @@ from experiments.settings.violators import LOSS, describe_violator, violator_at
 from experiments.sweep import design_of
 from tests.analysis.effects.test_effects import SWEEP, runs_frame
 from tests.support.command_line import printed, table_in
+from tests.support.effect_tables import estimate_effects, headline_table
 
 ARMS = ("observe-only", "full", "observe-only-strongly", "full-strongly")
 

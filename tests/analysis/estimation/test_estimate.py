@@ -1,10 +1,7 @@
 """`Estimate`, the one type of reported number, and the released types that it replaces."""
 
-import math
-from dataclasses import replace
-
 from analysis.estimation.estimates import NOTHING, Estimate
-from analysis.formats.named_numbers import NamedEstimate, number, registry
+from analysis.formats.named_numbers import number, registry
 
 GAIN = Estimate(0.2, 0.1, 0.3, 0.05, p05=-0.1, p95=0.6, runs=400)
 ROW = {"estimate": 0.2, "p05": -0.1, "p95": 0.6, "mc_error": 0.05, "low": 0.1, "high": 0.3, "runs": 400}
@@ -25,22 +22,3 @@ def test_unknown_parts_compare_as_equal():
     assert {Estimate(float("nan"), float("nan"))} == {NOTHING} and GAIN.monte_carlo != GAIN
     assert len(registry([number("a.b", 1.0), number("a.b", 1.0)])) == 1
     assert number("a.b", 1.0) != number("a.c", 1.0)
-
-
-def test_the_released_row_still_works():
-    from analysis.estimation.estimators import Row
-
-    row = Row(*ROW.values())
-    assert row == Row(**ROW) == GAIN
-    assert (row.estimate, row.mc_error, row._asdict()) == (0.2, 0.05, ROW)
-
-
-def test_the_released_number_still_works():
-    from analysis.formats.named_numbers import Number
-
-    old = Number("a.b", 0.25, 0.125, math.nan, 3, "days", "what", "a", 1, 120, "source", ("command",))
-    assert old == NamedEstimate(
-        0.25, 0.125, name="a.b", digits=3, unit="days", what="what", study="a", seed=1, runs=120, source="source",
-        replay=("command",),
-    )  # fmt: skip
-    assert replace(old, value=0.5).text == "0.500"

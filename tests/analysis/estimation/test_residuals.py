@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 from scipy import special
 
-from analysis.effects.deterrence import added_war_risk, days_gained, estimate_effects
+from analysis.effects.deterrence import added_war_risk, days_gained
 from analysis.effects.heterogeneity import homogeneity_test
 from analysis.effects.panel import Panel
 from analysis.estimation.arms import Arm as Completed
@@ -33,6 +33,7 @@ from experiments.compiled import simulate_many
 from experiments.designs.design import round_bounds
 from experiments.designs.study import load_study, override
 from experiments.settings.scenario import Scenario, resolve, without_response
+from tests.support.effect_tables import estimate_effects
 from tests.support.tiers import long_except
 
 pytestmark = pytest.mark.long_fixtures("population")

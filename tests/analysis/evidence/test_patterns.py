@@ -31,11 +31,8 @@ from analysis.evidence.patterns import (
     targets,
     verdict,
 )
-from ceasefire.compat.pattern_prior import prior
 from environment.log import Event
-from environment.parameters import level_names, schema
 from experiments.compiled import run
-from experiments.designs.sampling import ORDERED_FIELDS
 from experiments.settings.scenario import resolve
 from experiments.uncertainty.parameter_sets import replication_scenario
 from experiments.uncertainty.posterior import draws
@@ -76,20 +73,6 @@ def test_early_strikes_are_counted_against_the_later_rate():
     late = [{"strikes": [2.0, 200.0, 300.0], "days_survived": 365.0}]
     assert early_strikes(early, late) == pytest.approx((1 / 6) / (2 / 185))
     assert math.isnan(early_strikes(early, [{"strikes": [], "days_survived": 365.0}]))
-
-
-def test_the_prior_stays_within_the_ranges_of_the_evidence():
-    drawn, specs = prior(16, 1), schema()
-    assert len(drawn) == 16 and len(drawn[0]) > 40
-    for settings in drawn:
-        for key, value in settings.items():
-            assert specs[key].low <= value <= specs[key].high
-        for field in ORDERED_FIELDS:
-            levels = [
-                settings[k] for k in (f"ladder.{name}.{field}" for name in level_names()) if k in settings
-            ]
-            assert levels == sorted(levels)
-    assert prior(16, 1) == drawn and prior(16, 2) != drawn
 
 
 def test_every_target_has_a_use_and_a_fitted_one_an_error():

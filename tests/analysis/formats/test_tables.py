@@ -24,7 +24,6 @@ from analysis.formats.named_numbers import Selector, macros, number, numbers_tex
 from analysis.formats.table_files import exported
 from analysis.formats.tables import latex_text, markdown_table, text_table
 from analysis.storage.results_folder import open_unchecked
-from ceasefire.compat.analysis_functions import write_copies
 from tests.conftest import IN_CI
 
 FRAME = pd.DataFrame(
@@ -54,15 +53,6 @@ def test_a_table_opens_in_spreadsheets_and_statistics_packages_and_text_stays_te
     assert list(stata["framework"]) == ["=1+1", "-plan", " \uff1d1+1", "Łódź", ""]
     assert list(stata["reliability_tier_1"].isna()) == [False, True, True, False, False]
     assert len(set(stata.columns)) == 6 and max(map(len, stata.columns)) <= 32
-
-
-def test_a_stored_table_gets_copies_for_excel_and_stata(tmp_path):
-    (tmp_path / "one.csv").write_text("framework,effect,low\nnone,0.5,\n=1+1,1,0.25\n", "utf-8")
-    write_copies([tmp_path / "one.csv"])
-    stata = pd.read_stata(tmp_path / "one.dta")
-    assert list(stata["framework"]) == ["none", "=1+1"] and list(stata["low"].isna()) == [True, False]
-    with zipfile.ZipFile(tmp_path / "one.xlsx") as book:
-        assert "<t>=1+1</t>" in book.read("xl/sharedStrings.xml").decode()
 
 
 def test_options_and_quotes_of_a_command_can_be_copied_from_a_table_of_latex():

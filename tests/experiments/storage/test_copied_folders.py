@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 
+from analysis.conclusions.sample import write_sampled_outputs as conclude_sampled
 from analysis.results import Results
 from analysis.storage.atomic_folder import refuse_others
 from analysis.storage.results_folder import open_results
-from ceasefire.commands.sweep_sampled import conclude_sampled
 from environment.errors import BadInput, CeasefireError
 from environment.support.platforms import shell_split
 from experiments.designs.study import parse_study

@@ -23,7 +23,7 @@ from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 from matplotlib.figure import Figure
 
-from ceasefire.commands.design import again, counts_of
+from ceasefire.api.design import tier_counts as counts_of
 from ceasefire.solvers.design import figure, files, labels
 from ceasefire.solvers.design.design_text import as_text, beaten, sentence
 from ceasefire.solvers.design.evaluation import (
@@ -37,6 +37,7 @@ from ceasefire.solvers.design.improve import Improvement, alternatives, shortene
 from ceasefire.solvers.design.objectives import NAMES, Evaluations, Objectives, matrix
 from ceasefire.solvers.design.pareto import ObjectiveRange, dominates, hypervolume, nondominated
 from ceasefire.solvers.design.pipeline import Question, SearchResult, search_frameworks
+from ceasefire.solvers.design.result import search_command as again
 from ceasefire.solvers.design.robustness import ALL, POSTERIOR, RANGES, parameter_draws, shares_of_draws
 from ceasefire.solvers.design.search import SearchRun, evolve, first_generation, random_search, seeds
 from ceasefire.solvers.design.space import DesignSpace, digest, parse_excluded, plain_values, plan

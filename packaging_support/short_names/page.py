@@ -1,5 +1,0 @@
-"""Make ``page`` a name of ``ceasefire.page`` in a checkout, even in a program's first import."""
-
-from packaging_support.names import become_alias
-
-become_alias(__name__)

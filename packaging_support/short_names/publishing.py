@@ -1,5 +1,0 @@
-"""Make ``publishing`` a name of ``ceasefire.publishing`` in a checkout, even in a program's first import."""
-
-from packaging_support.names import become_alias
-
-become_alias(__name__)
