@@ -296,11 +296,6 @@ def threshold_sentence(scenario: Scenario, threshold: float | None) -> str:
     )
 
 
-def tier_probabilities(scenario: Scenario) -> tuple[float, ...]:
-    """Return each tier's probability (R_k) that a substantial force arrives in time, at full deployment."""
-    return delivery_probabilities(scenario)[RUSSIA].full
-
-
 THRESHOLDS = "thresholds.csv"
 MOST_MAPPED = 400  # largest two-parameter grid for which thresholds are computed
 

@@ -38,10 +38,8 @@ from analysis.wording.labels import improvement_sign
 from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.running.progress import if_long
-from experiments.running.shards import read_shard
 from experiments.settings.plain_names import PLAIN_LEVELS, expanded
 from experiments.settings.violators import LOSS, violator_at
-from experiments.storage.layout import UKRAINE_ACTS_RUNS
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:
@@ -189,12 +187,6 @@ def as_parquet(acts: pd.DataFrame) -> bytes:
     return file.getvalue()
 
 
-def stored_without_partners(folder: Path) -> pd.DataFrame | None:
-    """Read the runs of Ukraine alone from a verified results folder; None if it has none."""
-    file = folder / UKRAINE_ACTS_RUNS
-    return read_shard(file).to_pandas(use_threads=False) if file.is_file() else None
-
-
 def _paired(runs: pd.DataFrame, without_partners: pd.DataFrame | None) -> Iterator[tuple[int, list[Runs]]]:
     """Yield each design point with its paired runs under the framework, with Ukraine alone and monitoring only."""
     arms = {} if without_partners is None else arms_by_point(runs)
@@ -236,13 +228,6 @@ def effect_columns(
     improvements.loc[effects["outcome"].isin(neutral)] = float("nan")
     columns = improvements.join(pd.DataFrame(rows, index=effects.index))
     return columns + 0.0  # adding zero turns -0.0 into 0.0
-
-
-def headline_columns(
-    headline: pd.DataFrame, study: Study, runs: pd.DataFrame, acts: pd.DataFrame | None
-) -> pd.DataFrame:
-    """Return extra columns for `headline_rows`: survival and attacks with Ukraine alone, and the partners' effect."""
-    return partner_columns(headline, study, EstimateTable(runs, study.varied(), acts, study.days))
 
 
 def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) -> pd.DataFrame:

@@ -87,14 +87,6 @@ class Ratio(NamedTuple):
         return np.asarray(ratio.value + ratio.influence)
 
 
-def yearly(runs: Mapping[str, Any], *names: str) -> Floats:
-    """Return the named counts per year of cease-fire, as one linearised (delta-method) value per run.
-
-    Counting stops when a cease-fire ends, so with raw counts an earlier end would appear to prevent violations.
-    """
-    return _annual_rate(runs, *names).linearised()
-
-
 def _annual_rate(runs: Mapping[str, Any], *names: str) -> Ratio:
     count = np.sum([runs[name] for name in names], axis=0, dtype=float)
     return Ratio(count, np.asarray(runs["days_survived"], float) / YEAR)

@@ -340,9 +340,6 @@ def read_numbers(path: Path) -> dict[str, NamedEstimate]:
     return numbers
 
 
-number_text = typeset  # its name in earlier releases
-
-
 def _tex(text: str) -> str:
     """Replace hyphens in a formatted number by LaTeX minus signs."""
     return text.replace("-", r"\ensuremath{-}")

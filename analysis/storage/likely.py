@@ -15,7 +15,6 @@ import json
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -29,7 +28,6 @@ from analysis.estimation.estimators import FEWEST_ATTACKS, PERCENTILES, has_quan
 from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HOLDS, QUANTITIES, SPARED, VIOLENCE, WAR
 from analysis.estimation.residuals import adjusted_outcome
 from analysis.formats.released_keys import LEVELS, LIKELY_ROWS
-from experiments.storage.layout import LIKELY
 from experiments.uncertainty.parameter_sets import COLUMN
 
 STORED_QUANTITIES = (*LEVELS, COMMITMENTS_KEPT, VIOLENCE)
@@ -260,11 +258,6 @@ def gains_json(gains: Mapping[int, Gain]) -> bytes:
 
 def _text(values: object) -> str:
     return json.dumps(values, separators=(",", ":"))
-
-
-def stored_gains(folder: Path) -> dict[int, Gain]:
-    """Read likely.json from a verified results folder, by design point; empty if the file is missing."""
-    return gains_in((folder / LIKELY).read_bytes()) if (folder / LIKELY).is_file() else {}
 
 
 def gains_in(content: bytes) -> dict[int, Gain]:

@@ -151,7 +151,7 @@ class EffectAnalyses(StudyRuns):
     def homogeneity_test(self, outcome: str | None = None) -> HypothesisTest:
         """Test whether the effect is equal at all design points.
 
-        This is a permutation test, or a Wald test above 2,000 independent units. ``same`` is an alias.
+        This is a permutation test, or a Wald test above 2,000 independent units.
 
         Parameters
         ----------
@@ -174,8 +174,6 @@ class EffectAnalyses(StudyRuns):
     def slopes(self, outcome: str | None = None) -> pd.DataFrame:
         """Regress the effect (a relative reduction) on each swept numeric parameter, holding the others fixed.
 
-        ``along`` is an alias.
-
         Parameters
         ----------
         outcome : str, optional
@@ -193,8 +191,6 @@ class EffectAnalyses(StudyRuns):
         ['reliability']
         """
         return effect_slopes(self.panel(outcome), self._outcome(outcome))
-
-    same, along = homogeneity_test, slopes  # the names in release 0.3.0
 
     def interactions(self, outcome: str | None = None) -> pd.DataFrame:
         """Estimate interactions between swept parameters as differences in differences of the effect.

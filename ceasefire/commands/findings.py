@@ -30,7 +30,6 @@ from ceasefire.publishing.findings import (
     with_validation_figures,
 )
 from ceasefire.publishing.findings_downloads import (
-    SUPPLEMENT,
     downloads,
     downloads_section,
     step_files,
@@ -220,9 +219,7 @@ def _write_page(page: Path, files: dict[str, bytes]) -> None:
         return
     check_files(page.parent, files, "--out")
     subfolder = _subfolder(page)
-    kind = ExportKind(
-        f"findings in {subfolder}/", f"{subfolder}/numbers.csv", [f"{subfolder}/*", f"{SUPPLEMENT}/*"]
-    )
+    kind = ExportKind(f"findings in {subfolder}/")
     export_to(page.parent, {name: data for name, data in files.items() if name != page.name}, "--out", kind)
     write_file(page, files[page.name], "--out")  # the user has named it, so it may be replaced
 

@@ -258,16 +258,6 @@ def resumable(folder: Path) -> Iterator[None]:
         raise RunFailed(f"{error}. {advice()}") from None
 
 
-def sweep_and_conclude[Found](
-    run: Callable[..., Path], folder: Path, conclusion: Callable[[Path], Found]
-) -> Found:
-    """Run a sweep, call `conclusion` on its folder while that is still locked, and return the result of that call."""
-    conclusions: list[Found] = []
-    with resumable(folder):
-        run(finish=lambda folder: conclusions.append(conclusion(folder)))
-    return conclusions[0]
-
-
 def _resume(folder: Path, arguments: Sequence[str]) -> str:
     if not (folder / "ledger").is_file():
         return "Nothing was stored yet"

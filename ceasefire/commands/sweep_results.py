@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -82,9 +81,8 @@ def sweep_json(
     failed: int,
     theory: ClosedForms,
     folder: Path,
-    gains: Mapping[int, object] | None = None,
 ) -> dict[str, Any]:
-    """Return what ``--format json`` prints. `gains` is not used: posterior means come from the stored runs."""
+    """Return what ``--format json`` prints."""
     results = Results.from_folder(open_unchecked(folder))
     more = results.partner_effects(table)
     rows = [

@@ -313,9 +313,5 @@ def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[t
         yield calls[0], _roll_call(calls)
 
 
-told = describe_events
-"""Alias of `describe_events`, kept for compatibility."""
-
-
 def _same_call(one: EventRecord, other: EventRecord) -> bool:
     return all(one[key] == other[key] for key in ("t", "case", "tier"))

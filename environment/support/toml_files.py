@@ -15,7 +15,6 @@ from typing import Any, NamedTuple
 from environment.errors import BACKSLASH, BadInput
 from environment.support.toml_advice import TEXTS, Domains, advice_on, blanked, key_before, no_domains
 from environment.support.user_files import note_input
-from environment.support.user_files import user_path as user_path  # released under this module's name
 
 MAX_BYTES = 1_000_000
 MAX_VALUES = 300_000  # commas and lines; each takes a few microseconds to parse

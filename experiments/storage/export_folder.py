@@ -12,7 +12,6 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
@@ -36,16 +35,9 @@ MOST_NAMES = 4
 
 
 class ExportKind(NamedTuple):
-    """A kind of export. A new one outdates the earlier ones of its kind, unless they describe the same runs.
-
-    Releases up to 1.3.0 recorded no kinds. A kind whose files vary therefore says how to recognise their exports.
-    """
+    """A kind of export. A new one outdates the earlier ones of its kind, unless they describe the same runs."""
 
     name: str
-    marker: str = ""
-    """A file that every such export of those releases has, and no other export."""
-    earlier_names: Collection[str] = ()
-    """The files that they could write. A pattern with ``*`` matches only files that have a checksum."""
     runs: str = ""
     """A digest of the stored runs that the export describes, if it has any."""
 
@@ -103,16 +95,10 @@ def export_to(
 
 
 def retire_export(folder: Path, kind: ExportKind, except_names: Collection[str] = ()) -> set[Entry]:
-    """Move to quarantine the unchanged files that an export of one kind outdates, and return the other files' entries.
-
-    If the earlier export has no checksums, its files cannot be told from a user's, and all of them move.
-    """
+    """Quarantine the unchanged files that an export of one kind outdates, and return the other files' entries."""
     entries = read_record(folder)
     outdated = {entry for entry in _outdated_entries(entries, kind) if entry.name not in except_names}
     with one_message() as changes:
-        for name in _unrecorded_names(folder, entries, kind):
-            if name not in except_names:
-                changes.moves.append(_Move(folder, name, _move_to_quarantine(folder, name)))
         for name in sorted({entry.name for entry in outdated}):
             if _is_own_file(folder, name) and is_unchanged(folder, name, outdated):
                 changes.outdated.append(_Move(folder, name, _move_to_quarantine(folder, name)))
@@ -123,25 +109,13 @@ def retire_export(folder: Path, kind: ExportKind, except_names: Collection[str] 
 
 
 def _outdated_entries(entries: set[Entry], kind: ExportKind) -> set[Entry]:
-    """Return the entries that an export of one kind outdates, including those of release 1.3.0."""
+    """Return the entries that an export of one kind outdates."""
     if kind == LOOSE_FILES:
         return set()
     own = {entry for entry in entries if entry.kind == kind.name}
     if kind.runs:
         own = {entry for entry in own if entry.runs != kind.runs}
-    without_kind = {entry for entry in entries if entry.kind == NO_KIND}
-    if any(entry.name == kind.marker for entry in without_kind):
-        for pattern in kind.earlier_names:
-            own |= {entry for entry in without_kind if fnmatchcase(entry.name, pattern)}
     return own
-
-
-def _unrecorded_names(folder: Path, entries: set[Entry], kind: ExportKind) -> list[str]:
-    """Return the files that seem to belong to an export of one kind that has no checksums."""
-    recorded_names = {entry.name for entry in entries}
-    if kind.marker in recorded_names or not _is_own_file(folder, kind.marker):
-        return []
-    return [name for name in sorted({*kind.earlier_names} - recorded_names) if _is_own_file(folder, name)]
 
 
 def _is_own_file(folder: Path, name: str) -> bool:

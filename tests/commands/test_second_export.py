@@ -11,13 +11,12 @@ import ceasefire
 from environment.errors import notice
 from environment.support import user_files
 from experiments.storage.export_folder import ExportKind, export_to
-from experiments.storage.export_record import RECORD, Entry, read_record, record_text
-from tests.commands.test_export_folders import files_in, fill
+from experiments.storage.export_record import RECORD, read_record, record_text
+from tests.commands.test_export_folders import files_in
 from tests.support import command_line
-from tests.support.tiers import long_except
 
 NAMES = ("a.csv", "b.csv", "c.png", "figures/a.png", "figures/more/b (1).svg")
-TABLES = ExportKind("tables", "book.xlsx", ["book.xlsx", "a.csv", "b.csv", "figures/*"])
+TABLES = ExportKind("tables")
 needs_links = pytest.mark.skipif(os.name != "posix", reason="links need a privilege on Windows")
 
 
@@ -29,12 +28,6 @@ def in_a_new_folder(tmp_path, monkeypatch):
 def visible_files(folder="out"):
     files = files_in(folder)
     return {name: files[name] for name in files if name != RECORD and not name.startswith("quarantine/")}
-
-
-def remove_kinds(folder="out"):
-    """Rewrite a record as release 1.3.0 wrote it."""
-    entries = [Entry("", entry.name, entry.checksum) for entry in read_record(Path(folder))]
-    Path(folder, RECORD).write_bytes(record_text(entries))
 
 
 def export_with_interruption(files, kind, writes, monkeypatch):
@@ -122,31 +115,6 @@ def test_the_user_is_told_what_was_moved_and_what_was_kept(capsys):
     assert "kept" in kept and kept.endswith("b.csv")
 
 
-def test_an_export_of_release_1_3_is_replaced_and_the_others_in_its_folder_stay():
-    export_to("out", dict.fromkeys(["book.xlsx", "a.csv", "figures/a.png", "outlook.csv"], "1"))
-    fill(["b.csv"], "out")
-    export_to("out", {"package.png": "1"}, kind=ExportKind("package"))
-    export_to("out", {"book.xlsx": "2"}, kind=TABLES)
-    assert visible_files().keys() == {"book.xlsx", "b.csv", "outlook.csv", "package.png"}
-    assert files_in("out/quarantine").keys() == {"a.csv", "figures-a.png"}
-
-
-def test_an_export_without_checksums_moves_whole_to_quarantine():
-    earlier_contents = fill(["book.xlsx", "a.csv"], "out")
-    fill(["notes.csv", "figures/mine.png"], "out")
-    export_to("out", {"book.xlsx": "2"}, kind=TABLES)
-    assert visible_files().keys() == {"book.xlsx", "notes.csv", "figures/mine.png"}
-    assert set(files_in("out/quarantine").values()) == earlier_contents
-
-
-def test_a_familiar_name_alone_is_not_taken_for_an_earlier_export():
-    fill(["a.csv"], "out")
-    export_to("out", {"b.csv": "loose"})
-    for version in ("1", "2"):
-        export_to("out", {"book.xlsx": version}, kind=TABLES)
-    assert visible_files().keys() == {"book.xlsx", "a.csv", "b.csv"}
-
-
 def test_a_record_cannot_name_a_file_outside_its_folder():
     export_to("out", {"a.csv": "1"}, kind=TABLES)
     Path("thesis.csv").write_bytes(b"1")
@@ -192,15 +160,10 @@ def test_the_folder_itself_may_be_a_link():
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.parametrize("release", long_except(["this", "1.3", "1.2"], "1.3"))
-def test_an_export_of_other_runs_moves_what_is_left_of_the_first_to_quarantine(release):
+def test_an_export_of_other_runs_moves_what_is_left_of_the_first_to_quarantine():
     ceasefire.compare(runs=4, days=5, out="runs", workers=1, figures=False, progress=False)
     command_line.printed("effects", "runs", "--quantity", "war_risk", "--out", "out")
     assert {"quantity.csv", "contrasts.dta"} <= visible_files().keys()
-    if release == "1.3":
-        remove_kinds()
-    if release == "1.2":
-        Path("out", RECORD).unlink()
     for name in visible_files():
         os.utime(Path("out", name), (0, 0))
     ceasefire.compare(runs=4, days=6, out="others", workers=1, figures=False, progress=False)
@@ -208,7 +171,6 @@ def test_an_export_of_other_runs_moves_what_is_left_of_the_first_to_quarantine(r
     assert [name for name in visible_files() if Path("out", name).stat().st_mtime == 0] == []
     assert "headline.csv" in visible_files()
     assert Path("out/quarantine/quantity.csv").exists()
-    assert Path("out/quarantine/headline.csv").exists() == (release == "1.2")
 
 
 @pytest.mark.slow

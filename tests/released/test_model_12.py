@@ -31,7 +31,6 @@ from experiments.uncertainty.parameter_sets import replication_scenario
 from experiments.versioning import probe
 from tests.released.folders import SMALL, checksums, short_digest
 from tests.released.saved_links import KINDS
-from tests.support.command_line import printed
 from tests.support.small_sweep import run_here
 
 FOLDER, STORED = (Path(__file__).parent / name for name in ("model-12", "stored-1.3.0"))
@@ -141,15 +140,6 @@ def test_the_warnings_end_once_their_advice_is_followed():
     assert scenario_warnings(resolve(settings=unreliable | advice(SHARED_STRENGTH))) == []
     assert setting_warnings(resolve_talks(settings=TWELVE).values) == [LATER_YEARS]
     assert setting_warnings(resolve_talks(settings=TWELVE | advice(LATER_YEARS)).values) == []
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("folders")
-def test_a_new_export_sets_aside_only_the_file_that_was_edited():
-    Path("export/answer.md").write_text("My notes.", "utf-8")
-    printed("effects", "sizes", "--quantity", "war_risk", "--out", "export")
-    kept = [path for path in Path("export/quarantine").rglob("*") if path.is_file()]
-    assert [path.read_text("utf-8") for path in kept] == ["My notes."]
 
 
 @pytest.mark.slow

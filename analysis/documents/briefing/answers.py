@@ -420,11 +420,8 @@ class Briefing:
         scale = 100 * (float(self.scenario.values[by]) if key == "verification.success" else 1.0)
         return f"{scale * value:.3g} times in 100 (range {scale * spec.low:.3g} to {scale * spec.high:.3g})"
 
-    def dependence(self, quantity: str, mark: object = None, words: object = None) -> str:
-        """Return a sentence with a quantity's estimates at the other levels of Russia's incentive to attack.
-
-        `mark` and `words` are ignored; callers of earlier releases pass them.
-        """
+    def dependence(self, quantity: str) -> str:
+        """Return a sentence with a quantity's estimates at the other levels of Russia's incentive to attack."""
         if len(self.violators) == 1:
             return f"Only the {self.measured.incentive(self.main)} was simulated."
         others = [

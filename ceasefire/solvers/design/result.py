@@ -38,14 +38,7 @@ if TYPE_CHECKING:
 
 MOST_CHANGES = 3
 """The short answer spells out the changes to the plan if there are no more than this."""
-EXPORT = ExportKind(
-    "design",
-    marker="design.json",
-    earlier_names=(
-        "front.xlsx", "front.dta", "changes.xlsx", "changes.dta",
-        "figures/front.svg", "figures/front.png", "figures/front.pdf",
-    ),
-)  # fmt: skip
+EXPORT = ExportKind("design")
 
 
 @dataclass(frozen=True, repr=False)
