@@ -64,7 +64,7 @@ def join_parts(folder: Path, plan: SweepPlan, parts: Checked) -> dict[str, int]:
     rows: dict[str, int] = {}
     for part, (own, grown) in parts.items():
         with FolderLock(part):
-            same = (own.rules, own.shard_format) == (plan.rules, plan.shard_format)
+            same = own.rules == plan.rules
             rows |= _merge_part(folder, part, as_they_are=same and not grown)
             rescue_others(folder, part, _written_files(part))
         move(part, folder / TEMPORARY / part.name)  # atomic, so a kill cannot leave a half-deleted part

@@ -21,18 +21,13 @@ UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
 LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row
 SHARD_FORMAT = 2
-"""Layout of the shards of a new results folder. A resumed folder keeps the format that it started with.
-
-In format 2, every shard has all the outcomes that the engine declares, and the seed is signed where it fits. In
-format 1, a shard has only the outcomes of its own runs, and the seed is unsigned.
-"""
+"""Layout of the shards. Format 1 was that of model versions up to 7, whose folders open but cannot be resumed."""
 
 
 def shard_metadata(
     scenario: str,
     rules: str | None,
     seed: int,
-    shard_format: int = SHARD_FORMAT,
     model_version: int | None = None,
 ) -> dict[str, str]:
     """Return the Parquet metadata that identifies a shard's scenario, rules, model version and seed.
@@ -46,7 +41,7 @@ def shard_metadata(
     """
     version = str(model_version or SEMANTICS)
     metadata = {"scenario": scenario, "rules": rules or "", "semantics": version, "seed": str(seed)}
-    return metadata if shard_format == 1 else metadata | {"shard_format": str(shard_format)}
+    return metadata | {"shard_format": str(SHARD_FORMAT)}
 
 
 def version_of(scenario: object) -> int | None:

@@ -1,8 +1,7 @@
-"""All shards of a new results folder share one schema, and folders in the first shard format still resume."""
+"""All shards of a new results folder share one schema."""
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 from typing import Any
 
@@ -14,12 +13,8 @@ import pytest
 from experiments import sweep as sweeping
 from experiments.designs.study import parse_study
 from experiments.engines import declared_outcomes
-from experiments.running.plan import SweepPlan
-from experiments.storage.folder import store_file
-from experiments.storage.integrity import inspect_folder
 from experiments.storage.store import load
 from tests.support.small_sweep import run_here
-from tests.support.stored_sweeps import digests
 
 STUDY = parse_study({"name": "s", "days": 5, "runs": 2, "parameters": {"reliability": [0.5]}}, "test")
 
@@ -33,19 +28,6 @@ def sweep(folder: Path, **options: Any) -> Path:
     return sweeping.run_sweep(STUDY, folder, progress=False, workers=1, **options)
 
 
-def sweep_in_format_1(folder: Path, **options: Any) -> Path:
-    """Write a folder as release 0.3 did, whose provenance names no format."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(
-            sweeping, "SweepPlan", lambda *args, **kwargs: SweepPlan(*args, **kwargs, shard_format=1)
-        )
-        folder = sweep(folder, **options)
-    provenance = json.loads((folder / "provenance.json").read_bytes())
-    del provenance["shard_format"]
-    store_file(folder, "provenance.json", json.dumps(provenance).encode())
-    return folder
-
-
 def schemas(folder: Path) -> set[pa.Schema]:
     return {pq.read_schema(path).remove_metadata() for path in folder.glob("runs/*")}
 
@@ -57,13 +39,6 @@ def test_pandas_reads_every_column_of_the_runs_folder(tmp_path):
     direct, loaded = pd.read_parquet(folder / "runs"), load(folder)
     assert direct["tier_3_called"].notna().tolist() == (direct["arm"] == "full").tolist()
     pd.testing.assert_frame_equal(direct[loaded.columns], loaded, check_dtype=False)
-
-
-@pytest.mark.slow
-def test_both_formats_load_as_the_same_table(tmp_path):
-    old, new = sweep_in_format_1(tmp_path / "old"), sweep(tmp_path / "new")
-    assert len(schemas(old)) == 2
-    pd.testing.assert_frame_equal(load(old), load(new))
 
 
 @pytest.mark.slow
@@ -86,22 +61,3 @@ def test_the_seed_is_stored_signed_where_it_fits(tmp_path, seed, stored):
     folder = sweep(tmp_path / "new", seed=seed)
     assert [schema.field("seed").type for schema in schemas(folder)] == [stored]
     assert set(load(folder)["seed"]) == {seed}
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("lost", ["runs/000001-*", "runs/*", "provenance.json"])
-def test_a_folder_in_format_1_resumes_in_format_1(tmp_path, lost):
-    folder = sweep_in_format_1(tmp_path / "old")
-    before = digests(folder / "runs")
-    for path in list(folder.glob(lost)):
-        path.unlink()
-    sweep(folder, resume=True, recheck=True)
-    assert digests(folder / "runs") == before
-    assert not inspect_folder(folder).faults
-
-
-@pytest.mark.slow
-def test_parts_in_format_1_are_joined_into_the_current_format(tmp_path):
-    sweep_in_format_1(tmp_path / "whole", part=(1, 2))
-    sweep(tmp_path / "whole", resume=True)
-    assert digests(tmp_path / "whole" / "runs") == digests(sweep(tmp_path / "new") / "runs")
