@@ -111,7 +111,7 @@ class ThresholdAnswer(MainTable):
 
     def _numbers(self) -> Iterator[NumberRow]:
         experiment = Experiment.of(self)
-        label = label_of(self.setting, as_released=True)
+        label = label_of(self.setting)
         unit = PERCENT if label.is_percentage else label.unit
         yield NumberRow({}, f"threshold of {label.text}", unit or "number", self.threshold.estimate)
         yield from compared_rows(experiment.factorial(self.quantity, self.study.baseline))

@@ -213,13 +213,13 @@ def is_share(key: str) -> bool:
     return label_of(key).is_percentage
 
 
-def axis_label(key: str, as_released: bool = False) -> str:
+def axis_label(key: str) -> str:
     """Return the name of a setting for an axis, with its unit. A bare per cent sign is left to the ticks.
 
     >>> axis_label("arrival_hours")
     "partners' mean arrival time, hours"
     """
-    label = label_of(key, as_released)
+    label = label_of(key)
     return label.text if label.unit in ("", "%") else f"{label.text}, {label.unit}"
 
 
@@ -240,7 +240,7 @@ def tick_words(key: str, value: float, digits: int = USUAL_DIGITS) -> str:
     return positional(value, digits) if label_of(key).form else significant(value, digits)
 
 
-def value_words(key: str, value: object, digits: int = USUAL_DIGITS, as_released: bool = False) -> str:
+def value_words(key: str, value: object, digits: int = USUAL_DIGITS) -> str:
     """Return the value of a setting in words, or as a number with its unit, rounded as by `tick_words`.
 
     Examples
@@ -248,14 +248,14 @@ def value_words(key: str, value: object, digits: int = USUAL_DIGITS, as_released
     >>> value_words("reliability", 0.6), value_words("verification.delay_hours", "6"), value_words("violator", "hardly")
     ('60%', '6 hours', 'low')
     """
-    label, value = label_of(key, as_released), plain(value)
+    label, value = label_of(key), plain(value)
     if name := class_name(value):
         return name
     if rule_file(value):
         return without_folder(str(value))
     if label.form and (ends := ends_of(value)):
         low = tick_words(key, ends[0], digits) if label.unit else value_words(key, ends[0], digits)
-        return f"between {low} and {value_words(key, ends[1], digits, as_released)}"
+        return f"between {low} and {value_words(key, ends[1], digits)}"
     stored = _stored(label, value)
     if stored in label.values or label.kind in SWITCHES or isinstance(value, bool):
         return label.values.get(stored, stored)

@@ -87,23 +87,19 @@ class Label:
 
 
 @lru_cache(maxsize=4096)
-def label_of(key: str, as_released: bool = False) -> Label:
+def label_of(key: str) -> Label:
     """Return how a setting is shown. Any other name, such as that of a user's own factor, is its own label.
-
-    `as_released` gives the words of exported tables, which programs may read.
 
     >>> label = label_of("framework.tier_2.deadline_hours")
     >>> label.text, label.unit
     ('deadline of the second-tier response', 'hours')
-    >>> label_of("framework.tier_2.deadline_hours", as_released=True).text
-    'deadline of tier 2'
     >>> label_of("russia.patience").phrase, label_of("force_size").phrase
     ("Russia's patience", 'force size')
     """
-    wording = _wording(as_released)
+    wording = _wording()
     key = wording["same"].get(key, key)
     for form in [key] if key in wording["labels"] else _templates():
-        if (parts := _parts(form, key, as_released)) is not None:
+        if (parts := _parts(form, key)) is not None:
             kind = wording["shown_as"].get(form) or _schema_unit(key)
             return Label(
                 phrase=wording["labels"][form].format(**parts),
@@ -125,7 +121,7 @@ def label_of(key: str, as_released: bool = False) -> Label:
     return Label(key if "." in key else key.replace("_", " "))
 
 
-def part_words(part: str, name: str, as_released: bool = False) -> str | None:
+def part_words(part: str, name: str) -> str | None:
     """Return the words for a state, a measure or another variable part of a key; None if there is no such thing.
 
     >>> part_words("state", "NLD"), part_words("level", "expanded_attack")
@@ -136,7 +132,7 @@ def part_words(part: str, name: str, as_released: bool = False) -> str | None:
         return next((who(state.name) for state in tables.states() if state.iso3 == code), None)
     if part == "name":
         return None if "." in name else name.replace("_", " ")
-    words: str | None = _wording(as_released)["parts"][part].get(name)
+    words: str | None = _wording()["parts"][part].get(name)
     if words is None and part == "owner" and f"rules.{name}" in parameters.schema():
         return f"the {name.replace('_', ' ')}'s"
     return words
@@ -160,13 +156,10 @@ def _clauses(table: str, *names: str) -> dict[str, str]:
 
 
 @cache
-def _wording(as_released: bool = False) -> dict[str, Any]:
+def _wording() -> dict[str, Any]:
     wording = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
     triggers = {name: trigger.setting for name, trigger in TRIGGER_TYPES.items()}
     wording["clauses"]["framework.{tier}.trigger"] = triggers
-    if as_released:
-        for table, entries in wording["released"].items():
-            wording[table] |= entries
     return wording
 
 
@@ -180,12 +173,12 @@ def _pattern(form: str) -> re.Pattern[str]:
     return re.compile(re.sub(r"\{(\w+)\}", r"(?P<\1>.+)", form.replace(".", r"\.")))
 
 
-def _parts(form: str, key: str, as_released: bool) -> dict[str, str] | None:
+def _parts(form: str, key: str) -> dict[str, str] | None:
     """Return the words for the variable parts of a key, or None if the key does not have this form."""
     if not (match := _pattern(form).fullmatch(key)):
         return None
     names = match.groupdict()
-    parts = {part: words for part, name in names.items() if (words := part_words(part, name, as_released))}
+    parts = {part: words for part, name in names.items() if (words := part_words(part, name))}
     if len(parts) < len(names):
         return None
     for part, name in names.items():

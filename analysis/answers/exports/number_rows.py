@@ -115,11 +115,11 @@ def effect_rows(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Num
 def _released_label(factor: Factor, level: int) -> str:
     """Return the name of a level for the column ``compared_with``, whose words do not change."""
     head, name = factor.head, factor.labels[level]
-    label = label_of(factor.key, as_released=True)
+    label = label_of(factor.key)
     if head == setting_label(factor.key):
         head = label.text
         if label.is_abstract:
-            name = value_words(factor.key, factor.values[level], as_released=True)
+            name = value_words(factor.key, factor.values[level])
     return f"{head}: {name}"
 
 

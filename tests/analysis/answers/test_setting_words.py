@@ -90,7 +90,6 @@ def test_every_entry_of_the_labels_belongs_to_a_setting():
     entries = {form for table in ("labels", "shown_as", "values", "clauses") for form in wording[table]}
     assert entries == used
     assert wording["comparisons"].keys() <= used | {setting.key for setting in all_settings()}
-    assert wording["released"]["labels"].keys() <= used
 
 
 def test_each_value_has_its_own_clause_without_keys():
