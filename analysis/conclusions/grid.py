@@ -15,26 +15,21 @@ from analysis.answers.words.totals import outcome_note
 from analysis.effects.deterrence import effect_file, replications_text
 from analysis.effects.panel import build_panel
 from analysis.effects.robustness import compare_alternatives, named_pair
-from analysis.effects.study_tables import as_parquet
 from analysis.estimation.estimate_table import CALIBRATED
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.formats.point_columns import with_cells
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
-from analysis.storage.likely import gains_json
-from analysis.storage.results_folder import LESSER_COLUMNS, open_unchecked
+from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stored_tables import refuse_all_failed, store_table
 from analysis.wording.labels import outcome_caption
 from analysis.wording.notes import NO_FORECAST
 from experiments.storage.folder import store_file, store_files
-from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
 
 if TYPE_CHECKING:
     from analysis.closed_forms import ClosedForms
     from experiments.designs.study import Study
 
-HEADLINE = "headline.csv"
-"""Name of the CSV file with survival, major attacks, risk of direct war and violence in every arm."""
 ALTERNATIVES = "alternatives.csv"
 """Name of the CSV file that compares effects under alternative assumptions."""
 
@@ -70,13 +65,9 @@ class Draft:
         """The contents of the figures and their data files, by path in the results folder."""
         if not self._figures:
             return {}
-        from analysis.figures.maps import draw_study_maps  # Matplotlib loads after the answer is printed
-        from analysis.figures.sweep import draw_study
-
         results, study = self.results, self.results.study
         calibrated = results.basis == CALIBRATED
         theory = self._closed_form() if len(study.varied()) == 2 or not calibrated else None
-        drawn = None if calibrated else theory  # closed forms hold at fixed parameters
         basis = (
             f"{replications_text(study, results.primary)} runs per point "
             f"{results.wording.basis_words}, "
@@ -85,7 +76,6 @@ class Draft:
         basis = f"{outcome_note(results.wording, results.primary)} {basis}".lstrip()
         caption = f"{outcome_caption(study.outcomes[0])} {basis}"
         figures = results.main_figure() if results.table.points else {}
-        figures |= draw_study(results, caption, drawn) | draw_study_maps(results, basis, drawn)
         if ranking := main_ranking(results.wording):
             figures |= ranking.figure_files()
         files = {f"figures/{name}": data for name, data in figures.items()}
@@ -99,7 +89,7 @@ def write_outputs(
     report: Callable[[Study, pd.DataFrame, int], object] = lambda study, table, failed: None,
     early: Draft | None = None,
 ) -> tuple[Study, pd.DataFrame, int]:
-    """Write headline.csv, effect.csv, the other tables and the figures of a results folder from its stored runs.
+    """Write effect.csv, the other tables and the figures of a results folder from its stored runs.
 
     Parameters
     ----------
@@ -123,17 +113,10 @@ def write_outputs(
         draft = early
         whole.table = early.results.table
     own = draft.results
-    if own.without_partners is not None:
-        unlisted = [name for name in LESSER_COLUMNS if name not in study.outcomes]  # they are in baselines/
-        alone = own.without_partners.drop(columns=unlisted, errors="ignore")
-        store_file(folder, UKRAINE_ACTS_RUNS, as_parquet(alone))
-    if own.basis == CALIBRATED and own.gains:
-        store_file(folder, LIKELY, gains_json(own.gains))
     if len(ranges := ranges_table(own.wording)):
         store_file(folder, "ranges.csv", csv_text(ranges.drop(columns=["point", "clear"])).encode())
     more = own.partner_effects(own.all_effects)
     store_table(folder, "effect.csv", effect_file(own.all_effects), study, more)
-    store_table(folder, HEADLINE, whole.levels, study, whole.partners)
     try:
         report(study, own.all_effects, whole.failed)
     except Exception:

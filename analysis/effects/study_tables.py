@@ -5,12 +5,10 @@ Older results folders give only the quantities that their columns allow.
 
 from __future__ import annotations
 
-import io
 import math
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import combinations, pairwise
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
@@ -33,7 +31,7 @@ from analysis.estimation.quantity_text import UNMEANT, describe_ceasefires
 from analysis.formats.point_columns import place_cells
 from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
 from analysis.formats.released_keys import LIKELY_ROWS as LIKELY_ROWS
-from analysis.formats.table_files import NAME_COLUMNS, cell, read_table
+from analysis.formats.table_files import cell
 from analysis.wording.labels import improvement_sign
 from environment.parameters import VIOLATORS
 from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
@@ -127,11 +125,6 @@ def ceasefires_of(study: Study, first: Mapping[str, Any]) -> str:
     return "cease-fires signed in good or bad faith"
 
 
-def read_headline(file: Path) -> pd.DataFrame:
-    """Read headline.csv, keeping names such as ``none`` as text and empty numbers as NaN."""
-    return read_table(file, (*NAME_COLUMNS, "parameter", "value"))
-
-
 def own_violator(loss: float | None) -> str:
     """Return the key of a study's main incentive to attack, given the value of `Study.loss`."""
     return violator_at(VIOLATORS["marginally"] if loss is None else loss)
@@ -174,17 +167,6 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
 PAIRS = "runs_ukraine_acts"
 """Name of the column with the number of runs that are paired with Ukraine alone."""
 COMPARED_QUANTITIES = (HOLDS, "attacks")
-
-
-def as_parquet(acts: pd.DataFrame) -> bytes:
-    """Return the runs of Ukraine alone as the contents of a Parquet file."""
-    import pyarrow as pa
-    import pyarrow.parquet as pq
-
-    file = io.BytesIO()
-    table = pa.Table.from_pandas(acts, preserve_index=False, nthreads=1).replace_schema_metadata(None)
-    pq.write_table(table, file, compression="zstd", write_page_checksum=True)
-    return file.getvalue()
 
 
 def _paired(runs: pd.DataFrame, without_partners: pd.DataFrame | None) -> Iterator[tuple[int, list[Runs]]]:

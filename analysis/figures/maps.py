@@ -159,7 +159,7 @@ def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
     Parameters
     ----------
     headline
-        With the columns of `analysis.effects.study_tables.headline_columns`.
+        With the columns of `analysis.effects.study_tables.partner_columns`.
     """
     if HOLDS not in headline:
         return None

@@ -1,8 +1,4 @@
-"""Write and read ``likely.json``, the file of means per parameter set that model version 7 introduced.
-
-Current estimates come from the runs (`analysis.estimation.estimators`). This module serves the scripts that read the
-file, and the folders of model version 7, which have no calibrated runs. It depends on the current estimators, and they
-do not use it.
+"""Read ``likely.json``, in which folders of model version 7 store means per parameter set of runs that they lack.
 
 The estimate is the mean over all sets, and the 90% interval spans their 5th to 95th percentiles. A set has few runs
 (nested simulation: Gordy and Juneja 2010, Management Science 56: 1833-1848), so their noise is measured from the
@@ -21,14 +17,11 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.study_tables import likely_table
-from analysis.estimation.arms import Arm, common_replications
-from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, SHARES, UKRAINE_ALONE, EstimateTable
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, SHARES, UKRAINE_ALONE
 from analysis.estimation.estimates import NOTHING, Estimate, Floats, Paired, shrunk_quantiles
-from analysis.estimation.estimators import FEWEST_ATTACKS, PERCENTILES, has_quantity
-from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HOLDS, QUANTITIES, SPARED, VIOLENCE, WAR
-from analysis.estimation.residuals import adjusted_outcome
+from analysis.estimation.estimators import FEWEST_ATTACKS, PERCENTILES
+from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HOLDS, SPARED, VIOLENCE
 from analysis.formats.released_keys import LEVELS, LIKELY_ROWS
-from experiments.uncertainty.parameter_sets import COLUMN
 
 STORED_QUANTITIES = (*LEVELS, COMMITMENTS_KEPT, VIOLENCE)
 """The quantities whose means the file stores."""
@@ -95,49 +88,15 @@ class ArmDraws:
     def __len__(self) -> int:
         return int(self.means[HOLDS].shape[1])
 
-    @classmethod
-    def of(cls, arms: Sequence[Arm]) -> ArmDraws:
-        """Build the means from one arm per parameter set, rounded to three significant digits as in stored files."""
-        each = [_amounts(arm) for arm in arms]
-        halves = {
-            name: [[part.mean() for part in np.array_split(own[name], 2)] for own in each] for name in each[0]
-        }
-        return cls(
-            {
-                name: np.array([[float(f"{x:.3g}") for x in pair] for pair in own]).T
-                for name, own in halves.items()
-            }
-        )
-
-    def first(self, size: int) -> ArmDraws:
-        """Return the means of only the first `size` parameter sets."""
-        return ArmDraws({name: halves[:, :size] for name, halves in self.means.items()})
-
     def quantity(self, key: str, mean: Callable[[Floats], Paired]) -> Paired:
         """Return one of `STORED_QUANTITIES`, with `mean_over_sets` or `mean_in_each_set` as `mean`."""
         amount = mean(self.means[key])
         return amount / mean(self.means[f"{key}_over"]) if f"{key}_over" in self.means else amount
 
-    def as_json(self) -> dict[str, Any]:
-        """Return the means as JSON values that `read` accepts."""
-        return {
-            name: [
-                [int(x) if x.is_integer() else float(f"{x:.9g}") for x in half] for half in halves.tolist()
-            ]
-            for name, halves in self.means.items()
-        }
-
     @classmethod
     def read(cls, stored: Mapping[str, Any]) -> ArmDraws:
-        """Rebuild the means from the output of `as_json`."""
+        """Rebuild the means from their stored form."""
         return cls({name: np.array(halves, float) for name, halves in stored.items()})
-
-
-def _amounts(arm: Arm) -> dict[str, Floats]:
-    amounts = {key: np.divide(*QUANTITIES[key].sums(arm)) for key in (HOLDS, WAR)}
-    for key in (ATTACKS, COMMITMENTS_KEPT):
-        amounts[key], amounts[f"{key}_over"] = QUANTITIES[key].sums(arm)
-    return amounts | {VIOLENCE: adjusted_outcome(arm.runs, VIOLENCE)}
 
 
 @dataclass(frozen=True)
@@ -195,71 +154,6 @@ def stored_difference(gains: Mapping[int, Gain], key: str, point: int, other: in
     return replace(found, p05=p05, p95=p95)
 
 
-def sets_as_json(values: Floats, noise: float, mean: float) -> dict[str, Any]:
-    """Return a quantity's value in each parameter set, their noise and their mean, as ``assessment.json`` has them."""
-    return {"values": [*map(_short, values)], "error": _short(noise), "best": _short(mean)}
-
-
-def estimates_by_set(table: EstimateTable, point: int) -> dict[str, Any]:
-    """Return `sets_as_json` for every key of `LIKELY_ROWS` at a design point of calibrated runs."""
-    gain, found = gains_view(table)[point], {}
-    for key, (quantity, baseline, arm) in LIKELY_ROWS.items():
-        each_set, mean = gain.in_each_set(key), table.row(quantity, point, baseline, arm).value
-        found[key] = sets_as_json(each_set.value, noise_of(each_set), mean)
-    return found
-
-
-def arm_draws(arm: Arm) -> ArmDraws:
-    """Return the means of each parameter set of an arm, in the form that ``likely.json`` stores."""
-    means = {}
-    for key in STORED_QUANTITIES:
-        amount, over = QUANTITIES[key].sums(arm)
-        if key in (HOLDS, WAR, VIOLENCE):
-            means[key] = _halves(arm, amount / over)
-        else:
-            means[key], means[f"{key}_over"] = _halves(arm, amount), _halves(arm, over)
-    return ArmDraws(means)
-
-
-def _halves(arm: Arm, values: Floats) -> Floats:
-    """Return the means of each set's odd and even runs, of shape (2, sets). Sets with a single run are left out."""
-    _, sets, sizes = np.unique(np.asarray(arm.runs[COLUMN]), return_inverse=True, return_counts=True)
-    ranks = np.empty(len(sets), np.int64)
-    ranks[np.argsort(sets, kind="stable")] = np.arange(len(sets)) - np.repeat(np.cumsum(sizes) - sizes, sizes)
-    cells = 2 * sets + ranks % 2
-    sums, counts = (
-        np.bincount(cells, each, 2 * len(sizes)).reshape(-1, 2)[sizes > 1] for each in (values, None)
-    )
-    means: Floats = (sums / counts).T
-    return means
-
-
-def gains_view(table: EstimateTable) -> dict[int, Gain]:
-    """Return the means of each calibrated parameter set in the three arms of every design point."""
-    gains = {}
-    for point, at in table.points.items():
-        if UKRAINE_ALONE in at.arms and all(has_quantity(key, at.arms[OWN]) for key in STORED_QUANTITIES):
-            common = common_replications([at.arms[arm].runs for arm in (OWN, UKRAINE_ALONE, MONITORING_ONLY)])
-            gain = Gain(*(arm_draws(Arm(runs, at.days)) for runs in common))
-            if len(gain):
-                gains[point] = gain
-    return gains
-
-
-def gains_json(gains: Mapping[int, Gain]) -> bytes:
-    """Return the contents of likely.json: the means per parameter set, with shared arms stored once."""
-    arms: dict[str, int] = {}
-    points = {
-        point: [arms.setdefault(_text(arm.as_json()), len(arms)) for arm in gain.arms.values()]
-        for point, gain in sorted(gains.items())
-    }
-    return (_text({"points": points, "arms": [*map(json.loads, arms)]}) + "\n").encode()
-
-
-def _text(values: object) -> str:
-    return json.dumps(values, separators=(",", ":"))
-
-
 def gains_in(content: bytes) -> dict[int, Gain]:
     """Parse the content of likely.json, by design point."""
     data = json.loads(content)
@@ -274,7 +168,3 @@ def posterior_table(gains: Mapping[int, Gain]) -> pd.DataFrame:
         for point, gain in sorted(gains.items())
         for key in LIKELY_ROWS
     )
-
-
-def _short(number: float) -> float | None:
-    return float(f"{number:.6g}") if math.isfinite(number) else None

@@ -15,7 +15,7 @@ from analysis.effects.study_tables import (
 )
 from analysis.estimation.estimate_table import CALIBRATED
 from analysis.formats.point_columns import with_parameters
-from analysis.storage.likely import Gain, gains_in, gains_view, posterior_table, stored_difference
+from analysis.storage.likely import Gain, gains_in, posterior_table, stored_difference
 from analysis.study.runs import StudyRuns
 from experiments.storage.layout import LIKELY
 
@@ -25,9 +25,9 @@ class LevelTables(StudyRuns):
 
     @cached_property
     def gains(self) -> dict[int, Gain]:
-        """The means of each calibrated parameter set, by design point, as ``likely.json`` stores them."""
+        """The means per parameter set that model version 7 stored, by design point; empty for calibrated runs."""
         if self.basis == CALIBRATED:
-            return gains_view(self.table)
+            return {}
         return gains_in(self._stored.read(LIKELY)) if self._stored and self._stored.had_intact(LIKELY) else {}
 
     @cached_property
@@ -98,5 +98,5 @@ class LevelTables(StudyRuns):
         >>> results.differences()[["first", "second", "quantity"]].iloc[0].tolist()
         ['0', '0.5', 'holds']
         """
-        earlier = partial(stored_difference, {} if self.basis == CALIBRATED else self.gains)
+        earlier = partial(stored_difference, self.gains)
         return with_parameters(differences_view(self.table, self.study, earlier), self.study)

@@ -14,12 +14,10 @@ from analysis.documents.briefing import shipped
 from analysis.documents.briefing.annexes import annex_studies
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.briefing_files import write_briefing
-from analysis.documents.briefing.cases import AGREED, CASE, brief_study
-from analysis.documents.briefing.measurements import scenario_of, stored_results
+from analysis.documents.briefing.cases import brief_study
+from analysis.documents.briefing.measurements import scenario_of
 from analysis.documents.briefing.result import BriefingResult
 from analysis.effects.deterrence import effect_csv, effect_rows
-from analysis.estimation.estimate_table import CALIBRATED
-from analysis.storage.likely import estimates_by_set
 from analysis.storage.results_folder import open_unchecked, run_columns
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import merged_settings, name_or_path
@@ -150,7 +148,7 @@ def briefing(
         if found is None and progress:
             say("Finding loopholes: up to a minute")
         found = loopholes(scenario) if found is None else found
-    store_file(folder, ASSESSMENT, json.dumps(Assessment(_by_set(folder), found).as_json()).encode())
+    store_file(folder, ASSESSMENT, json.dumps(Assessment(found).as_json()).encode())
     places = {key: simulated(annex, workers, progress) for key, annex in annexes.items()}
     return BriefingResult(**vars(write_briefing(folder, places)))
 
@@ -179,14 +177,6 @@ def simulated(study: Study, workers: int | None = None, progress: bool = True) -
     except KeyboardInterrupt:
         raise KeyboardInterrupt(f"{describe_kept_runs(folder)}; the same command resumes") from None
     return folder
-
-
-def _by_set(folder: Path) -> dict[str, Any] | None:
-    """Return the estimates of each parameter set for the framework as agreed; None at fixed parameters."""
-    stored = open_unchecked(folder)
-    point = stored.study.rows().index({CASE: AGREED})
-    table = stored_results(stored, point).table
-    return estimates_by_set(table, point) if table.basis == CALIBRATED else None
 
 
 def known_loopholes(scenario: Scenario) -> list[str] | None:

@@ -69,6 +69,6 @@ def main(*names: str) -> None:
     with journal("briefings") as kept:
         for name in names or frameworks.shipped():
             study = shipped.precomputed_study(name, shipped.RUNS)
-            briefing = Briefing(simulate(study, kept), Assessment(None, loopholes(scenario_of(study))))
+            briefing = Briefing(simulate(study, kept), Assessment(loopholes(scenario_of(study))))
             write_whole(shipped.FOLDER / f"{name}.json", shipped.text_of(briefing))
             say(f"Wrote {shipped.FOLDER / name}.json")

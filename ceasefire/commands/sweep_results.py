@@ -10,14 +10,13 @@ import pandas as pd
 from analysis.answers.caveats import study_caveats
 from analysis.answers.range_results import ranges_table
 from analysis.answers.words.totals import outcome_note
-from analysis.conclusions.grid import ALTERNATIVES, HEADLINE
+from analysis.conclusions.grid import ALTERNATIVES
 from analysis.documents.printed_details import detail_tables
 from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines, headline_lines
 from analysis.documents.stored_answer.answer_files import ranges_answer
 from analysis.effects.deterrence import COLUMNS, replications, replications_text
 from analysis.effects.reach_text import reach_lines
 from analysis.effects.robustness import describe_findings
-from analysis.effects.study_tables import read_headline
 from analysis.formats.named_numbers import finite
 from analysis.formats.point_columns import joined
 from analysis.formats.table_files import read_table
@@ -51,14 +50,15 @@ def print_tables(study: Study, table: pd.DataFrame, failed: int, theory: ClosedF
     foot = foot_lines(study.seed or 0, replications_text(study, table), failed, closed_form)
     if study.precision:
         foot += "\n" + precision_sentence(study, table)
+    results = Results.from_folder(open_unchecked(folder))
     print(
         study.title,
         "",
-        headline_lines(read_headline(folder / HEADLINE), study.fixed_parameters, study.sets_violator()),
+        headline_lines(results.headline(), study.fixed_parameters, study.sets_violator()),
         "",
         sep="\n",
     )
-    wording = Results.from_folder(open_unchecked(folder)).wording
+    wording = results.wording
     if note := outcome_note(wording, table[table["outcome"] == study.outcomes[0]]):
         foot += "\n" + filled(note)
     for text in detail_tables(wording):
@@ -102,7 +102,7 @@ def sweep_json(
         "basis": results.basis,
         "caveats": study_caveats(study),
         "estimates": json_rows(results.estimates),
-        "headline": json_rows(read_headline(folder / HEADLINE)),
+        "headline": json_rows(results.headline()),
         "reach": json_rows(results.attacks_halved()),
         "rows": [own | new for own, new in zip(rows, json_rows(more), strict=True)],
         "likely": likely_json(results),

@@ -8,7 +8,6 @@ A results folder contains::
     runs/*.parquet    one row per run, one file per shard
     failures/         tracebacks of failed runs
     effect.csv, figures/
-    likely.json, ukraine-acts.parquet   posterior estimates, and the Ukraine-alone runs
     lease             the lock file, while a sweep is writing
     quarantine/       damaged files and users' files that would otherwise have been replaced
 

@@ -60,7 +60,7 @@ def swept(tmp_path_factory):
 def test_files_frames_and_the_report_hold_the_same_numbers(swept):
     effect = swept.results.effects().set_index("reliability")
     file = pd.read_csv(swept.folder / "effect.csv").set_index("reliability")
-    first = pd.read_csv(swept.folder / "headline.csv")
+    first = swept.results.headline()
     first = first[(first["violator"] == "marginally") & (first["arm"] == "full")].set_index("reliability")
     printed("report", str(swept.folder))
     numbers = json.loads((swept.folder / "report" / "numbers.json").read_text("utf-8"))

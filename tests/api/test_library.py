@@ -92,7 +92,6 @@ def test_run_replays_a_stored_row_and_names_its_parameter_set(compared: Results)
 def test_ukraine_alone_is_stored_and_checked_apart_from_the_runs(compared: Results) -> None:
     assert "ukraine-acts" not in set(compared.runs["arm"])
     assert len(pd.read_parquet(compared.folder / "baselines")) == RUNS
-    assert len(pd.read_parquet(compared.folder / "ukraine-acts.parquet")) == RUNS
     sets = compared.runs.groupby("replication")["parameter_set"].nunique()
     assert (sets == 1).all() and compared.runs["parameter_set"].nunique() == RUNS // 4
 
@@ -112,7 +111,7 @@ def test_a_damaged_baseline_is_refused_and_resuming_restores_its_bytes(
     with rendering_nothing():
         ceasefire.sweep(folder / "study.toml", folder, resume=True, workers=1, progress=False)
     assert shard.read_bytes() == whole
-    for name in ("effect.csv", "headline.csv", "likely.json", "ukraine-acts.parquet"):
+    for name in ("effect.csv", "answer.csv"):
         assert (folder / name).read_bytes() == (compared.folder / name).read_bytes()
 
 

@@ -78,7 +78,7 @@ def test_a_label_with_a_comma_stays_whole_in_results_files_and_figures(tmp_path)
     for text in (
         str(results),
         printed("effects", str(folder)),
-        (folder / "figures/effect.svg").read_text("utf-8"),
+        (folder / "figures/estimates.svg").read_text("utf-8"),
     ):
         assert LABELS[1] in text and f'"{LABELS[1]}' not in text
 

@@ -32,8 +32,8 @@ def ends(row, key, scale=100):
 
 @pytest.fixture(scope="module")
 def stored(stored_sweep):
-    """The monitoring-only row; by reliability, the plan's rows of `headline.csv` and of `effect.csv`."""
-    headline, effect = (pd.read_csv(stored_sweep / name) for name in ("headline.csv", "effect.csv"))
+    """The monitoring-only row; by reliability, the plan's rows of `Results.headline` and of `effect.csv`."""
+    headline, effect = Results(stored_sweep).headline(), pd.read_csv(stored_sweep / "effect.csv")
     alone, plan = headline.query("arm == 'observe-only'").iloc[0], headline.query("arm == 'full'")
     assert abs(plan["holds"] - alone["holds"]).max() > 0.01, "else exchanged columns would look alike"
     return (
@@ -78,7 +78,7 @@ def test_tables_show_commitments_kept_and_the_risk_of_war(tmp_path):
     estimated = results.estimates.query("quantity == 'kept' and framework == 'multi-tier'")["estimate"]
     assert estimated.tolist() == pytest.approx(kept.tolist())
     assert "a Russia that attacks less renounces more" not in " ".join(text.split())
-    assert pd.read_csv(tmp_path / "out" / "headline.csv")["kept"].max() == pytest.approx(kept.max())
+    assert Results(tmp_path / "out").headline()["kept"].max() == pytest.approx(kept.max())
     for output in (text, printed("effects", "out", cwd=tmp_path)):
         table = table_in(output, "partners' reliability")
         for label, risk in zip(("50%", "100%"), runs["war_risk"].mean() * 365 / 240, strict=True):

@@ -80,7 +80,7 @@ def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(pool, tm
     with pytest.raises(OSError, match="no space left"):
         sweep(tmp_path, first=full, finish=partial(write_outputs, report=full))
     assert "the early answer failed (OSError: no space left)" in capsys.readouterr().err
-    assert inspect_folder(tmp_path).complete and "figures/effect.svg" in read_ledger(tmp_path)
+    assert inspect_folder(tmp_path).complete and "figures/estimates.svg" in read_ledger(tmp_path)
 
 
 def test_points_prepared_as_needed_give_the_same_runs(pool, tmp_path, monkeypatch):

@@ -195,7 +195,7 @@ def test_only_readers_and_writers_of_released_files_import_the_means_per_paramet
         for name in import_graph().predecessors("analysis.storage.likely")
         if not name.startswith("compat")
     }
-    assert importers == {"analysis.conclusions.grid", "analysis.study.levels", "api.briefings"}
+    assert importers == {"analysis.study.levels"}
 
 
 def test_only_entry_points_import_the_web_app() -> None:

@@ -124,11 +124,10 @@ def digests(folder: Path) -> dict[str, str]:
 
 def stored(folder: Path) -> dict[str, str]:
     """Return the digests of the files that are reproduced byte for byte: all shards and the tables of estimates."""
-    optional = [folder / name for name in ("headline.csv", "likely.json", "ukraine-acts.parquet")]
     paths = [*folder.glob("runs/*"), *folder.glob("baselines/*"), folder / "effect.csv"]
     return {
         path.relative_to(folder).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
-        for path in sorted([*paths, *filter(Path.exists, optional)])
+        for path in sorted(paths)
     }
 
 
@@ -142,9 +141,7 @@ def assert_same_calibrated_results(folder: Path, other: Path) -> None:
     from analysis.results import Results
 
     assert stored(folder) == stored(other)
-    assert {"headline.csv", "likely.json", "baselines/000007-ukraine-acts-00000000.parquet"} <= {
-        *stored(folder)
-    }
+    assert "baselines/000007-ukraine-acts-00000000.parquet" in stored(folder)
     estimates = Results(folder).estimates
     assert estimates.equals(Results(other).estimates)
     survival = estimates.query("quantity == 'holds'")

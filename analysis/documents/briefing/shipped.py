@@ -51,7 +51,7 @@ def load(name: str) -> Briefing | None:
         for case, values in cases.items()
     }
     study = precomputed_study(name, int(data["runs"]), int(data["seed"]))
-    return Briefing(Selection(study, rows, precomputed=True), Assessment(None, data.get("loopholes")))
+    return Briefing(Selection(study, rows, precomputed=True), Assessment(data.get("loopholes")))
 
 
 def text_of(briefing: Briefing) -> str:

@@ -9,9 +9,7 @@ from experiments.storage.layout import (
     ANSWER_FILES,
     ANSWER_NUMBERS,
     LEDGER,
-    LIKELY,
     RUNS_TABLE,
-    UKRAINE_ACTS_RUNS,
     is_derived,
 )
 
@@ -20,10 +18,6 @@ ABOUT_RUNS = (
     "Group the runs by `case`: they include any cases that the answer leaves out, such as Russia's other incentives "
     "to attack. The answer uses the columns that end in `_adjusted`, which subtract noise that averages zero."
 )
-OLDER_FILES = (
-    "effect.csv", "headline.csv", "talks.csv", LIKELY, UKRAINE_ACTS_RUNS, "figures/effect.png", "figures/map.png",
-)  # fmt: skip
-"""Released files that are written whatever the question was."""
 CHART_COPIES = (".svg", ".pdf")
 
 
@@ -34,11 +28,10 @@ def main_files(names: Collection[str]) -> list[str]:
 
 
 def file_key(paths: Collection[str], chart: str) -> str:
-    """Return a list in Markdown of the files to read, to keep and for older scripts. `chart` shows the answer."""
+    """Return a list in Markdown of the files to read and to keep. `chart` shows the answer."""
     names = sorted(name for name in paths if not name.endswith(CHART_COPIES))
-    older = [name for name in OLDER_FILES if name in names]
-    needed = [name for name in names if name not in older and (name == "points.csv" or not is_derived(name))]
-    further = [name for name in names if name not in (*older, *needed, *ANSWER_FILES, RUNS_TABLE, chart)]
+    needed = [name for name in names if name == "points.csv" or not is_derived(name)]
+    further = [name for name in names if name not in (*needed, *ANSWER_FILES, RUNS_TABLE, chart)]
 
     to_read = main_files(names)
     if chart:
@@ -52,11 +45,6 @@ def file_key(paths: Collection[str], chart: str) -> str:
     lines.append(
         f"- **To keep:** {_code_list(to_keep)}. Ceasefire needs them to reopen, check and extend the runs."
     )
-    if older:
-        lines.append(
-            f"- **For older scripts:** {_code_list(older)}. Such files keep earlier names, and need not be about "
-            "this question."
-        )
     return "\n".join(lines)
 
 

@@ -102,7 +102,7 @@ def printed_lead(briefing: Briefing) -> list[str]:
 
 @pytest.mark.slow
 def test_a_page_needs_no_pdf_and_shows_one_kind_of_run(monkeypatch):
-    text = page_of(Assessment(None, ["Wait for a quiet day."]), monkeypatch)
+    text = page_of(Assessment(["Wait for a quiet day."]), monkeypatch)
     assert "over 100 calibrated parameter sets" in text and "90% (60 to 99)" in text
     assert "90% [88" not in text and "default parameters" not in text and "precomputed" not in text
     assert "Which loopholes are left?" in text and "Wait for a quiet day." in text
@@ -161,7 +161,7 @@ def test_a_conclusion_must_hold_over_the_parameter_sets_too():
 def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
     draws = {key: {"values": [0.2, 0.5, 0.9], "error": 0.01} for key in (HOLDS, "holds-alone", "gained")}
     text = page_of(Assessment.read(json.dumps({"draws": draws, "loopholes": ["One."]})), monkeypatch)
-    assert "One." in text and text == page_of(Assessment(None, ["One."]), monkeypatch)
+    assert "One." in text and text == page_of(Assessment(["One."]), monkeypatch)
 
 
 @pytest.mark.slow

@@ -346,8 +346,6 @@ def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder, numb
 def test_trace_checks_the_shard_of_ukraine_alone_and_needs_no_derived_file(copy, name):
     (shard,) = (copy / "baselines").iterdir()
     file, name = f"baselines/{shard.name}", f"little.{name}.0.41"
-    (copy / "likely.json").unlink()
-    (copy / "ukraine-acts.parquet").unlink()
     done = ceasefire("trace", name, "--report", str(copy))
     assert done.exit_code == 0 and file in done.output and done.output.endswith(": equal\n"), done.output
     (copy / file).write_bytes((copy / file).read_bytes()[:-9])
@@ -368,7 +366,7 @@ def test_a_users_framework_title_appears_in_text_tables_and_figures(tmp_path):
     assert rb"Watch; wait \& see" in built.files["tables/effect.tex"]
     assert b"mine,framework,mine," in built.files["tables/effect.csv"]
     assert b"Watch; wait &amp; see" in built.files["figures/effect.svg"]
-    assert b"Watch; wait &amp; see" in (tmp_path / "out" / "figures" / "effect.svg").read_bytes()
+    assert b"Watch; wait &amp; see" in (tmp_path / "out" / "figures" / "estimates.svg").read_bytes()
     assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
 
 
@@ -569,8 +567,8 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeyp
     monkeypatch.setattr(ResultsFolder, "sampled", True)  # as if the points had been drawn
     built = write_report(copy)
     assert [table.name for table in built.content.tables] == ["effect", "design"]
-    figure, _ = built.content.figures
-    assert figure.files["effect.svg"] == (copy / "figures" / "effect.svg").read_bytes()
+    (figure,) = built.content.figures
+    assert figure.files["estimates.svg"] == (copy / "figures" / "estimates.svg").read_bytes()
     name = "little.effect-effect.multi-tier.reliability.0.41.violence"
     traced = trace(copy / "report", built.numbers[name])
     assert traced.equal and traced.in_file and len(traced.shards) == 10

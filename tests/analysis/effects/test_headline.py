@@ -10,14 +10,12 @@ import pytest
 
 from analysis.documents.printed_sweep import effect_table, headline_lines
 from analysis.effects.deterrence import as_improvements, effect_csv
-from analysis.effects.study_tables import read_headline
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import rate
 from analysis.estimation.quantities import HEADLINE
 from analysis.estimation.quantity_estimates import headline_estimates as measures
 from analysis.estimation.quantity_text import format_quantity
 from analysis.estimation.single_run import single_run_values
-from analysis.formats.table_files import csv_text
 from environment.parameters import BESIDE, VIOLATORS
 from experiments.designs.design import typed_arm
 from experiments.designs.study import parse_study
@@ -108,14 +106,6 @@ def test_the_main_arm_has_the_calibrated_incentive_unless_the_study_sets_one():
     for settings, name in (({}, "calibrated incentive"), ({"violator": "marginally"}, "medium incentive")):
         study = parse_study({"parameters": {"reliability": [0.5]}, "settings": settings}, "test")
         assert name in headline_lines(table, study.fixed_parameters, study.sets_violator())
-
-
-def test_a_folder_without_some_columns_shows_what_it_has(tmp_path):
-    table = headline_table(runs_of(ARMS[:2]).drop(columns=["war_risk", "violations_5"]), ["reliability"])
-    assert "holds" in table and "intensity" in table and "war" not in table
-    assert "direct\nwar" not in headline_lines(table)
-    (tmp_path / "headline.csv").write_text(csv_text(table), "utf-8")
-    pd.testing.assert_frame_equal(read_headline(tmp_path / "headline.csv"), table, check_dtype=False)
 
 
 def test_a_shorter_horizon_is_not_called_a_year():

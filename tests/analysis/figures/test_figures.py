@@ -13,7 +13,6 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.closed_forms import map_thresholds, reliability_threshold
-from analysis.conclusions.grid import Draft
 from analysis.effects.spread import NotableRun, empirical_distribution, notable_runs
 from analysis.figures import sweep
 from analysis.figures.frame import house_style, rendered, words_in
@@ -136,15 +135,6 @@ def test_the_map_of_a_sweep_plots_survival(stored_grid):
     title, seen = words_in(draw_maps(results.effects(), "c", held=held)["map.svg"])
     assert title.startswith("Of 100 cease-fires, raising partners' reliability from 0% to 50%")
     assert "last 60 days" in title and "with monitoring only" in seen and "Ukraine" not in seen
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("svg_only")
-def test_a_sweep_of_two_numeric_parameters_stores_a_survival_map(stored_grid, monkeypatch):
-    monkeypatch.setattr("analysis.figures.sweep.draw", lambda *_, **__: {})
-    monkeypatch.setattr("analysis.answers.charts.estimates_chart.draw_estimates", lambda *_: {})
-    title, seen = words_in(Draft(stored_grid).files["figures/map.svg"])
-    assert title.startswith("Of 100 cease-fires") and "with Ukraine alone" in seen
 
 
 @pytest.mark.slow

@@ -247,7 +247,7 @@ def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
     assert set(rows["parameter"]) == {"reliability;stance"}
     assert list(rows["value"][:4]) == ["0;firm", "0;loose", "0.5;firm", "0.5;loose"]
     assert rows["effect"][0] == rows["low"][0] == rows["high"][0] == 0
-    assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "effect.svg").is_file()
+    assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "estimates.svg").is_file()
 
 
 @pytest.mark.slow
@@ -262,7 +262,7 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
     for rows in (table.head(2), stored):
         assert varied(rows).to_dict("list") == {"reliability": ["0.5", "0.5"], "stance": stances}
     assert "firm;late" in effect_table(table).split()
-    assert "50%, firm;late" in (folder / "figures" / "effect.svg").read_text("utf-8")
+    assert "firm;late" in (folder / "figures" / "estimates.svg").read_text("utf-8")
     source = Selector("effect.csv", (("reliability", "0.5"), ("stance", stances[0])), "value")
     assert source.find(stored[["parameter", "value"]].to_dict("records")) == "0.5;firm;late"
 
