@@ -28,7 +28,6 @@ from environment.log import record
 from environment.parameters import Value
 from environment.support.formatting import listed
 from experiments.compiled import run, simulate_many, simulate_over_sets
-from experiments.designs.design import OBSERVE_ONLY
 from experiments.designs.study import Study, override
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.plain_names import stored_framework
@@ -205,17 +204,6 @@ def own_framework(text: str) -> Framework:
             "name", framework.name, "a name that no built-in framework has", where="your framework"
         )
     return framework
-
-
-def alone(request: CeasefireRequest) -> CeasefireRequest:
-    """Return the request for the same cease-fire with monitoring only."""
-    if request.text:
-        raise BadInput(
-            "framework",
-            "one of your own",
-            "a built-in framework; compare your own with `ceasefire compare FILE`",
-        )
-    return baseline_request(request, OBSERVE_ONLY)
 
 
 def baseline_request(request: CeasefireRequest, arm: str) -> CeasefireRequest:

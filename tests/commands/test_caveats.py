@@ -15,7 +15,6 @@ import ceasefire
 from analysis.documents.briefing.cases import brief_study
 from analysis.figures import frame
 from ceasefire.api.briefings import briefing
-from ceasefire.page.article import answers
 from ceasefire.page.dashboard import pictures as mesa_pictures
 from ceasefire.page.request import CeasefireRequest, playback
 from ceasefire.page.tools import analysts
@@ -83,12 +82,10 @@ def test_the_list_of_frameworks_and_python_objects_have_the_caveat():
 
 
 @pytest.mark.slow
-def test_the_web_app_and_the_dashboard_have_the_caveat(monkeypatch):
-    monkeypatch.setattr(answers, "QUICK", 4)
+def test_the_web_app_and_the_dashboard_have_the_caveat():
     asked = {"framework": NAME, "settings": {"scenario.days": 10}}
     assert playback(CeasefireRequest.parse(asked))["caveats"] == [CAVEAT]
     assert analysts.settings()["caveats"][NAME] == [CAVEAT]
-    assert has_caveat(answers.quick_answer(asked)["text"])
     assert has_caveat(mesa_pictures.everybody(ceasefire.build(NAME, days=10)))
 
 

@@ -5,18 +5,15 @@ from __future__ import annotations
 import re
 from itertools import combinations, pairwise, product
 
-import numpy as np
 import pandas as pd
 import pytest
 
 from analysis.estimation.estimates import Estimate
 from ceasefire.page.article import explainer, labels
-from ceasefire.page.article.deterrence import option_values, summarise
 from ceasefire.page.article.findings import findings
-from ceasefire.page.article.first_section import ARM_LABELS, DAYS, USUAL, YEAR
+from ceasefire.page.article.first_section import DAYS, USUAL, YEAR
 from ceasefire.page.article.sweeps import assumptions, deterrence_curves, reliability_curve
 from ceasefire.page.document import ESTIMATES, served_page, stored
-from ceasefire.page.request import CeasefireRequest, alone
 from ceasefire.page.tools.design_comparison import compare_design, verdict
 from ceasefire.page.tools.negotiation import talks
 from environment.errors import BadInput
@@ -25,40 +22,6 @@ from environment.errors import BadInput
 @pytest.fixture(scope="module")
 def answers():
     return stored(pattern="answers")["answers"]
-
-
-def opportunities(*attacks):
-    """Return option values, given a major attack's with monitoring only, with Ukraine alone and under the plan.
-
-    The best other option is a local incursion, which is worth 4.
-    """
-    return np.array([[[0, 1, 2, 3, 4, value] for value in cases] for cases in attacks], float)
-
-
-@pytest.mark.slow
-def test_only_a_response_lowers_the_value_of_a_major_attack():
-    plan = CeasefireRequest.parse({"settings": {"scenario.days": 60}})
-    unchanged, deterred = option_values(alone(plan), alone(plan)), option_values(plan, alone(plan))
-    assert len(unchanged) and unchanged[:, 0] == pytest.approx(unchanged[:, 1])
-    best = deterred[deterred[:, 0, -1].argmax()]
-    assert best[1, -1] < best[0, -1]
-
-
-def test_opportunities_are_selected_without_regard_to_the_plan():
-    found = summarise([opportunities((10, 9, 2), (1, 50, 50)), opportunities((20, 25, 30))])
-    assert (found["opportunities"], found["tempting"]) == (3, 2)
-    assert [found[key][-1][0] for key in ("monitors", "plan", "removed", "best")] == [15, 16, -1, 0.5]
-    assert [found["shares"][arm][-1][0] for arm in ARM_LABELS] == [1, 1, 0.5]
-    assert found["added"][-1][0] == -0.5
-
-
-def test_moments_of_one_run_do_not_count_as_independent():
-    moments = [(9, 9, 9)] * 20 + [(9, 9, 2)] * 20
-    apart, together = (
-        [opportunities(*moments[k : k + size]) for k in range(0, 40, size)] for size in (1, 10)
-    )
-    narrow, wide = (summarise(runs)["shares"]["plan"][-1][1] for runs in (apart, together))
-    assert narrow == pytest.approx(0.5 / 39**0.5, rel=0.02) and wide > 3 * narrow
 
 
 def test_both_sweeps_pass_through_the_headline(answers):

@@ -193,7 +193,9 @@ def test_the_list_is_sorted_by_date_and_names_the_question_of_each_answer(root):
     created = {
         path.parent.name: json.loads(path.read_bytes())["created"] for path in root.glob("*/provenance.json")
     }
-    assert [created[name] for name in folder_list.folders(root)] == sorted(created.values(), reverse=True)
+    assert [created[name] for name in folder_list.dated_folders(root)] == sorted(
+        created.values(), reverse=True
+    )
 
 
 def test_opening_a_folder_neither_simulates_nor_runs_its_authors_code(root, monkeypatch):

@@ -11,18 +11,13 @@ import pytest
 
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
-from ceasefire.api.in_memory import results_in_memory
-from ceasefire.api.running import configured
-from ceasefire.api.sweeps import comparison
-from ceasefire.page.article.answers import DATA, fingerprint, questions, quick_answer, renew_texts, with_texts
+from ceasefire.page.article.answers import DATA, fingerprint, questions, renew_texts, with_texts
 from ceasefire.page.article.first_section import USUAL as USUAL_POSITION
 from ceasefire.page.article.first_section import headline
-from ceasefire.page.article.texts import ARMS, VARIANTS, in_hundred, more, moved, reply, risk
+from ceasefire.page.article.texts import ARMS, in_hundred, more, moved, reply, risk
 from ceasefire.page.ask.controls import FURTHER_QUESTIONS
 from ceasefire.page.document import served_page
 from ceasefire.page.estimates import ARMS as TABLE_ARMS
-from ceasefire.page.tools.analysts import framework_text
-from environment.frameworks.framework import load
 
 
 def answer(now: float, more: tuple[float, float | None, float | None]) -> dict[str, Any]:
@@ -67,8 +62,7 @@ def test_a_share_is_not_rounded_to_0_or_100() -> None:
 @pytest.mark.slow
 def test_every_question_of_the_page_has_an_answer() -> None:
     asked = set(re.findall(r'data-q="(\w+)"', served_page()))
-    variants = {key for both in VARIANTS.values() for key, _ in both}
-    assert asked and asked | variants <= {*questions(), *FURTHER_QUESTIONS}
+    assert asked and asked <= {*questions(), *FURTHER_QUESTIONS}
     for key in set(questions()) - {"plan"}:
         assert reply(key, answer(0.8, (-0.1, -0.12, -0.08)), USUAL)
 
@@ -136,43 +130,6 @@ def test_only_the_european_framework_is_called_without_the_united_states(stored:
     assert answers["europe"]["asked"] == {"framework": "multi-tier-europe"}
     assert "European states take over" in answers["europe"]["text"]
     assert "nobody replaces it" in answers["us"]["text"]
-
-
-@pytest.mark.slow
-def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("ceasefire.page.article.answers.QUICK", 8)
-    settings = {"violator": "strongly", "reliability": 0.9, "scenario.days": 120}
-    found = quick_answer({"settings": settings, "seed": 5, "fixed_parameters": True})
-    results = results_in_memory(configured(comparison((), settings), runs=8))
-    for name, arm in TABLE_ARMS.items():
-        assert found[name]["holds"][0] == pytest.approx(
-            results.table.row("holds", 0, arm=arm).value, abs=1e-6
-        )
-    assert "calibrated" in found["text"] and "last 120 days" in found["text"]
-
-
-@pytest.mark.slow
-def test_an_answer_names_its_framework_scenario_and_settings(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("ceasefire.page.article.answers.QUICK", 4)
-    month = {"scenario.days": 30}
-    text = quick_answer(
-        {"framework": "ad-hoc", "scenario": "minsk", "settings": month | {"state.DEU.takes_part": 0}}
-    )["text"]
-    question = text.partition("?")[0]
-    assert load("ad-hoc").title in question and "minsk" in question and "Germany stays out" in question
-    assert "With the plan" not in text and "last 30 days" in text
-    assert quick_answer({"settings": month})["text"].startswith("These are the default settings.")
-    own = framework_text({})["text"]
-    own = own.replace("deadline_hours = { value = 120", "deadline_hours = { value = 144", 1)
-    text = quick_answer({"text": own, "settings": month})["text"]
-    assert "your own framework “my-multi-tier”" in text and "tier_3.deadline_hours is 144" in text
-
-
-@pytest.mark.slow
-def test_unreliable_partners_leave_ukraine_alone(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("ceasefire.page.article.answers.QUICK", 8)
-    found = quick_answer({"settings": {"reliability": 0}})
-    assert found["plan"]["holds"] == found["acts"]["holds"] == found["usual"]["acts"]["holds"]
 
 
 def test_precomputed_answers_are_up_to_date(stored: dict[str, Any]) -> None:

@@ -1,7 +1,7 @@
 """The web app's precomputed answers, and the answer for a visitor's own settings.
 
 Every estimate is that of ``ceasefire compare`` with the same settings and its default runs and seed.
-`page.article.grid` adds the data of the charts, and `page.article.deterrence` the values of Russia's options.
+`page.article.grid` adds the data of the charts.
 
 ``python -m ceasefire.page.article.answers [RUNS]`` regenerates the precomputed answers, as does
 ``ceasefire findings --all``.
@@ -11,31 +11,24 @@ Every estimate is that of ``ceasefire compare`` with the same settings and its d
 from __future__ import annotations
 
 import json
-import math
 import sys
 import tempfile
 from collections import Counter
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import date
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from analysis.answers.without_effect import asked_keys, deciding_rules, scenario_notes, simulated_settings
 from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
 from analysis.estimation.quantities import LASTS
-from analysis.estimation.quantity_text import describe_period
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.storage.atomic_folder import place_whole
-from analysis.wording.limits import limit_notes, scenario_caveats
-from analysis.wording.setting_words import describe_setup
-from ceasefire.page.article.deterrence import SETS, deterrence_data
 from ceasefire.page.article.first_section import DAYS
 from ceasefire.page.article.grid import picture_data, positions
-from ceasefire.page.article.texts import VARIANTS, doubts, first_reply, own_reply, reply
+from ceasefire.page.article.texts import doubts, first_reply, reply
 from ceasefire.page.document import DATA
 from ceasefire.page.estimates import RUNS as RUNS
 from ceasefire.page.estimates import (
@@ -50,27 +43,24 @@ from ceasefire.page.estimates import (
     yearly_violations,
 )
 from ceasefire.page.replay.stored import stored_replays
-from ceasefire.page.request import CeasefireRequest, own_framework
+from ceasefire.page.request import CeasefireRequest
 from ceasefire.page.tools.seat import stored_crisis
-from environment.frameworks.framework import load, shipped, short_title
-from environment.frameworks.names import PLAN
-from environment.frameworks.text import differences
+from environment.frameworks.framework import shipped
 from environment.parameters import defaults
 from experiments.compiled import simulate_over_sets
 from experiments.designs.study import DEFAULT_SEED
 from experiments.storage.journal import journal
 from experiments.storage.quarantine import rescue_others
 from experiments.uncertainty.parameter_sets import (
-    BLOCK,
     ordered_draws,
     replication_scenario,
 )
 from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
-QUICK = RUNS
-"""Runs per arm for a visitor's own settings."""
 TEMPTED = ("hardly", "strongly")
+SETS = 100
+"""Unused, but part of the stored key. Remove it when the answers are next simulated."""
 LONG_YEARS = 7
 """Horizon of the Minsk scenario in years: the time from the first Minsk agreement to its collapse."""
 CRISIS_RUNS = 400
@@ -104,42 +94,6 @@ def _usual(runs: int) -> tuple[EstimateTable, Mapping[str, bytes]]:
     """Return the plan's estimates with its usual settings, and its runs, whose baselines many settings share."""
     known: dict[str, bytes] = {}
     return compared(CeasefireRequest.parse({}), runs, known), known
-
-
-def quick_answer(data: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the estimates for a visitor's own settings and for the usual ones, with a text that compares them."""
-    request = replace(CeasefireRequest.parse(data), seed=DEFAULT_SEED, replication=0, fixed_parameters=False)
-    return _quick_answer(json.dumps(request.as_json()), QUICK)
-
-
-@lru_cache(maxsize=64)
-def _quick_answer(request: str, runs: int) -> dict[str, Any]:
-    """Cache answers, so that a class that opens one link waits for one simulation."""
-    asked = CeasefireRequest.parse(json.loads(request))
-    days = float(asked.undrawn.values["scenario.days"])
-    usual, shared = _usual(runs) if days >= YEAR else (None, {})
-    known = dict(shared)
-    usual = usual or compared(CeasefireRequest.parse({}), runs, known, days)
-    own, before = arm_estimates(compared(asked, runs, known), usual), arm_estimates(usual, usual)
-    framework, name, changed_clauses = asked.undrawn.framework, "", []
-    if asked.text:
-        name = f"your own framework “{framework.name}”"
-        changed_clauses = differences(own_framework(asked.text), load(asked.framework))
-    elif asked.framework != PLAN:
-        name = f"the framework “{short_title(framework)}”"
-    settings = describe_setup(
-        {**asked.fitted, **simulated_settings(asked.undrawn, asked.settings)}, asked.scenario
-    )
-    text = [own_reply(own, before, runs, describe_period(days), settings, name)]
-    if changed_clauses:
-        text.append(f"Changed clauses: {' '.join(changed_clauses)}")
-    text += scenario_notes(asked.undrawn)
-    text += deciding_rules(asked.undrawn)
-    text += limit_notes(
-        asked_keys(asked.undrawn, CeasefireRequest.parse({}).undrawn), scenarios=[asked.undrawn]
-    )
-    text += scenario_caveats(asked.undrawn)
-    return {"runs": runs, **own, "usual": before, "text": " ".join(text)}
 
 
 def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
@@ -185,18 +139,8 @@ def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
     charts = {
         "grid": grid,
         "frameworks": framework_estimates(runs, known),
-        "deterrence": {name: _deterrence(name, runs, known) for name in grid["positions"]},
     }
     return with_texts(numbers | charts)
-
-
-def _deterrence(position: str, runs: int, known: Known) -> Any:
-    """Return Russia's best options for one set of assumptions, from `known` if they are there."""
-    name = f"deterrence {position}"
-    if name not in known:
-        print(f"ceasefire: Russia's options for the web app: {position}", file=sys.stderr, flush=True)
-        known[name] = deterrence_data(positions()[position], min(SETS, math.ceil(runs / BLOCK)))
-    return known[name]
 
 
 def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
@@ -208,7 +152,7 @@ def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
         key: {**answer, "text": first if key == "plan" else reply(key, answer, usual)}
         for key, answer in stored.items()
     }
-    return {**numbers, "questions": said, "variants": VARIANTS, "doubts": doubts(usual, tempted)}
+    return {**numbers, "questions": said, "doubts": doubts(usual, tempted)}
 
 
 def count_saved(runs: int) -> dict[str, Any]:

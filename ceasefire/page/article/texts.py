@@ -14,12 +14,6 @@ from ceasefire.page.replay.map import at as at
 from ceasefire.page.replay.map import label as label
 from environment.support.formatting import format_points, percent_digits
 
-VARIANTS = {
-    "us": [["us", "nobody replaces it"], ["europe", "European states replace it"]],
-    "kept": [["kept", "reliable partners"], ["broken", "unreliable partners"]],
-    "cautious": [["cautious", "more cautious"], ["hawkish", "more combative"]],
-}
-"""Keys and labels of the "What if" questions that have two answers, as the released ``answers.json`` lists them."""
 MEANING = {
     "us": "The United States never takes part, nobody replaces it, and Russia knows it. "
     "Without its sensors, monitoring is weaker in all three cases.",
@@ -117,37 +111,6 @@ def moved(
         f"{arms[name]}, {in_hundred(now, before)} in 100 last {period}, compared with {in_hundred(before, now)} by "
         f"default. {clause}."
     )
-
-
-def own_reply(
-    answer: Answer,
-    usual: Answer,
-    runs: int | None = None,
-    period: str = "a year",
-    settings: str = "",
-    framework: str = "",
-) -> str:
-    """Return sentences that name a visitor's own settings and compare them with the usual ones.
-
-    Parameters
-    ----------
-    settings
-        The changed settings, as clauses that fit after "What if".
-    framework
-        A noun phrase for the framework, unless it is the plan.
-    """
-    if framework and settings:
-        question = f"What if {framework} replaces the plan, and {settings}?"
-    elif framework:
-        question = f"What if {framework} replaces the plan?"
-    elif settings:
-        question = f"What if {settings}?"
-    else:
-        question = "These are the default settings."
-    arms = {**ARMS, "plan": "With this framework"} if framework else ARMS
-    size = "" if runs is None else f" ({runs:,} runs each)"
-    method = f"These estimates were simulated on request over calibrated parameter sets{size}."
-    return " ".join([question, *(moved(name, answer, usual, period, arms) for name in arms), method])
 
 
 def first_reply(best: Answer, often: Answer) -> str:

@@ -97,12 +97,10 @@ class Endpoint(NamedTuple):
 
 def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[str, Endpoint]:
     """Import the model and return the API endpoints by name."""
-    from ceasefire.page.article.answers import quick_answer
     from ceasefire.page.ask import more as ask_more
     from ceasefire.page.exercise import Parts
     from ceasefire.page.request import (
         CeasefireRequest,
-        alone,
         described_playback,
         explanation,
         next_replication,
@@ -120,11 +118,9 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "next": Endpoint(
             lambda data: next_replication(CeasefireRequest.parse(data), str(data.get("ending", "")))
         ),
-        "alone": Endpoint(lambda data: vars(alone(CeasefireRequest.parse(data)))),
         "log": Endpoint(analysts.log),
         "framework": Endpoint(analysts.framework_text),
         "check": Endpoint(analysts.check_framework),
-        "folders": Endpoint(lambda data: folder_list.folders(root)),
         "folder-list": Endpoint(
             lambda data: [(name, date.isoformat()) for name, date in folder_list.dated_folders(root).items()]
         ),
@@ -132,8 +128,6 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "stored": Endpoint(lambda data: folders.stored_answer(root, data), slow=True),
         "stored-run": Endpoint(lambda data: folders.stored_run(root, data), slow=True),
         "ask": Endpoint(ask_more.ask, slow=True),
-        "answer": Endpoint(quick_answer, slow=True),
-        "compare": Endpoint(analysts.compare, slow=True),
         "design": Endpoint(compare_design, slow=True),
         "talks": Endpoint(lambda data: negotiation.talks(data, progress), slow=True),
     }

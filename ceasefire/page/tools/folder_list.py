@@ -20,11 +20,6 @@ def dated_folders(root: Path) -> dict[str, datetime]:
     return dict(sorted(dates.items(), key=lambda item: item[1], reverse=True)[:MOST_FOLDERS])
 
 
-def folders(root: Path) -> list[str]:
-    """Return the names of `dated_folders`."""
-    return [*dated_folders(root)]
-
-
 def has_folders(root: Path) -> bool:
     """Return whether `root` contains a results folder."""
     try:

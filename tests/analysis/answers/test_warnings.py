@@ -22,7 +22,6 @@ from analysis.wording.limits import (
     scenario_warnings,
 )
 from ceasefire.api.sweeps import comparison
-from ceasefire.page.article import answers
 from ceasefire.page.ask import more
 from ceasefire.page.request import CeasefireRequest, playback
 from environment.frameworks import framework as frameworks
@@ -162,12 +161,10 @@ def test_a_what_if_warns_first_on_every_route(settings, warning, tmp_path, unren
     assert not has(warning, fresh.results)
 
     monkeypatch.setattr(more, "PROVISIONAL_RUNS", 4)
-    monkeypatch.setattr(answers, "QUICK", 4)
     question = {"settings": settings | {"scenario.days": 40}}
     while "answer" not in (reply := more.ask(question | {"provisional": True})):
         pass
     assert reply["answer"]["notes"][0] == warning
-    assert has(warning, answers.quick_answer(question)["text"])
 
 
 @pytest.mark.slow
