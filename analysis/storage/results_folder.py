@@ -51,6 +51,7 @@ from experiments.storage.layout import (
 )
 from experiments.storage.lock import describe_holder
 from experiments.storage.manifest import REPORT
+from experiments.storage.old_formats import migrate
 from experiments.storage.points import drawn_again
 from experiments.storage.store import OpenedFiles
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
@@ -92,7 +93,12 @@ class ResultsFolder(OpenedFiles):
         changed: tuple[str, ...] = (),
     ) -> None:
         super().__init__(folder, entries)
-        self.study, self.provenance, self.missing, self.changed = study, provenance, missing, changed
+        self.provenance, self.entries, self._in_memory = migrate(OpenedFiles(folder, entries), provenance)
+        self.study, self.missing, self.changed = study, missing, changed
+
+    def read(self, name: str) -> bytes:
+        """Return a file as it was when the folder was opened, or a shard that was migrated from an earlier format."""
+        return self._in_memory.get(name) or super().read(name)
 
     def _candidates(self, name: str) -> Iterator[bytes]:
         """Yield the stored file, and then its reconstruction: points are drawn again, and shards are cut to size."""
@@ -188,11 +194,8 @@ class ResultsFolder(OpenedFiles):
         They have the columns of `run_columns` and `more`, and ``points``, which lists the design points that each run
         is paired with.
         """
-        if self._baselines is None:  # model version 7 stored them in one file only
-            if not self.had_intact(UKRAINE_ACTS_RUNS):
-                return None
-            earlier: pd.DataFrame = read_shard(self.read(UKRAINE_ACTS_RUNS)).to_pandas(use_threads=False)
-            return earlier
+        if self._baselines is None:
+            return None
         return ukraine_alone_frame(
             self._read_baselines(*more) if more else self._baselines, self.study, self.groups
         )

@@ -201,9 +201,8 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
     point, baselines = _point(stored, selector), selector.file in WITH_UKRAINE_ALONE
     other_runs = _is_of_other_runs(stored, selector)
     shards, scenarios = ((), {}) if other_runs else _runs_behind(stored, point, baselines)
-    further = RESTS_ON.get(f"{OWN}{GAIN}.csv" if selector.file == ESTIMATES_FILE else selector.file)
-    if further in stored.entries and not baseline_shards(stored):  # model version 7
-        shards += _shards(folder, stored.entries, [str(further)])
+    if other_runs:
+        shards += _shards(folder, stored.entries, [RESTS_ON[selector.file]])
     if (
         _function(stored, selector) == READ
         and selector.file in stored.entries
@@ -256,9 +255,9 @@ def _shards(
     folder: Path, entries: Mapping[str, LedgerEntry], names: Iterable[str]
 ) -> tuple[TracedShard, ...]:
     """Check the named run files against their recorded checksums, and return the result for each."""
-    shards = ((name, entries[name]) for name in names)
+    shards = (entries[name] for name in names)
     return tuple(
-        TracedShard(name, e["sha256"], e["rows"], describe_damage(folder, e) or "") for name, e in shards
+        TracedShard(e["name"], e["sha256"], e["rows"], describe_damage(folder, e) or "") for e in shards
     )
 
 

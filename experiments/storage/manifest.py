@@ -22,7 +22,7 @@ def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
     lines = sorted(
         (name, entry["sha256"])
         for name, entry in entries.items()
-        if is_shard(name) or name in ("study.toml", "provenance.json")
+        if is_shard(entry["name"]) or name in ("study.toml", "provenance.json")
     )
     return hashlib.sha256(json.dumps(lines).encode()).hexdigest()
 

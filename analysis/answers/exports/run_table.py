@@ -127,8 +127,6 @@ def _stored_runs(stored: ResultsFolder) -> pd.DataFrame:
             group[POINT]: " ".join(map(str, group["points"])) for group in stored.groups if "points" in group
         }
         parts.append(alone.assign(points=alone[POINT].map(served)))
-    elif (earlier := stored.without_partners()) is not None:  # model version 7 kept only completed runs
-        parts.append(earlier.assign(arm=UKRAINE_ACTS, status="done"))
     return pd.concat(parts, ignore_index=True).reindex(columns=[*columns, "points"])
 
 

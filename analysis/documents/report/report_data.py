@@ -60,11 +60,9 @@ class ReportContext:
     @cached_property
     def results(self) -> Results:
         """The `Results` computed from the loaded runs."""
-        ukraine_alone: pd.DataFrame | None
+        ukraine_alone = None
         if self.baseline_runs is not None:
             ukraine_alone = ukraine_alone_frame(self.baseline_runs, self.study, self.stored.groups)
-        else:  # model version 7 stored the runs of Ukraine alone in one file
-            ukraine_alone = None if baseline_shards(self.stored) else self.stored.without_partners()
         return Results.from_runs(self.study, self.runs, ukraine_alone, self.stored)
 
     @cached_property

@@ -20,7 +20,7 @@ from analysis.documents.report.report_data import ReportContext
 from environment.errors import BadInput
 from experiments.running.plan import PROVENANCE, STUDY_FILE
 from experiments.storage.checksums import scan_ledger
-from experiments.storage.layout import CHANGED, LIKELY, UKRAINE_ACTS_RUNS, is_shard
+from experiments.storage.layout import CHANGED, LIKELY, is_shard
 from experiments.versioning.identity import describe_model_version
 
 CRATE = "ro-crate-metadata.json"
@@ -29,11 +29,6 @@ SPDX = "https://spdx.org/licenses/"
 ALLOWED = re.compile(r"https?://[\w.-]+(/[\w.~/+-]*)?|[A-Za-z0-9][A-Za-z0-9.+-]*")
 DERIVED = {"wasDerivedFrom": "http://www.w3.org/ns/prov#wasDerivedFrom"}
 SOFTWARE, SWEEP, REPORT_ACTION, STORED = "#ceasefire", "#sweep", "#report", "#runs"
-BESIDE = {
-    UKRAINE_ACTS_RUNS: "Baseline runs in which Ukraine responds without partners",
-    LIKELY: "Means of other runs, by calibrated parameter set",
-}
-"""Descriptions of the additional input files that results folders of model version 7 contain."""
 FORMATS = {
     ".svg": "image/svg+xml",
     ".png": "image/png",
@@ -77,12 +72,16 @@ def crate_json(data: ReportContext, text: Content, files: Mapping[str, bytes]) -
         inner = scan_ledger(data.stored.folder / CHANGED).entries
         changed = {f"{CHANGED}/{name}": inner[name] for name in sorted(inner) if is_shard(name)}
         entries, shards = {**entries, **changed}, [*shards, *changed]
-    beside = [name for name in BESIDE if data.stored.has_intact(name) and not data.baseline_shards]
+    beside = [LIKELY] if data.stored.has_intact(LIKELY) and not data.calibrated else []
     sources = (STUDY_FILE, PROVENANCE, *shards, *beside)
     ids = {name: {"@id": by_content(entries[name]["sha256"])} for name in sources}
     for name, own in ids.items():
-        rows = f"{entries[name]['rows']} runs" if name in shards else BESIDE.get(name)
-        about = {"name": name, "sha256": entries[name]["sha256"], "encodingFormat": _format(name)}
+        rows = f"{entries[name]['rows']} runs" if name in shards else None
+        about = {
+            "name": name if name.startswith(CHANGED) else entries[name]["name"],
+            "sha256": entries[name]["sha256"],
+            "encodingFormat": _format(name),
+        }
         _add(crate, own["@id"], "CreativeWork", **about, description=rows)
     parts = [ids[name] for name in (*shards, *beside)]
     _add(
