@@ -79,6 +79,12 @@ def offer_explanation(folder: str | Path, result: Result, *options: str) -> None
         print(f"The outcomes disagree. To learn why, run: {' '.join(map(shell_quote, words))}")
 
 
+def print_result(result: Result, folder: str | Path | None = None) -> None:
+    """Print a result as JSON: its `to_dict`, and the `folder` that has its files, if there is one."""
+    place = {} if folder is None else {"folder": str(folder)}
+    print_json(result.to_dict() | place)
+
+
 def print_json(values: object, escaped: bool = True) -> None:
     """Print values as JSON. Unless `escaped`, characters beyond ASCII stay readable if the output can encode them."""
     print(json.dumps(values, indent=2, ensure_ascii=escaped or not prints_unicode()))
