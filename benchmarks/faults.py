@@ -6,7 +6,7 @@
 Each fault of `faults.json` is planted in a scratch copy of the checkout, and quick tests run until one fails. The
 test that noticed it last time runs first. Needs `os.fork`.
 
-Of the faults, 55 are operator mutations sampled with seed 42; the others were written to give misleading results. A
+The faults marked "drawn" are operator mutations sampled with seed 42; the others were written to give misleading results. A
 failing test counts only if it passes after a harmless edit in the same place. The count is a lower bound: tests get 30
 s of processor time per fault, and lines in compiled code or other processes are not traced.
 

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from pathlib import PureWindowsPath
 from typing import Any
 
+import tomli_w
+
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import describe_settings, without_folder
@@ -21,7 +23,7 @@ from environment.support.spellings import CLASS_REFERENCE, class_name
 from environment.support.user_files import numbered
 from experiments.designs.study import Study, parse_study
 from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
-from experiments.designs.toml_text import study_toml, toml_lines
+from experiments.designs.toml_text import study_toml
 from experiments.running.plan import CLASSES
 from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import ARRIVAL, UNDERLYING
@@ -116,7 +118,7 @@ class Reproduction:
         framework = source if isinstance(source, Framework) else frameworks.load(source)
         if framework.name in frameworks.shipped():
             return framework.name
-        file = self.add_file(framework.name, _framework_lines(framework))
+        file = self.add_file(framework.name, _framework_tables(framework))
         sentence = _differences_from_plan(framework, file)
         if sentence not in self.frameworks:
             self.frameworks.append(sentence)
@@ -130,8 +132,7 @@ class Reproduction:
         if source in shipped():
             return source
         name, settings, _ = read_patch(content or source)
-        lines = [*toml_lines({"name": name}), "[set]", *toml_lines(self.settings(settings))]
-        return self.add_file(PureWindowsPath(source).stem, lines)
+        return self.add_file(PureWindowsPath(source).stem, {"name": name, "set": self.settings(settings)})
 
     def settings(self, settings: Mapping[str, Any]) -> dict[str, Any]:
         """Return settings in which the file of a user-defined agent has no folder."""
@@ -206,9 +207,9 @@ class Reproduction:
             return without_folder(value)
         return names.get(value, value) if isinstance(value, str) else value
 
-    def add_file(self, stem: str, lines: Sequence[str]) -> str:
-        """Add a file under a name that no other file has, and return that name."""
-        text = "\n".join(lines) + "\n"
+    def add_file(self, stem: str, tables: Mapping[str, Any]) -> str:
+        """Add a TOML file under a name that no other file has, and return that name."""
+        text = tomli_w.dumps(tables)
         taken_names = {name for name, content in self.files.items() if content != text}
         taken_names.add(STUDY_FILE)
         name = next(path.name for path in numbered(stem, ".toml") if path.name not in taken_names)
@@ -216,16 +217,14 @@ class Reproduction:
         return name
 
 
-def _framework_lines(framework: Framework) -> list[str]:
-    """Return a framework as lines of TOML. Apart from the tiers, tables that have only defaults are left out."""
+def _framework_tables(framework: Framework) -> dict[str, Any]:
+    """Return the values of a framework. Apart from the tiers, tables that have only defaults are left out."""
     defaults = Framework("usual", tiers=frameworks.load(PLAN).tiers).to_dict()
-    values = framework.to_dict()
-    tables = {key: value for key, value in values.items() if isinstance(value, Mapping)}
-    lines = toml_lines({key: value for key, value in values.items() if key not in tables})
-    for key, table in tables.items():
-        if key in TIER_KEYS or table != defaults[key]:
-            lines += [f"[{key}]", *toml_lines(table)]
-    return lines
+    return {
+        key: value
+        for key, value in framework.to_dict().items()
+        if key in TIER_KEYS or not isinstance(value, Mapping) or value != defaults[key]
+    }
 
 
 def parameter_keys(settings: Iterable[str]) -> set[str]:

@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+import tomli_w
+
 from analysis.wording.limits import announce_warnings
 from environment.data import tables
 from environment.errors import BadInput, ManyFaults
@@ -25,7 +27,6 @@ from environment.frameworks.text import describe
 from environment.support.formatting import filled, for_terminal
 from environment.support.toml_files import is_toml
 from experiments.designs.study import name_of
-from experiments.designs.toml_text import toml_value
 from experiments.settings.clauses import announce_adjustments, with_clauses
 from experiments.settings.plain_names import stored_framework
 from experiments.settings.scenario import resolve
@@ -128,8 +129,8 @@ def template(framework: Framework, name: str, source: str, file: str) -> str:
     measures = ", ".join(load_measures())
     head = HEAD.format(title=name, source=source, file=file, measures=measures)
     lines = [f"# {line}".rstrip() for line in head.splitlines()]
-    lines += ["", f"name = {toml_value(name)}"]
-    lines += [f"title = {toml_value(_title(name))}", f"summary = {toml_value(f'Made from {source}.')}"]
+    names = {"name": name, "title": _title(name), "summary": f"Made from {source}."}
+    lines += ["", tomli_w.dumps(names).rstrip()]
     return "\n".join([*lines, *_values(framework)]) + "\n"
 
 
@@ -148,8 +149,13 @@ def _values(framework: Framework) -> Iterator[str]:
             yield from ("", *_heading(framework, part))
         if rest.startswith("measures.") and not leaf.value:
             continue
-        value = list(leaf.value) if isinstance(leaf.value, tuple) else leaf.value
-        yield f"{rest or key} = {toml_value(value)}  # {schema()[key].words()}"
+        yield from _commented(rest or key, leaf.value, schema()[key].words())
+
+
+def _commented(key: str, value: object, comment: str) -> list[str]:
+    """Return the TOML lines that assign a value to a dotted key, with a comment on the first line."""
+    first, *others = tomli_w.dumps({"value": value}).removeprefix("value").splitlines()
+    return [f"{key}{first}  # {comment}", *others]
 
 
 def _heading(framework: Framework, part: str) -> Iterator[str]:
@@ -158,4 +164,4 @@ def _heading(framework: Framework, part: str) -> Iterator[str]:
     yield f"# {((about and about.__doc__) or '').strip().splitlines()[0]}"
     yield f"[{part}]"
     if part.startswith("tier_"):
-        yield f"name = {toml_value(getattr(framework, part).name)}"
+        yield tomli_w.dumps({"name": getattr(framework, part).name}).rstrip()

@@ -7,7 +7,6 @@ import os
 import random
 import shutil
 import time
-import tomllib
 from pathlib import Path
 
 import pytest
@@ -21,7 +20,7 @@ from environment.support.toml_files import decimal_commas, parse_toml, read_toml
 from experiments.designs.study import SHIPPED as STUDIES
 from experiments.designs.study import load_study, parse_study, stored_study
 from experiments.designs.study_files import with_stored_files
-from experiments.designs.toml_text import study_toml, toml_value
+from experiments.designs.toml_text import study_toml
 from experiments.settings.keys import unquote_number
 from experiments.settings.scenario import SHIPPED, read_patch, resolve
 from experiments.sweep import design_of
@@ -423,10 +422,6 @@ def test_a_folder_of_results_opens_no_file_that_its_study_names(tmp_path):
 
 
 SHORT = settings(max_examples=100, derandomize=True, deadline=None)
-PLAIN = st.booleans() | st.integers(-(2**63), 2**63 - 1) | st.floats(allow_nan=False) | st.text(max_size=20)
-NESTED = st.recursive(
-    PLAIN, lambda inner: st.lists(inner) | st.dictionaries(st.text(max_size=8), inner), max_leaves=8
-)
 JUNK = (
     "", "x = 1", "[settings]", "[[points]]", "= {", '"""', "runs = -1", "runs = 1979-05-27", "a.b.c = inf", "set = 3",
     "parameters = [1, {a = 2}]", "x = " + "[" * 60, "name = ''", "named.a.b = 1", 'sample.keys = "evidence"', "\x00",
@@ -467,13 +462,6 @@ def test_mutated_studies_and_scenarios_give_a_value_or_one_message(tmp_path):
                 bad += 1
     assert good > 20 and bad > 20
     assert time.process_time() - begun < 60
-
-
-@pytest.mark.slow
-@SHORT
-@given(NESTED)
-def test_a_value_that_is_written_reads_back(value):
-    assert tomllib.loads(f"a = {toml_value(value)}")["a"] == value
 
 
 @pytest.mark.slow

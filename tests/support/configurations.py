@@ -15,12 +15,13 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import tomli_w
+
 from environment.engine.what_ifs import GROUPS as RELIABILITIES
 from environment.frameworks import framework as frameworks
 from environment.frameworks.triggers import MAJOR_ATTACK, MILDEST
 from environment.log import STANCES
 from environment.parameters import Spec, schema
-from experiments.designs.toml_text import _key, toml_value
 from experiments.settings import scenario as scenarios
 from experiments.settings.headcounts import is_abridged, round_drawn
 from experiments.settings.scenario import OF_REPUTATION, Scenario, resolve
@@ -435,11 +436,9 @@ def replay(number: int, folder: Path) -> str:
         path.write_text(text(given.clauses, framework), encoding="utf-8")
         framework = str(path)
     base = scenarios.read_patch(given.scenario)[1]
-    lines = [f'name = "drawn-{number}"', "[set]"]
-    for key, value in {**base, **{k: v for k, v in given.settings.items() if k not in base}}.items():
-        lines.append(f"{_key(key)} = {toml_value(given.settings.get(key, value))}")
     path = folder / f"scenario-{number}.toml"
-    path.write_text("\n".join(lines) + "\n", encoding="utf-8")
+    scenario = {"name": f"drawn-{number}", "set": {**base, **given.settings}}
+    path.write_text(tomli_w.dumps(scenario), encoding="utf-8")
     words = ["ceasefire", "run", "--framework", framework, "--scenario", str(path)]
     words += ["--seed", str(given.seed), "--replication", str(given.replication), "--days", repr(given.days)]
     words.append("--fixed-parameters")

@@ -5,6 +5,7 @@ A framework is a dictionary of dotted keys. `repaired` removes inconsistencies, 
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Mapping
 from functools import cache
@@ -13,7 +14,6 @@ from typing import Any
 from environment.data import tables
 from environment.frameworks import framework as frameworks
 from environment.frameworks.framework import PARTIES, TIER_KEYS, Leaf, load_measures
-from experiments.designs.toml_text import toml_value
 from tests.support.dice import TINY, Dice
 
 type Clauses = dict[str, Any]
@@ -182,4 +182,4 @@ def text(clauses: Clauses, name: str) -> str:
     tiers = [key for key in TIER_KEYS if f"{key}.trigger" in clauses]
     named = head | {f"{tier}.name": f"Rung {tier[-1]}" for tier in tiers} | clauses
     assert all(re.fullmatch(r"[A-Za-z0-9_.]+", key) for key in named)
-    return "".join(f"{key} = {toml_value(value)}\n" for key, value in named.items())
+    return "".join(f"{key} = {json.dumps(value)}\n" for key, value in named.items())

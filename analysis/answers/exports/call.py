@@ -168,8 +168,6 @@ def _contents(key: str, source: str, folder: Path) -> object:
 
 def _for_reader(value: Any, reproduction: Reproduction) -> Any:
     """Return a captured argument as the reader types it, and add the files and classes it needs to `reproduction`."""
-    from experiments.designs.toml_text import toml_lines  # a call that writes no memo need not load studies
-
     match value:
         case Framework():
             return reproduction.framework(value)
@@ -179,7 +177,7 @@ def _for_reader(value: Any, reproduction: Reproduction) -> Any:
             return reproduction.scenario(source, content)
         case _Tables(stem, tables):
             settings = reproduction.settings(_for_reader(tables, reproduction))
-            return reproduction.add_file(stem, toml_lines(settings))
+            return reproduction.add_file(stem, settings)
         case _Data(name):
             reproduction.agents.append(name)
             return name

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import csv
 import io
-import json
-from collections.abc import Mapping
 from dataclasses import asdict
 from typing import Any
+
+import tomli_w
 
 from ceasefire.solvers.design.design_text import NOTE, beaten, sentence
 from ceasefire.solvers.design.objectives import NAMES, Evaluation, settings
@@ -23,31 +23,8 @@ DIGITS = ".10g"
 
 def framework_toml(framework: Framework, comment: str) -> str:
     """Return a framework as the text of a TOML file that starts with `comment`."""
-    table = frameworks.to_mapping(framework)
-    lines = [f"# {line}" for line in comment.splitlines()]
-    lines += [f"{key} = {_inline(table.pop(key))}" for key in ("name", "title", "summary", "binds")]
-    for name, part in table.items():
-        lines += ["", f"[{name}]"]
-        for key, value in part.items():
-            if key == "measures":
-                lines += [
-                    f"measures.{party} = {_inline(leaf)}" for party, leaf in value.items() if leaf["value"]
-                ]
-            else:
-                lines.append(f"{key} = {_inline(value)}")
-    return "\n".join(lines) + "\n"
-
-
-def _inline(value: Any) -> str:
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    if isinstance(value, str):
-        return json.dumps(value, ensure_ascii=False)
-    if isinstance(value, list):
-        return "[" + ", ".join(map(_inline, value)) + "]"
-    if isinstance(value, Mapping):
-        return "{ " + ", ".join(f"{key} = {_inline(inner)}" for key, inner in value.items()) + " }"
-    return repr(value)
+    heading = "".join(f"# {line}\n" for line in comment.splitlines())
+    return heading + tomli_w.dumps(frameworks.to_mapping(framework))
 
 
 def front_csv(result: SearchResult) -> str:
