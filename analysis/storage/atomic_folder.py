@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import shutil
 import uuid
 from collections.abc import Collection, Mapping
@@ -10,6 +9,7 @@ from pathlib import Path
 
 from environment.errors import BadInput
 from environment.support.platforms import flush_folder, move
+from environment.support.user_files import replacing
 from experiments.storage.copied_files import is_system_file
 from experiments.storage.layout import QUARANTINE
 
@@ -72,10 +72,8 @@ def place_whole(target: Path, files: Mapping[str, bytes], beside: Path, prefix: 
         for name, data in files.items():
             path = new / name
             path.parent.mkdir(parents=True, exist_ok=True)
-            with path.open("xb") as file:
+            with replacing(path) as file:
                 file.write(data)
-                file.flush()
-                os.fsync(file.fileno())
         if (target / QUARANTINE).is_dir():  # a copy, so that an interruption cannot lose it
             shutil.copytree(target / QUARANTINE, new / QUARANTINE, symlinks=True)
         try:

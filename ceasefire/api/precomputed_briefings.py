@@ -14,11 +14,12 @@ from analysis.storage.results_folder import ukraine_alone_frame
 from ceasefire.api.briefings import loopholes
 from environment.frameworks import framework as frameworks
 from environment.frameworks.names import UKRAINE_ACTS
+from environment.support.user_files import write_file
 from experiments.designs.design import FULL, Design, Group
 from experiments.designs.study import Study
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.running.progress import say
-from experiments.storage.journal import journal, write_whole
+from experiments.storage.journal import journal
 from experiments.sweep import design_of
 
 
@@ -70,5 +71,5 @@ def main(*names: str) -> None:
         for name in names or frameworks.shipped():
             study = shipped.precomputed_study(name, shipped.RUNS)
             briefing = Briefing(simulate(study, kept), Assessment(loopholes(scenario_of(study))))
-            write_whole(shipped.FOLDER / f"{name}.json", shipped.text_of(briefing))
+            write_file(shipped.FOLDER / f"{name}.json", shipped.text_of(briefing))
             say(f"Wrote {shipped.FOLDER / name}.json")

@@ -9,16 +9,17 @@ from __future__ import annotations
 
 import os
 import shutil
-import time
+import uuid
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
+from typing import BinaryIO
 
 from environment.errors import BadInput
-from environment.support.platforms import is_writable, move
+from environment.support.platforms import flush_folder, is_writable, move
 
 
 @dataclass
@@ -207,6 +208,33 @@ def write_files(given: object, files: Mapping[str, str | bytes], argument: str =
     return folder
 
 
+@contextmanager
+def replacing(target: Path, staging: Path | None = None) -> Iterator[BinaryIO]:
+    """Yield a new file that replaces `target` atomically when the block ends, and keeps its permissions.
+
+    The file is flushed to disk before it is renamed, so even a power cut leaves either the old or the new content.
+    If several processes write one file, the last wins.
+
+    Parameters
+    ----------
+    staging
+        The folder of the unfinished file, on the same file system; by default, that of `target`.
+    """
+    aside = (staging or target.parent) / f".unfinished.{uuid.uuid4().hex}.part"
+    try:
+        with aside.open("xb") as file:
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+        with suppress(OSError):
+            shutil.copymode(target, aside)
+        move(aside, target)
+    finally:
+        with suppress(OSError):
+            aside.unlink()
+    flush_folder(target.parent)
+
+
 def _real(path: Path) -> Path:
     return Path(os.path.realpath(path))  # unlike Path.resolve, this accepts a loop of links
 
@@ -253,20 +281,15 @@ def _reserve(path: Path, argument: str) -> None:
 
 
 def _replace(path: Path, content: str | bytes) -> None:
-    """Write a file beside its final place and rename it, keeping the permissions and any symbolic link to it."""
+    """Write a user's file atomically where its place allows that, keeping any symbolic link to it."""
     data = content.encode() if isinstance(content, str) else content
     target = _real(path)
     if _is_device(path) or not is_writable(target.parent):  # nothing can be renamed there
         path.write_bytes(data)
         return
-    aside = target.with_name(f".{os.getpid()}-{time.time_ns()}.part")
     try:
-        aside.write_bytes(data)
-        with suppress(OSError):
-            shutil.copymode(target, aside)
-        move(aside, target)
+        with replacing(target) as file:
+            file.write(data)
     except OSError as error:
         error.filename = str(path)
         raise
-    finally:
-        aside.unlink(missing_ok=True)

@@ -7,7 +7,6 @@ import json
 import os
 import re
 import shutil
-import uuid
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from itertools import islice
@@ -15,8 +14,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, FolderInUse
-from environment.support.platforms import flush_folder, move
-from environment.support.user_files import numbered, output_folder
+from environment.support.platforms import flush_folder
+from environment.support.user_files import numbered, output_folder, replacing
 from experiments.storage.checksums import (
     LedgerEntry,
     Scan,
@@ -216,26 +215,13 @@ def make_subfolders(folder: Path) -> None:
 def write_atomically(folder: Path, name: str, data: bytes) -> str:
     """Write a file in a results folder atomically, and return its SHA-256 digest.
 
-    The data is written to a temporary file, flushed and renamed. If several processes write one file, the last wins.
-
     Parameters
     ----------
     name
         Path inside the folder, with forward slashes.
     """
-    target = folder / name
-    aside = folder / TEMPORARY / f"{name.replace('/', '-')}.{uuid.uuid4().hex}.part"
-    try:
-        with aside.open("xb") as file:
-            file.write(data)
-            file.flush()
-            os.fsync(file.fileno())
-        move(aside, target)
-    except OSError:
-        with suppress(OSError):
-            aside.unlink(missing_ok=True)
-        raise
-    flush_folder(target.parent)
+    with replacing(folder / name, staging=folder / TEMPORARY) as file:
+        file.write(data)
     return hashlib.sha256(data).hexdigest()
 
 

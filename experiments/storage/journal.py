@@ -18,7 +18,6 @@ from typing import Any
 import platformdirs
 
 from environment.engine.sources import files_digest
-from environment.support.platforms import move
 from experiments.running.versions import CODE
 from packaging_support.names import folder_path
 
@@ -52,13 +51,6 @@ def journal(work: str) -> Iterator[Journal]:
     yield Journal(file)
     with suppress(OSError):
         file.unlink()
-
-
-def write_whole(path: Path, text: str) -> None:
-    """Write a text file atomically, so that an interruption leaves either the old or the new content."""
-    aside = path.with_name(f".{path.name}.part")
-    aside.write_text(text, "utf-8", newline="\n")
-    move(aside, path)
 
 
 def unfinished() -> Path:

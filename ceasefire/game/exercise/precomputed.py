@@ -29,8 +29,9 @@ from ceasefire.game.order_effects import (
 )
 from ceasefire.game.talks_game import ROUNDS, WEEKS_APART
 from ceasefire.game.treaties import MEASURES, RUNS, TREATIES, setting_of
+from environment.support.user_files import write_file
 from experiments.running.progress import bar
-from experiments.storage.journal import journal, write_whole
+from experiments.storage.journal import journal
 from experiments.versioning import earlier_versions
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from experiments.versioning.outdated import Key, current_key, describe
@@ -158,7 +159,7 @@ def renew(path: Path = FILE, runs: int = RUNS, count: int | None = None) -> None
                     shown.update()
         head = json.dumps({"key": _key(runs, count)._asdict(), "stakes": flexible, "firm_seed": firm})[:-1]
         entries = ",\n".join(f"{json.dumps(name)}:{_compact(facts[name])}" for name in sorted(facts))
-        write_whole(path, f'{head}, "facts": {{\n{entries}\n}}}}\n')
+        write_file(path, f'{head}, "facts": {{\n{entries}\n}}}}\n')
 
 
 def _compact(value: Any) -> str:

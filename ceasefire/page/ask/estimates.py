@@ -24,8 +24,9 @@ from ceasefire.page.ask.controls import CONTROLS, FURTHER_QUESTIONS, asked_by, c
 from ceasefire.page.ask.screen import ESTIMATES
 from ceasefire.page.estimates import ARMS, RUNS, Known, arms_of, as_json, compared
 from ceasefire.page.request import CeasefireRequest
+from environment.support.user_files import write_file
 from experiments.running.in_memory import RecentShards
-from experiments.storage.journal import journal, write_whole
+from experiments.storage.journal import journal
 from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 RATES = {"attacks": ATTACKS, "lesser": "lesser"}
@@ -105,7 +106,7 @@ def renew(path: Path = ESTIMATES, runs: int = RUNS, known: Known | None = None) 
                 table = compared(CeasefireRequest.parse(question), runs, known)
                 finished[key] = estimates_of(table, default, question.get("settings", {}).get("bad_faith", 0))
         content = {"key": _key(runs)._asdict(), "estimates": {key: finished[key] for key in asked}}
-        write_whole(path, json.dumps(content, separators=(",", ":")) + "\n")
+        write_file(path, json.dumps(content, separators=(",", ":")) + "\n")
 
 
 if __name__ == "__main__":

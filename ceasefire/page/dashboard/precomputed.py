@@ -22,8 +22,9 @@ from ceasefire.page.estimates import RUNS, arms_of, as_json, compared
 from ceasefire.page.replay.opening import opening_replication
 from ceasefire.page.request import CeasefireRequest
 from environment.log import STANCES
+from environment.support.user_files import write_file
 from experiments.running.in_memory import RecentShards
-from experiments.storage.journal import journal, write_whole
+from experiments.storage.journal import journal
 from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 RELIABILITIES = (0.0, 0.1, 0.2, 0.3, ASSUMED_RELIABILITY, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1.0)
@@ -104,7 +105,7 @@ def renew(path: Path = FILE, runs: int = RUNS) -> None:
                 table = compared(request_of(stance, reliability), runs, known)
                 finished[name] = point_of(table, assumed)
             content["curves"][stance][reliability] = finished[name]
-        write_whole(path, json.dumps(content, separators=(",", ":")) + "\n")
+        write_file(path, json.dumps(content, separators=(",", ":")) + "\n")
 
 
 if __name__ == "__main__":

@@ -19,7 +19,7 @@ from ceasefire.publishing.paper.plan import (
     PaperResults,
 )
 from environment.errors import BadInput
-from environment.support.platforms import move
+from environment.support.user_files import replacing
 from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance
@@ -95,19 +95,15 @@ def write_archive(results: PaperResults, file: Path) -> int:
     """Write a zip file of the results needed to rebuild the paper, and return its size in bytes."""
     check_archive(file)
     file.parent.mkdir(parents=True, exist_ok=True)
-    aside, home = file.with_name(f".{file.name}.part"), results.at_default().home.as_posix()
+    home = results.at_default().home.as_posix()
     provenance = read_provenance(results.folder(next(iter(results.plan.studies)))) or {}
     model, size = describe_model_version(provenance), f" --runs {results.runs}" if results.runs else ""
     readme = README.format(title=results.plan.title, model=model, folder=home, size=size)
-    try:
-        with zipfile.ZipFile(aside, "w", zipfile.ZIP_DEFLATED) as archive:
-            for name, data in [("README.txt", readme.encode()), *_archived(results)]:
-                entry = zipfile.ZipInfo(name, EPOCH)
-                entry.external_attr = 0o644 << 16
-                archive.writestr(entry, data, zipfile.ZIP_DEFLATED)
-        move(aside, file)
-    finally:
-        aside.unlink(missing_ok=True)
+    with replacing(file) as packed, zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:
+        for name, data in [("README.txt", readme.encode()), *_archived(results)]:
+            entry = zipfile.ZipInfo(name, EPOCH)
+            entry.external_attr = 0o644 << 16
+            archive.writestr(entry, data, zipfile.ZIP_DEFLATED)
     return file.stat().st_size
 
 
