@@ -41,7 +41,7 @@ def influences(plan: pd.DataFrame, before: pd.DataFrame) -> dict[str, dict[str, 
     for name, (treated, control) in {"ours": (plan, before), "plain": drawn}.items():
         above, below = compensated(treated, "violence"), compensated(control, "violence")
         found["effect"][name] = (above.mean() / below.mean() * below - above) / below.mean()
-        gap = war_risk(treated).values - war_risk(control).values
+        gap = war_risk(treated) - war_risk(control)
         found["war"][name] = gap - gap.mean()
     return found
 

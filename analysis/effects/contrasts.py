@@ -1,7 +1,7 @@
 """Compare a study's design points with monitoring only and with each other, correcting for multiple testing.
 
-Each comparison is reported as a difference of means, a ratio of means and a relative fall, with its own interval. The
-relative fall also gets a simultaneous interval. The p-values test whether two relative falls are equal. They are
+Each comparison is reported as a difference of means, a ratio of means and a relative fall, from the table of estimates.
+The relative fall also gets a simultaneous interval. The p-values test whether two relative falls are equal. They are
 corrected by Holm (1979), which controls the family-wise error rate, and by Benjamini and Hochberg (1995), which
 controls the false discovery rate.
 
@@ -23,25 +23,23 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.effects.panel import SCALES, Panel, paired_estimates
+from analysis.effects.panel import Panel, estimate_columns, matched, paired_estimates
 from analysis.estimation.estimates import (
     CONFIDENCE,
+    Estimate,
     Floats,
     Paired,
+    blank_unreliable,
     corrected_interval,
     hall_transform,
     skewness,
     t_quantile,
 )
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from experiments.running.progress import if_long
 
 CONTROL, PAIRS = "observe-only", "pairs"
 KINDS = (CONTROL, PAIRS)
-INFERENCES = (
-    "difference_low", "difference_high", "ratio_low", "ratio_high", "effect_low", "effect_high", "all_low", "all_high",
-    "p", "p_holm", "p_bh", "p_all",
-)  # fmt: skip
-"""The interval and p-value columns of `contrasts`, which are unreliable with few effective pairs."""
 LEAST_RESAMPLES, MOST_RESAMPLES = 2000, 10_000
 DRAW_BUDGET = 20_000_000
 """Budget of random draws that sets the number of bootstrap resamples. Simultaneous intervals need many."""
@@ -63,15 +61,15 @@ class SimultaneousIntervals:
     p: Floats
 
 
-def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
+def contrasts(table: Panel, estimates: OutcomeEstimates, kind: str = CONTROL) -> pd.DataFrame:
     """Return a table of comparisons with their intervals and corrected p-values.
 
     Parameters
     ----------
     table
         The runs.
-    outcome
-        The name of an outcome in the panel.
+    estimates
+        The estimates of an outcome in the panel.
     kind
         ``observe-only`` compares each design point with its monitoring-only baseline. ``pairs`` compares these results
         between every two design points.
@@ -85,42 +83,53 @@ def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
         The p-values are ``p, p_holm, p_bh`` and ``p_all``. The last matches the simultaneous interval and assumes
         nothing about tails, so prefer it to Holm's if endings are few.
 
-        ``deciding`` is the effective sample size. Below 10 pairs or 2 blocks, the row's intervals and p-values are
-        unreliable. Arms that are identical by construction have NaN p-values and do not count as a comparison.
+        ``deciding`` is the effective sample size. Below 10 pairs or 2 blocks, the row has no simultaneous interval
+        and no p-values. Identical arms have none either, and do not count as a comparison.
     """
-    points = range(len(table))
-    first: Sequence[int] = points
-    second_labels: str | list[str] = CONTROL
-    second_points: int | list[int] = -1  # the baseline is not a design point
-    scales = {name: paired_estimates(table, outcome, name) for name in SCALES}
+    influences = paired_estimates(table, estimates.outcome)
+    first: Sequence[int] = range(len(table))
     if kind == PAIRS:
-        pairs = list(pairwise(points) if len(points) > MOST_POINTS else combinations(points, 2))
-        first = [index for index, _ in pairs]
-        second = [index for _, index in pairs]
-        scales = {name: estimates.difference(first, second) for name, estimates in scales.items()}
+        places = list(pairwise(first) if len(first) > MOST_POINTS else combinations(first, 2))
+        first = [index for index, _ in places]
+        second = [index for _, index in places]
+        influences = influences.difference(first, second)
+        pairs = [(table.points[one], table.points[other]) for one, other in places]
+        differences = [estimates.difference_between(*pair) for pair in pairs]
+        ratios = [estimates.ratio_between(*pair) for pair in pairs]
+        effects = [estimates.effect_between([point], [other]) for point, other in pairs]
         second_labels = [table.labels[index] for index in second]
-        second_points = [table.points[index] for index in second]
-    effect = scales["effect"]
-    joint = simultaneous_intervals(effect)
-    return pd.DataFrame(
+        second_points = [other for _, other in pairs]
+    else:
+        differences = [estimates.difference(point) for point in table.points]
+        effects = [estimates.effect(point) for point in table.points]
+        ratios = [Estimate(1 - each.value, 1 - each.high, 1 - each.low) for each in effects]
+        second_labels = [CONTROL] * len(table)
+        second_points = [-1] * len(table)  # the baseline is not a design point
+    tested = matched(influences, effects)
+    joint = simultaneous_intervals(tested)
+    tests = {
+        "all_low": np.minimum(joint.low, [effect.low for effect in effects]),
+        "all_high": np.maximum(joint.high, [effect.high for effect in effects]),
+        **p_values(tested),
+        "p_all": joint.p,
+    }
+    rows = pd.DataFrame(
         {
             "first": [table.labels[index] for index in first],
             "second": second_labels,
             "point": [table.points[index] for index in first],
             "other": second_points,
-            "outcome": outcome,
+            "outcome": estimates.outcome,
             "pairs": table.size,
-            "deciding": effect.deciding,
-            **scales["difference"].columns("difference"),
-            **{name: np.exp(ends) for name, ends in scales["log_ratio"].columns("ratio").items()},
-            **effect.columns("effect"),
-            "error": effect.error,
-            "all_low": joint.low,
-            "all_high": joint.high,
-            **p_values(effect),
-            "p_all": joint.p,
+            "deciding": influences.deciding,
+            **estimate_columns("difference", differences),
+            **estimate_columns("ratio", ratios),
+            **estimate_columns("effect", effects),
+            "error": [effect.error for effect in effects],
+            **tests,
         }
     )
+    return blank_unreliable(rows, influences.deciding, tests, table.blocks)
 
 
 def p_values(each: Paired) -> dict[str, Floats]:

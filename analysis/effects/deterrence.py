@@ -1,26 +1,21 @@
-"""Estimate deterrence effects, their parts and the added risk of direct war from stored runs.
-
-Outcomes are adjusted for variance reduction (`analysis.estimation.residuals`). All estimates are paired: a replication
-counts only if it is complete in every arm of its design point.
+"""Tabulate the deterrence effects of a table of estimates, and split them into their parts.
 
 The arms are nested. A0 has monitoring only. In A1, Russia weighs the response when an opportunity arises, and in A2
 also when it reviews a violation. A3 is the full framework. The falls from each arm to the next are general deterrence,
-immediate deterrence and denial, which add up to the effect.
+immediate deterrence and denial, which add up to the effect. They use the replications that are complete in all four.
 """
 
 from __future__ import annotations
 
-import math
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
-from scipy import special
 
 from analysis.estimation.arms import blocks_of, common_replications
+from analysis.estimation.estimate_table import MONITORING_ONLY, EstimateTable
 from analysis.estimation.estimates import (
     CONFIDENCE,
     FEW,
@@ -31,12 +26,10 @@ from analysis.estimation.estimates import (
     Estimate,
     Floats,
     Paired,
-    block_sums,
-    clustered_estimate,
-    rare_event_interval,
 )
-from analysis.estimation.paired_runs import arms_by_point, effect_on
-from analysis.estimation.residuals import MOST_PER_EXCHANGE, WarRisk, adjusted_outcome, war_risk
+from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.paired_runs import arms_by_point
+from analysis.estimation.residuals import adjusted_outcome
 from analysis.formats.point_columns import joined, place_cells
 from analysis.formats.table_files import csv_text
 from analysis.wording.labels import improvement_sign
@@ -46,8 +39,6 @@ from experiments.designs.study import NESTED
 from experiments.running.progress import if_long
 
 if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
     from analysis.estimation.arms import Runs
     from experiments.designs.study import Study
 
@@ -96,75 +87,6 @@ def effect_part(
     return Paired.ratio(upper - lower, control).by_block(blocks).to_estimate(confidence, few)
 
 
-def added_risk(
-    treated: NDArray[np.bool_],
-    control: NDArray[np.bool_],
-    confidence: float = CONFIDENCE,
-    blocks: Blocks = None,
-) -> Estimate:
-    """Estimate the paired difference between two proportions, with the adjusted Wald interval.
-
-    One run is added to each of the two discordant cells, as Bonett and Price advise (2012, Journal of Educational and
-    Behavioral Statistics 37: 479-488), so the interval keeps its coverage with few or no events. With blocks, it is
-    widened by the design effect.
-
-    Parameters
-    ----------
-    treated, control
-        Whether the event occurred in each replication, under the framework and with monitoring only.
-    """
-    size = len(control)
-    if not size:
-        return NOTHING
-    only_treated = int(np.count_nonzero(treated & ~control))
-    only_control = int(np.count_nonzero(control & ~treated))
-    treated_share = (only_treated + 1) / (size + 2)
-    control_share = (only_control + 1) / (size + 2)
-    centre = treated_share - control_share
-    error = math.sqrt((treated_share + control_share - centre**2) / (size + 2))
-    pairs = Paired.mean(treated.astype(float) - control)
-    units = pairs.by_block(blocks)
-    widening = max(1.0, float(units.error / pairs.error)) if pairs.error > 0 else 1.0
-    half_width = float(special.ndtri(0.5 + confidence / 2)) * error * widening
-    difference = (only_treated - only_control) / size
-    low = max(-1.0, centre - half_width)
-    high = min(1.0, centre + half_width)
-    return clustered_estimate(Estimate(difference, low, high, error), units)
-
-
-def added_war_risk(
-    treated: WarRisk, control: WarRisk, confidence: float = CONFIDENCE, blocks: Blocks = None
-) -> Estimate:
-    """Estimate the risk of direct war under a framework minus that under its baseline, from paired runs.
-
-    For summed probabilities this is a difference of means with a skewness-corrected t interval. With fewer than `FEW`
-    effective pairs, a rare-event interval is used if one arm has no risk at all, and otherwise there is no interval.
-    For 0/1 indicators of war, it is `added_risk`.
-    """
-    treated_risks = treated.values
-    control_risks = control.values
-    if not treated.chances:
-        return added_risk(treated_risks > 0, control_risks > 0, confidence, blocks)
-    if len(treated_risks) < 2:
-        return NOTHING
-    if np.array_equal(treated_risks, control_risks) and treated_risks.any():
-        return Estimate(0.0, 0.0, 0.0, 0.0)
-    units = Paired.mean(treated_risks - control_risks).by_block(blocks)
-    difference = units.to_estimate(confidence)
-    has_riskless_arm = not control_risks.any() or not treated_risks.any()
-    lacks_interval = math.isnan(difference.low) or difference.error == 0
-    if lacks_interval or (has_riskless_arm and units.deciding < FEW):
-        low = high = math.nan
-        if has_riskless_arm and not units.too_few_blocks:
-            block_risks = block_sums(treated_risks + control_risks, blocks)
-            ends = rare_event_interval(block_risks, MOST_PER_EXCHANGE, confidence)
-            low, high = (end / len(treated_risks) for end in ends)
-        if control_risks.any():  # the risk is the baseline's, so the framework lowers it
-            low, high = -high, -low
-        difference = replace(difference, low=low, high=high)
-    return difference.within(-1.0, 1.0)
-
-
 def mean_difference(
     treated: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE, blocks: Blocks = None
 ) -> Estimate:
@@ -175,24 +97,27 @@ def mean_difference(
 
 
 def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:
-    """Estimate the effect at every design point, and return one row per outcome and point.
+    """Return `effects_in` for runs that have no table of estimates yet."""
+    return effects_in(EstimateTable(runs, parameters), runs, outcomes)
+
+
+def effects_in(table: EstimateTable, runs: pd.DataFrame, outcomes: Sequence[str]) -> pd.DataFrame:
+    """Return the effects in a table of estimates, with one row per outcome and design point.
 
     Parameters
     ----------
     runs
-        Runs as `experiments.storage.store.load` gives them.
-    parameters
-        The parameters varied; each has a column (`analysis.formats.point_columns.place_cells`).
+        The runs of the table, including any nested arms.
     outcomes
-        The primary one first. An effect above 0 is a fall.
+        Columns of the runs, the primary one first. An effect above 0 is a fall.
 
     Returns
     -------
     DataFrame
-        What `effect_file` takes, and also: `point`; intervals of the parts of the effect (``general_low`` ...);
-        `error` (Monte Carlo standard error of the effect); risks of direct war (`war`, `war_before`) and restricted
-        mean survival in days (`days`, `days_before`) under the framework and monitoring only; `days_gained` with
-        its interval. An estimate with fewer than `FEW` effective pairs has no interval.
+        A column for each swept parameter (`analysis.formats.point_columns.place_cells`), and ``point``; ``effect``
+        with ``low``, ``high`` and its standard ``error``; its parts with their intervals (``general_low`` ...); risks
+        of direct war (``war``, ``war_before``) and mean days in force (``days``, ``days_before``) under the framework
+        and monitoring only; and the differences ``direct_war_risk`` and ``days_gained`` with their intervals.
 
     Raises
     ------
@@ -207,20 +132,22 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
                 f"outcomes.{number}", outcome, ", ".join(allowed), where="study", nearest=suggestion
             )
     nested = [arm for arm in NESTED if arm in set(runs["arm"])]
-    paired_arms = {}
-    for point, arms in arms_by_point(runs, nested).items():
-        paired_runs = common_replications(list(arms.values()))
-        paired_arms[point] = dict(zip(arms, paired_runs, strict=True))
+    arms = arms_by_point(runs, nested)
     design = runs.drop_duplicates("point").set_index("point")
-    labels = {}
-    for point in paired_arms:
-        framework = str(design.at[point, "framework"])
-        settings = {key: design.at[point, key] for key in parameters}
-        labels[point] = {"framework": framework, **place_cells(settings)}
+    days = OutcomeEstimates(table, "days_survived")
+    shared_columns = {point: _time_and_risk(days, point) for point in arms}
     rows = []
     for outcome in outcomes:
-        for point, arms in if_long(paired_arms.items(), f"estimating effects on {outcome}", "point"):
-            rows.append({**labels[point], "outcome": outcome, **_effect_row(arms, outcome), "point": point})
+        estimates = OutcomeEstimates(table, outcome)
+        for point in if_long(arms, f"estimating effects on {outcome}", "point"):
+            settings = {key: design.at[point, key] for key in table.parameters}
+            row = {
+                "framework": str(design.at[point, "framework"]),
+                **place_cells(settings),
+                "outcome": outcome,
+            }
+            row |= _effect_columns(estimates.effect(point), arms[point], outcome)
+            rows.append(row | shared_columns[point] | {"point": point})
     return pd.DataFrame(rows)
 
 
@@ -268,37 +195,39 @@ def effect_csv(table: pd.DataFrame) -> str:
     return csv_text(effect_file(table))
 
 
-def days_gained(full: Runs, control: Runs) -> Estimate:
-    """Estimate the days that a framework adds to mean survival within the horizon."""
-    days, control_days = (adjusted_outcome(runs, "days_survived") for runs in (full, control))
-    return mean_difference(days, control_days, FEW, blocks=blocks_of(full))
-
-
-def _effect_row(arms: dict[str, Runs], outcome: str) -> dict[str, float]:
-    control = arms[OBSERVE_ONLY]
-    full = arms[FULL]
-    effect = effect_on(outcome, full, control)
-    wars = war_risk(full)
-    wars_before = war_risk(control)
-    blocks = blocks_of(full)
+def _effect_columns(effect: Estimate, arms: Mapping[str, Runs], outcome: str) -> dict[str, Any]:
+    """Return the columns of an effect and of its parts."""
+    paired, _ = common_replications([arms[FULL], arms[OBSERVE_ONLY]])
+    row = {"effect": effect.value, "low": effect.low, "high": effect.high}
+    row |= {"runs": len(paired["replication"]), "error": effect.error}
     parts = dict.fromkeys(PARTS, NOTHING)
-    if not math.isnan(effect.value) and all(arm in arms for arm in NESTED):
-        levels = [adjusted_outcome(arms[arm], outcome) for arm in (OBSERVE_ONLY, *NESTED)]
+    if effect.is_known and all(arm in arms for arm in NESTED):
+        nested_runs = common_replications([arms[arm] for arm in (OBSERVE_ONLY, *NESTED)])
+        levels = [adjusted_outcome(runs, outcome) for runs in nested_runs]
+        blocks = blocks_of(nested_runs[0])
         for part, (upper, lower) in zip(PARTS, pairwise(levels), strict=True):
             parts[part] = effect_part(upper, lower, control=levels[0], few=FEW, blocks=blocks)
-    days = adjusted_outcome(full, "days_survived")
-    days_before = adjusted_outcome(control, "days_survived")
-    gain = days_gained(full, control)
-    risk = added_war_risk(wars, wars_before, blocks=blocks)
-    samples = {"war": wars.values, "war_before": wars_before.values, "days": days, "days_before": days_before}
-    row = {"effect": effect.value, "low": effect.low, "high": effect.high}
-    row |= {"runs": len(days), "error": effect.error}
     for part, estimate in parts.items():
         row |= estimate.columns(part)
-    for name, values in samples.items():
-        row[name] = float(np.mean(values)) if len(values) else math.nan
-    row |= {"direct_war_risk": risk.value, "direct_war_low": risk.low, "direct_war_high": risk.high}
-    return row | {"days_gained": gain.value, "days_low": gain.low, "days_high": gain.high}
+    return row
+
+
+def _time_and_risk(days: OutcomeEstimates, point: int) -> dict[str, float]:
+    """Return the columns on the days in force and the risk of direct war, which all outcomes share."""
+    risk = days.added_war_risk(point)
+    gain = days.difference(point)
+    return {
+        "war": days.war_risk(point).value,
+        "war_before": days.war_risk(point, MONITORING_ONLY).value,
+        "days": days.level(point).value,
+        "days_before": days.level(point, MONITORING_ONLY).value,
+        "direct_war_risk": risk.value,
+        "direct_war_low": risk.low,
+        "direct_war_high": risk.high,
+        "days_gained": gain.value,
+        "days_low": gain.low,
+        "days_high": gain.high,
+    }
 
 
 def replications(study: Study, table: pd.DataFrame) -> int:

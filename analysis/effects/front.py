@@ -13,10 +13,10 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.contrasts import CHUNK, SEED
-from analysis.effects.deterrence import DIRECT_WAR, added_war_risk
-from analysis.effects.panel import Panel, paired_estimates
-from analysis.estimation.estimates import CONFIDENCE, Estimate, Floats, block_sums
-from analysis.estimation.residuals import WarRisk
+from analysis.effects.deterrence import DIRECT_WAR
+from analysis.effects.panel import Panel, estimate_columns
+from analysis.estimation.estimates import CONFIDENCE, Floats, block_sums, too_few_blocks
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.wording.labels import improvement_sign
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 RESAMPLES = 2000
 
 
-def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
+def pareto_front(table: Panel, estimates: OutcomeEstimates, seed: int = SEED) -> pd.DataFrame:
     """Return each design point's effect and added risk of direct war, and whether it is on the Pareto front.
 
     Returns
@@ -38,47 +38,36 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
         point without an effect is on no front, and its chance is nan. Calibrated runs are resampled in whole blocks;
         with too few blocks there are no chances.
     """
-    effect = paired_estimates(table, outcome)
-    low, high = effect.interval()
-    risks = _added_war_risks(table)
+    outcome = estimates.outcome
+    effects = [estimates.effect(point) for point in table.points]
+    risks = [estimates.added_war_risk(point) for point in table.points]
+    effect = np.array([estimate.value for estimate in effects])
     risk = np.array([estimate.value for estimate in risks])
     front_chance, dominance_chance = _bootstrap_front(table, outcome, seed)
-    if effect.too_few_blocks:
+    if too_few_blocks(table.blocks):
         front_chance = np.full_like(front_chance, math.nan)
         dominance_chance = np.full_like(dominance_chance, math.nan)
-    has_effect = np.isfinite(effect.value)
+    has_effect = np.isfinite(effect)
     beaten_by = []
     for point in range(len(table)):
         better_points = np.flatnonzero(dominance_chance[:, point] >= CONFIDENCE)
         beaten_by.append("; ".join(table.labels[better] for better in better_points))
-    improvement = improvement_sign(outcome) * effect.value
+    improvement = improvement_sign(outcome) * effect
     dominance = dominates(improvement[None], risk[None])[0]  # the runs are a single sample
     is_dominated = dominance.any(axis=0)
     return pd.DataFrame(
         {
             "point": table.points,
             "label": table.labels,
-            "effect": effect.value,
-            "low": low,
-            "high": high,
-            "risk": risk,
-            "risk_low": [estimate.low for estimate in risks],
-            "risk_high": [estimate.high for estimate in risks],
+            "effect": effect,
+            "low": [estimate.low for estimate in effects],
+            "high": [estimate.high for estimate in effects],
+            **estimate_columns("risk", risks),
             "on_front": has_effect & ~is_dominated,
             "chance": np.where(has_effect, front_chance, np.nan),
             "beaten_by": beaten_by,
         }
     )
-
-
-def _added_war_risks(panel: Panel) -> list[Estimate]:
-    """Estimate the risk of direct war that the framework adds at each design point."""
-    risks = []
-    for treated, control in zip(panel.treated[DIRECT_WAR].T, panel.control[DIRECT_WAR].T, strict=True):
-        treated_risk = WarRisk(treated, panel.compensated)
-        control_risk = WarRisk(control, panel.compensated)
-        risks.append(added_war_risk(treated_risk, control_risk, blocks=panel.blocks))
-    return risks
 
 
 def dominates(effect: Floats, risk: Floats) -> NDArray[np.bool_]:

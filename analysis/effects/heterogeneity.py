@@ -18,13 +18,14 @@ import pandas as pd
 from scipy import special
 
 from analysis.effects.contrasts import SEED, p_values
-from analysis.effects.panel import Panel, numeric_values, paired_estimates
+from analysis.effects.panel import Panel, matched, numeric_values, paired_estimates
 from analysis.estimation.estimates import (
     FEW,
     Floats,
     Paired,
     blank_unreliable,
 )
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -190,7 +191,7 @@ def _orthogonal(design: Floats) -> Floats:
     return basis
 
 
-def interactions(table: Panel, outcome: str) -> pd.DataFrame:
+def interactions(table: Panel, estimates: OutcomeEstimates) -> pd.DataFrame:
     """Estimate interactions between swept parameters as differences in differences of the effect.
 
     Returns
@@ -201,7 +202,6 @@ def interactions(table: Panel, outcome: str) -> pd.DataFrame:
         much more the effect changes along the first parameter at the second's later value than at its earlier
         one; null: 0) with ``low, high``, and ``p, p_holm, p_bh`` over all rows.
     """
-    effect = paired_estimates(table, outcome)
     names = list(table.values.columns)
     rows: list[dict[str, Any]] = []
     weights: list[Floats] = []
@@ -216,11 +216,19 @@ def interactions(table: Panel, outcome: str) -> pd.DataFrame:
                 weights.append(weight)
     if not rows:
         return pd.DataFrame()
-    estimates = effect.combined(np.column_stack(weights))
-    low, high = estimates.interval()
-    numbers = {"interaction": estimates.value, "low": low, "high": high, **p_values(estimates)}
-    tested = pd.DataFrame(rows).assign(**numbers)
-    return blank_unreliable(tested, estimates.deciding, numbers.keys() - {"interaction"}, table.blocks)
+    numbers = np.array(table.points)
+    found = [
+        estimates.effect_between(numbers[each > 0].tolist(), numbers[each < 0].tolist()) for each in weights
+    ]
+    influences = paired_estimates(table, estimates.outcome).combined(np.column_stack(weights))
+    tests = p_values(matched(influences, found))
+    tested = pd.DataFrame(rows).assign(
+        interaction=[each.value for each in found],
+        low=[each.low for each in found],
+        high=[each.high for each in found],
+        **tests,
+    )
+    return blank_unreliable(tested, influences.deciding, tests, table.blocks)
 
 
 def _grid_cells(

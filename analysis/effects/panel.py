@@ -1,14 +1,15 @@
 """Arrange a sweep's runs as a panel of replications by design points.
 
 With the influences of all points side by side (`analysis.estimation.estimates.Paired`), any difference, sum or test of
-several effects accounts for the covariance from common random numbers.
+several effects accounts for the covariance from common random numbers. A panel serves only tests and bootstraps; the
+estimates beside them come from the table of estimates (`analysis.estimation.outcome_estimates`).
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -18,8 +19,10 @@ from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimation.arms import BLOCK_COLUMN, blocks_of, common_replications
 from analysis.estimation.estimates import (
     Blocks,
+    Estimate,
     Floats,
     Paired,
+    corrected_interval,
 )
 from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
@@ -35,8 +38,6 @@ if TYPE_CHECKING:
     from analysis.estimation.arms import Runs
 
 DAYS = "days_survived"
-SCALES = ("difference", "log_ratio", "effect")
-"""The scales of comparison: difference of means, logarithm of their ratio, and 1 minus their ratio."""
 IDENTITY_COLUMNS = (
     "framework", "scenario", "arm", "point", "baseline", "replication", "seed", "status", "error", "command",
     PARAMETER_SET, BLOCK_COLUMN,
@@ -135,7 +136,7 @@ def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
     columns = {}
     for name in names:
         columns[name] = np.column_stack([adjusted_outcome(rows, name) for rows in arms])
-    columns[DIRECT_WAR] = np.column_stack([war_risk(rows).values for rows in arms])
+    columns[DIRECT_WAR] = np.column_stack([war_risk(rows) for rows in arms])
     return columns
 
 
@@ -146,31 +147,41 @@ def numeric_values(values: pd.Series) -> pd.Series:
     return pd.to_numeric(objects.mask(is_text), errors="coerce")
 
 
-def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paired:
-    """Compare an outcome at every design point with monitoring only, on one of the `SCALES`.
+def paired_estimates(table: Panel, outcome: str) -> Paired:
+    """Return the effect on an outcome at every design point, with the influences that joint tests need.
 
-    Identical arms give exactly 0. A ratio is NaN if the baseline mean is not positive, and its logarithm if either mean
-    is not. If the outcome is 0 in every run under the framework, the effect is 1 and its error is NaN. Calibrated runs
-    have one influence per block.
+    Identical arms give exactly 0, and a baseline mean that is not positive gives NaN. If the outcome is 0 in every run
+    under the framework, the effect is 1 and its error is NaN. Calibrated runs have one influence per block.
     """
     treated = table.treated[outcome]
     control = table.control[outcome]
-    upper_bounds = np.full(len(table), math.inf)
-    if scale == "difference":
-        comparison = Paired.mean(treated) - Paired.mean(control)
-    elif scale == "log_ratio":
-        treated_mean = treated.mean(axis=0)
-        control_mean = control.mean(axis=0)
-        with np.errstate(divide="ignore", invalid="ignore"):
-            both_positive = (treated_mean > 0) & (control_mean > 0)
-            log_ratio = np.where(both_positive, np.log(treated_mean / control_mean), math.nan)
-            comparison = Paired(log_ratio, treated / treated_mean - control / control_mean)
-    else:
-        fall = 1 - Paired.ratio(treated, control)
-        comparison = Paired(fall.value, np.where(treated.any(axis=0), fall.influence, math.nan))
-        never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
-        upper_bounds[never_negative] = 1.0  # a non-negative outcome can fall by at most 100%
+    fall = 1 - Paired.ratio(treated, control)
+    never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
+    upper_bounds = np.where(never_negative, 1.0, math.inf)  # such an outcome can fall by at most 100%
     is_identical = np.all(treated == control, axis=0)
-    values = np.where(is_identical, 0.0, comparison.value)
-    influence = np.where(is_identical, 0.0, comparison.influence)
-    return Paired(values, influence, upper_bounds).by_block(table.blocks)
+    values = np.where(is_identical, 0.0, fall.value)
+    influence = np.where(treated.any(axis=0), fall.influence, math.nan)
+    return Paired(values, np.where(is_identical, 0.0, influence), upper_bounds).by_block(table.blocks)
+
+
+def matched(influences: Paired, estimates: Sequence[Estimate]) -> Paired:
+    """Return some estimates of the table with the `influences` of the same comparisons in a panel.
+
+    Each comparison's influences are scaled so that its interval ends where the estimate's does on the side of zero.
+    A test of no effect then agrees with the printed interval. An estimate without an interval cannot be tested.
+    """
+    values, low, high = np.array([(each.value, each.low, each.high) for each in estimates]).reshape(-1, 3).T
+    below, above = corrected_interval(np.zeros(len(values)), influences.influence)
+    with np.errstate(divide="ignore", invalid="ignore"):
+        factors = np.where(values > 0, (low - values) / below, (high - values) / above)
+    factors = np.where(influences.error == 0, 1.0, factors)
+    return replace(influences, value=values, influence=factors * influences.influence)
+
+
+def estimate_columns(name: str, estimates: Sequence[Estimate]) -> dict[str, list[float]]:
+    """Return the values and intervals of some estimates under the keys ``name``, ``name_low`` and ``name_high``."""
+    return {
+        name: [each.value for each in estimates],
+        f"{name}_low": [each.low for each in estimates],
+        f"{name}_high": [each.high for each in estimates],
+    }

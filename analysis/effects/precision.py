@@ -8,6 +8,7 @@ s, which does not assume normality.
 from __future__ import annotations
 
 import math
+from itertools import pairwise
 
 import numpy as np
 import pandas as pd
@@ -22,6 +23,7 @@ from analysis.estimation.estimates import (
     Floats,
     t_quantile,
 )
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 
 POWER = 0.8
 """The conventional statistical power (Cohen 1988)."""
@@ -106,7 +108,7 @@ def detectable_difference(influence: Floats, runs: int | None = None, block: flo
     return z_sum * float(np.std(influence, ddof=1)) / math.sqrt(size)
 
 
-def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
+def precision_table(table: Panel, estimates: OutcomeEstimates, width: float) -> pd.DataFrame:
     """Return the runs needed at each design point, and the smallest detectable difference from the next point.
 
     Returns
@@ -117,16 +119,17 @@ def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
         ``step_needed`` (pairs for an interval of it that is `wanted` wide), ``detectable`` (at these pairs, with
         a power of `POWER`).
     """
-    effect = paired_estimates(table, outcome)
-    low, high = effect.interval()
+    effects = [estimates.effect(point) for point in table.points]
+    steps = [estimates.effect_between([later], [point]).value for point, later in pairwise(table.points)]
+    effect = paired_estimates(table, estimates.outcome)
     step_influences = np.diff(effect.influence).T
     pairs_per_block = table.size / max(1, len(effect.influence))
     columns = {
         "point": table.points,
         "label": table.labels,
         "pairs": table.size,
-        "effect": effect.value,
-        "width": high - low,
+        "effect": [each.value for each in effects],
+        "width": [each.high - each.low for each in effects],
         "wanted": width,
     }
     needed = [
@@ -137,7 +140,7 @@ def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
     detectable = [detectable_difference(influence) for influence in step_influences]
     # The last design point has no next one to be compared with.
     return rows.assign(
-        step=[*np.diff(effect.value), math.nan],
+        step=[*steps, math.nan],
         step_needed=[*step_needed, math.nan],
         detectable=[*detectable, math.nan],
     )

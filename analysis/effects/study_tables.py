@@ -6,30 +6,26 @@ Older results folders give only the quantities that their columns allow.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
 from analysis.effects.deterrence import as_improvements
-from analysis.estimation.arms import common_replications
 from analysis.estimation.estimate_table import (
-    CALIBRATED,
     MONITORING_ONLY,
     OWN,
     UKRAINE_ALONE,
     EstimateTable,
-    ukraine_alone_by_point,
 )
 from analysis.estimation.estimates import NOTHING, Estimate
-from analysis.estimation.estimators import difference, has_quantity
-from analysis.estimation.paired_runs import arms_by_point, effect_on
-from analysis.estimation.quantities import COMMITMENTS_KEPT, HEADLINE, HOLDS, QUANTITIES
+from analysis.estimation.estimators import has_quantity
+from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HEADLINE, HOLDS, WAR
 from analysis.estimation.quantity_text import UNMEANT, describe_ceasefires
 from analysis.formats.point_columns import place_cells
-from analysis.formats.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
+from analysis.formats.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
 from analysis.formats.released_keys import LIKELY_ROWS as LIKELY_ROWS
 from analysis.formats.table_files import cell
 from analysis.wording.labels import improvement_sign
@@ -41,7 +37,6 @@ from experiments.settings.violators import LOSS, violator_at
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:
-    from analysis.estimation.arms import Runs
     from experiments.designs.study import Study
 
 
@@ -169,42 +164,24 @@ PAIRS = "runs_ukraine_acts"
 COMPARED_QUANTITIES = (HOLDS, "attacks")
 
 
-def _paired(runs: pd.DataFrame, without_partners: pd.DataFrame | None) -> Iterator[tuple[int, list[Runs]]]:
-    """Yield each design point with its paired runs under the framework, with Ukraine alone and monitoring only."""
-    arms = {} if without_partners is None else arms_by_point(runs)
-    for point, ukraine_alone in ukraine_alone_by_point(without_partners):
-        if point in arms:
-            yield point, common_replications([arms[point][FULL], ukraine_alone, arms[point][OBSERVE_ONLY]])
-
-
 def effect_columns(
-    effects: pd.DataFrame,
-    runs: pd.DataFrame,
-    acts: pd.DataFrame | None,
-    neutral: tuple[str, ...] = (),
+    effects: pd.DataFrame, table: EstimateTable, neutral: tuple[str, ...] = ()
 ) -> pd.DataFrame:
     """Return columns that divide each effect between Ukraine and its partners. Positive values are improvements.
 
     ``improvement`` compares the framework with monitoring only, ``partners`` compares it with Ukraine alone, and
     ``ukraine_acts`` compares Ukraine alone with monitoring only. Each has ``_low`` and ``_high``.
     The `neutral` outcomes have no better direction: they get no ``improvement``, and the other two are reductions.
-    `acts` has the runs in which Ukraine acts alone.
     """
-    paired = dict(_paired(runs, acts))
+    by_outcome = {outcome: OutcomeEstimates(table, outcome) for outcome in set(effects["outcome"])}
     rows = []
     for point, outcome in zip(effects["point"], effects["outcome"], strict=True):
-        estimates = dict.fromkeys(("partners", "ukraine_acts"), NOTHING)
-        if point in paired and all(outcome in arm for arm in paired[point]):
-            full, ukraine_alone, monitoring_only = paired[point]
-            estimates = {
-                "partners": effect_on(outcome, full, ukraine_alone),
-                "ukraine_acts": effect_on(outcome, ukraine_alone, monitoring_only),
-            }
         sign = improvement_sign(outcome)
-        row: dict[str, float] = {}
-        for name, estimate in estimates.items():
-            row |= estimate.times(sign).columns(name)
-        rows.append(row)
+        partners = by_outcome[outcome].effect(point, baseline=UKRAINE_ALONE)
+        ukraine_alone = by_outcome[outcome].effect(point, arm=UKRAINE_ALONE)
+        rows.append(
+            partners.times(sign).columns("partners") | ukraine_alone.times(sign).columns("ukraine_acts")
+        )
     names = {"effect": "improvement", "low": "improvement_low", "high": "improvement_high"}
     improvements = as_improvements(effects)[list(names)].rename(columns=names)
     improvements.loc[effects["outcome"].isin(neutral)] = float("nan")
@@ -247,46 +224,22 @@ MOST_COMPARED = 12
 """Maximum number of design points for which all pairs are compared. Above it, only consecutive points are."""
 COLUMNS = (
     "first", "second", "point", "other", "quantity", "difference", "difference_low", "difference_high",
-    "best", "best_low", "best_high", "likely_low", "likely_high",
+    "likely_low", "likely_high",
 )  # fmt: skip
 
 
-def differences_view(
-    table: EstimateTable, study: Study, stored: Callable[[str, int, int], Estimate]
-) -> pd.DataFrame:
-    """Return one row for each pair of design points and each quantity: the first point minus the second.
-
-    ``difference`` is the estimate from the runs, with its Monte Carlo interval. ``best`` is the posterior mean, and
-    ``likely_low`` and ``likely_high`` are its 90% interval. For calibrated runs ``best`` equals ``difference``. For
-    runs at fixed parameters it comes from `stored`, given the quantity and the two points.
-    """
+def differences_view(table: EstimateTable, study: Study) -> pd.DataFrame:
+    """Return one row for each pair of design points and each main quantity: the first point minus the second."""
     labels = [", ".join(map(cell, row.values())) for row in study.rows()]
     points = table.points
     pairs = pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2)
     rows = []
     for point, other in pairs:
-        first_arm = points[point].arms[OWN]
-        second_arm = points[other].arms[OWN]
-        for key in LEVELS:
-            full_estimate = difference(key, first_arm, second_arm)
-            estimate = full_estimate.bare
-            if full_estimate.is_known:
-                has_events = any(QUANTITIES[key].amount(arm).any() for arm in (first_arm, second_arm))
-                if not has_events:  # the runs cannot tell how rare the event is, so there is no interval
-                    estimate = replace(NOTHING, value=estimate.value)
-            row: dict[str, Any] = {
-                "first": labels[point],
-                "second": labels[other],
-                "point": point,
-                "other": other,
-            }
+        for key in (HOLDS, ATTACKS, WAR):
+            estimate = table.between(key, point, other)
+            row = {"first": labels[point], "second": labels[other], "point": point, "other": other}
             row |= {"quantity": key, **estimate.columns("difference")}
-            if table.basis == CALIBRATED:
-                best = replace(estimate, p05=full_estimate.p05, p95=full_estimate.p95)
-            else:
-                best = stored(key, point, other)
-            row |= best.columns("best") | {"likely_low": best.p05, "likely_high": best.p95}
-            rows.append(row)
+            rows.append(row | {"likely_low": estimate.p05, "likely_high": estimate.p95})
     return pd.DataFrame(rows, columns=COLUMNS)
 
 

@@ -10,7 +10,6 @@ residuals, and estimates then use their raw outcomes.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -56,28 +55,11 @@ def adjusted_outcome(runs: Runs, name: str) -> Floats:
     return values
 
 
-@dataclass(frozen=True)
-class WarRisk:
-    """The risk of direct war in each run.
-
-    Parameters
-    ----------
-    values
-        One value per run.
-    chances
-        True if each value is the sum of the probabilities of war at the run's exchanges of fire. False if it is 1 for a
-        run that ended in direct war and 0 otherwise.
-    """
-
-    values: Floats
-    chances: bool
-
-
-def war_risk(runs: Runs) -> WarRisk:
+def war_risk(runs: Runs) -> Floats:
     """Return each run's risk of direct war: summed probabilities if stored, otherwise a 0/1 indicator."""
-    if has_residuals(runs):
-        return WarRisk(np.asarray(runs[WAR_RISK], np.float64), True)
-    return WarRisk(np.asarray(np.asarray(runs[ENDING]) == "direct_war", np.float64), False)
+    if WAR_RISK in runs:
+        return np.nan_to_num(np.asarray(runs[WAR_RISK], np.float64))
+    return np.asarray(np.asarray(runs[ENDING]) == "direct_war", np.float64)
 
 
 def adjusted_survival(runs: Runs) -> Floats:

@@ -11,7 +11,13 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from analysis.estimation.arms import YEAR, Arm
-from analysis.estimation.residuals import YEAR_RESIDUAL, adjusted_outcome, adjusted_survival, has_residuals
+from analysis.estimation.residuals import (
+    YEAR_RESIDUAL,
+    adjusted_outcome,
+    adjusted_survival,
+    has_residuals,
+    war_risk,
+)
 
 if TYPE_CHECKING:
     from analysis.estimation.arms import Floats
@@ -28,6 +34,12 @@ def column_total(names: Sequence[str], arm: Arm) -> Floats:
     """Return the sum of some columns."""
     columns = [arm.column(name) for name in names]
     total: Floats = np.sum(columns, axis=0)
+    return total
+
+
+def adjusted_total(column: str, arm: Arm) -> Floats:
+    """Return a column minus its residual, if it has one, with 0 for missing values."""
+    total: Floats = np.nan_to_num(adjusted_outcome(arm.runs, column))
     return total
 
 
@@ -88,9 +100,7 @@ def adjusted_collapse(arm: Arm) -> Floats:
 
 def direct_war_risk(arm: Arm) -> Floats:
     """Return the summed probabilities of direct war or, if these were not stored, a 0/1 indicator of war."""
-    if "war_risk" in arm.runs:
-        return arm.column("war_risk")
-    return arm.ended("direct_war")
+    return war_risk(arm.runs)
 
 
 def initial_preference(option: str, arm: Arm) -> Floats:

@@ -178,7 +178,7 @@ def _clustered(row: dict[Any, Any], frame: pd.DataFrame, block: int) -> dict[Any
     rows = np.asarray(full["replication"]) // block
     treated, control = (adjusted_outcome(arm, row["outcome"]) for arm in (full, base))
     effect = clustered_fall(treated, control, rows, bounded=row["outcome"] in RESIDUALS)
-    wars = [war_risk(arm).values for arm in (full, base)]
+    wars = [war_risk(arm) for arm in (full, base)]
     war = clustered_mean(wars[0], wars[1], rows)
     survived = [adjusted_outcome(arm, "days_survived") for arm in (full, base)]
     days = clustered_mean(survived[0], survived[1], rows)

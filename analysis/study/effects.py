@@ -6,11 +6,11 @@ from functools import cached_property
 
 import pandas as pd
 
-from analysis.effects.contrasts import CONTROL, INFERENCES, KINDS, contrasts
-from analysis.effects.deterrence import effect_rows
+from analysis.effects.contrasts import CONTROL, KINDS, contrasts
+from analysis.effects.deterrence import effects_in
 from analysis.effects.front import pareto_front
 from analysis.effects.heterogeneity import HypothesisTest, effect_slopes, homogeneity_test, interactions
-from analysis.effects.panel import outcomes_in, paired_estimates
+from analysis.effects.panel import outcomes_in
 from analysis.effects.precision import precision_table
 from analysis.effects.reach import ATTACKS, reach_table, response_curves
 from analysis.effects.reach_text import HALF
@@ -18,7 +18,7 @@ from analysis.effects.study_tables import (
     append_columns,
     effect_columns,
 )
-from analysis.estimation.estimates import blank_unreliable
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.vocabulary import column_of, vocabulary
 from analysis.formats.point_columns import with_parameters
 from analysis.study.runs import StudyRuns
@@ -33,14 +33,12 @@ class EffectAnalyses(StudyRuns):
     @cached_property
     def primary(self) -> pd.DataFrame:
         """The effects on the primary outcome, one row per design point."""
-        return effect_rows(self.core_runs, self.parameters, self.outcomes[:1])
+        return effects_in(self.table, self.core_runs, self.outcomes[:1])
 
     @cached_property
     def all_effects(self) -> pd.DataFrame:
         """The effects on all outcomes of the study."""
-        return (
-            effect_rows(self.core_runs, self.parameters, self.outcomes) if self.outcomes[1:] else self.primary
-        )
+        return effects_in(self.table, self.core_runs, self.outcomes) if self.outcomes[1:] else self.primary
 
     @cached_property
     def drawn(self) -> pd.DataFrame:
@@ -49,7 +47,7 @@ class EffectAnalyses(StudyRuns):
 
     def partner_effects(self, effects: pd.DataFrame) -> pd.DataFrame:
         """Return further columns for rows of `all_effects`: the effect of Ukraine alone, and the effect over it."""
-        return effect_columns(effects, self.core_runs, self.without_partners, self.reported_outcomes)
+        return effect_columns(effects, self.table, self.reported_outcomes)
 
     def attacks_halved(self) -> pd.DataFrame:
         """Return the value of each swept numeric parameter at which major attacks fall by half; see `reach`."""
@@ -100,13 +98,10 @@ class EffectAnalyses(StudyRuns):
         >>> bool((effects["improvement"] == -effects["effect"]).all())
         True
         """
-        outcome = None if outcome is None else self._outcome(outcome)
-        runs = self.core_runs if outcome is None or outcome in self.outcomes else self.runs
-        table = effect_rows(runs, self.parameters, self.outcomes if outcome is None else (outcome,))
-        ukraine_alone = self.without_partners
-        if outcome and ukraine_alone is not None and outcome not in ukraine_alone and self._reread:
-            ukraine_alone = self._reread(outcome)[1]
-        more = effect_columns(table, runs, ukraine_alone, self.reported_outcomes)
+        outcomes = self.outcomes if outcome is None else (self._outcome(outcome),)
+        runs, estimates = self._runs_with(outcomes[0])
+        table = effects_in(estimates, runs, outcomes)
+        more = effect_columns(table, estimates, self.reported_outcomes)
         labels = table["outcome"].map(effect_label)
         return append_columns(with_parameters(table, self.study), more).assign(effect_label=labels)
 
@@ -140,13 +135,8 @@ class EffectAnalyses(StudyRuns):
         """
         if kind not in KINDS:
             raise BadInput("kind", kind, " or ".join(KINDS), nearest=nearest(kind, KINDS))
-        table = contrasts(self.panel(outcome), self._outcome(outcome), kind)
-        return with_parameters(
-            blank_unreliable(
-                table, table["deciding"].to_numpy(float), INFERENCES, self.panel(outcome).blocks
-            ),
-            self.study,
-        ).assign(effect_label=effect_label(self._outcome(outcome)))
+        table = contrasts(self.panel(outcome), self._estimates_of(outcome), kind)
+        return with_parameters(table, self.study).assign(effect_label=effect_label(self._outcome(outcome)))
 
     def homogeneity_test(self, outcome: str | None = None) -> HypothesisTest:
         """Test whether the effect is equal at all design points.
@@ -213,7 +203,7 @@ class EffectAnalyses(StudyRuns):
         >>> len(results.interactions())  # one parameter has nothing to interact with
         0
         """
-        return interactions(self.panel(outcome), self._outcome(outcome))
+        return interactions(self.panel(outcome), self._estimates_of(outcome))
 
     @plain_arguments
     def reach(self, target: float = 0.5, outcome: str | None = None) -> pd.DataFrame:
@@ -290,7 +280,7 @@ class EffectAnalyses(StudyRuns):
         True
         """
         return with_parameters(
-            precision_table(self.panel(outcome), self._outcome(outcome), width), self.study
+            precision_table(self.panel(outcome), self._estimates_of(outcome), width), self.study
         )
 
     def front(self, outcome: str | None = None) -> pd.DataFrame:
@@ -314,7 +304,10 @@ class EffectAnalyses(StudyRuns):
         >>> results.front()["on_front"].any().item()
         True
         """
-        table, name = self.panel(outcome), self._outcome(outcome)
-        pairs = paired_estimates(table, name).deciding
-        front = blank_unreliable(pareto_front(table, name), pairs, ("low", "high"), table.blocks)
-        return with_parameters(front, self.study).assign(effect_label=effect_label(name))
+        front = pareto_front(self.panel(outcome), self._estimates_of(outcome))
+        return with_parameters(front, self.study).assign(effect_label=effect_label(self._outcome(outcome)))
+
+    def _estimates_of(self, outcome: str | None) -> OutcomeEstimates:
+        name = self._outcome(outcome)
+        _, table = self._runs_with(name)
+        return OutcomeEstimates(table, name)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from functools import cached_property, partial
+from functools import cached_property
 
 import pandas as pd
 
@@ -15,7 +15,7 @@ from analysis.effects.study_tables import (
 )
 from analysis.estimation.estimate_table import CALIBRATED
 from analysis.formats.point_columns import with_parameters
-from analysis.storage.likely import Gain, gains_in, posterior_table, stored_difference
+from analysis.storage.likely import Gain, gains_in, posterior_table
 from analysis.study.runs import StudyRuns
 from experiments.storage.layout import LIKELY
 
@@ -98,5 +98,4 @@ class LevelTables(StudyRuns):
         >>> results.differences()[["first", "second", "quantity"]].iloc[0].tolist()
         ['0', '0.5', 'holds']
         """
-        earlier = partial(stored_difference, self.gains)
-        return with_parameters(differences_view(self.table, self.study, earlier), self.study)
+        return with_parameters(differences_view(self.table, self.study), self.study)

@@ -79,7 +79,7 @@ def test_frames_are_tidy_and_agree_with_the_runs(results):
 def test_no_response_is_no_effect_in_every_frame(results):
     table = results.contrasts()
     none = table[table["first"].str.startswith("0,")]
-    assert (none[["effect", "all_low", "all_high"]] == 0).all(axis=None) and none["p"].isna().all()
+    assert (none[["effect", "difference"]] == 0).all(axis=None) and none["p"].isna().all()
 
 
 @pytest.mark.slow

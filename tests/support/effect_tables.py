@@ -8,6 +8,8 @@ import pandas as pd
 
 from analysis.effects.deterrence import effect_rows
 from analysis.effects.study_tables import headline_rows
+from analysis.estimation.estimate_table import EstimateTable
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.formats.point_columns import joined
 
 
@@ -17,3 +19,15 @@ def estimate_effects(*given: Any, **named: Any) -> pd.DataFrame:
 
 def headline_table(*given: Any, **named: Any) -> pd.DataFrame:
     return joined(headline_rows(*given, **named))
+
+
+def estimates_of(panel, outcome="violence"):
+    """Return the estimates of the runs that a panel at fixed parameters holds."""
+    frames = []
+    for place, point in enumerate(panel.points):
+        for arm, columns in (("full", panel.treated), ("observe-only", panel.control)):
+            runs = {"days_survived": 365.0} | {name: values[:, place] for name, values in columns.items()}
+            runs |= {"replication": panel.replications, "war_risk": runs["direct_war"], "ending": "survived"}
+            frames.append(pd.DataFrame(runs).assign(arm=arm, point=point, baseline=point))
+    runs = pd.concat(frames).assign(framework="f", status="done")
+    return OutcomeEstimates(EstimateTable(runs, ()), outcome)

@@ -329,7 +329,7 @@ def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
     if len(arms) < len(coalitions(measures, ())):
         return
     violence = {case: adjusted_outcome(arm.runs, "violence") for case, arm in arms.items()}
-    war = {case: war_risk(arm.runs).values for case, arm in arms.items()}
+    war = {case: war_risk(arm.runs) for case, arm in arms.items()}
     for name, outcomes in (("violence", violence), (WAR, war)):
         shares = shapley(outcomes, len(measures), name == "violence", arms[AGREED].blocks)
         for measure, share in zip(measures, shares, strict=True):

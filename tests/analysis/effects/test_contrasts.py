@@ -15,16 +15,18 @@ from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
 from analysis.effects.contrasts import LEAST_RESAMPLES, PAIRS, contrasts, p_values, simultaneous_intervals
-from analysis.effects.deterrence import added_risk, effect_part
+from analysis.effects.deterrence import effect_part
 from analysis.effects.front import dominates, pareto_front
 from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions, wald_test
 from analysis.effects.panel import Panel, build_panel, paired_estimates
 from analysis.effects.precision import detectable_difference, precision_table, runs_needed
 from analysis.estimation import estimates
+from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Estimate, Paired, corrected_interval
+from analysis.estimation.estimators import difference
 from analysis.estimation.paired_runs import relative_fall
 from environment.errors import BadInput
-from tests.support.effect_tables import estimate_effects
+from tests.support.effect_tables import estimates_of
 
 CASES = {"mild": (0.35, 0.30, 0.15), "skewed": (0.12, 0.45, 0.02)}
 """Probability of an ending with monitoring only, share of zero outcomes, and probability under the framework."""
@@ -48,24 +50,36 @@ def truth(case: str) -> float:
 
 
 def coverage(size: int, trials: int, seed: int, case: str = "mild") -> dict[str, float]:
-    """Return the coverage of the intervals of the effect, the difference, the ratio and the added risk."""
-    random, found = np.random.default_rng(seed), dict.fromkeys(("effect", "difference", "ratio", "risk"), 0)
+    """Return the coverage of the intervals of the effect, the difference and the added risk."""
+    random, found = np.random.default_rng(seed), dict.fromkeys(("effect", "difference", "risk"), 0)
     ends, _, ends_treated = CASES[case]
     right = truth(case)
     for _ in range(trials):
         treated, control, war, war_before = cease_fires(size, random, case)
-        table = one_point(treated, control)
-        effect = relative_fall(treated, control)
-        found["effect"] += effect.low <= right <= effect.high
-        for name, scale, at in (
-            ("difference", "difference", 30 * (ends_treated - ends)),
-            ("ratio", "log_ratio", math.log1p(-right)),
-        ):
-            low, high = paired_estimates(table, "violence", scale).interval()
-            found[name] += low[0] <= at <= high[0]
-        risk = added_risk(war, war_before)
-        found["risk"] += risk.low <= 0.03 <= risk.high
+        arms = [
+            Arm(
+                {
+                    "replication": np.arange(size),
+                    "days_survived": np.ones(size),
+                    "violence": each,
+                    "war_risk": wars,
+                }
+            )
+            for each, wars in ((treated, war), (control, war_before))
+        ]
+        truths = {"effect": right, "difference": 30 * (ends_treated - ends), "risk": 0.03}
+        intervals = {
+            "effect": relative_fall(treated, control),
+            "difference": difference("violence", *arms),
+            "risk": difference("war-by", *arms),
+        }
+        for name, interval in intervals.items():
+            found[name] += interval.low <= truths[name] <= interval.high
     return {name: count / trials for name, count in found.items()}
+
+
+def with_estimates(panel, outcome="violence"):
+    return panel, estimates_of(panel, outcome)
 
 
 def one_point(treated: Any, control: Any) -> Panel:
@@ -97,7 +111,8 @@ def test_intervals_have_nominal_coverage_at_full_size(size, case):
     found = coverage(size, 4000, 2, case)
     guess = case == "skewed" and size == 60  # one treated run ends: no interval can know how many might
     known = {"risk"} if guess else set(found)
-    most = {"risk": 1.0 if size == 60 else 0.98}  # half a run in each cell is cautious where wars are few
+    most = {"risk": 1.0}  # the rule of three is cautious where wars are few
+    most["difference"] = 0.99  # it is widened where a few endings decide it
     assert all(0.93 <= found[name] <= most.get(name, 0.975) for name in known), found
 
 
@@ -165,9 +180,9 @@ def test_simultaneous_intervals_have_familywise_coverage(monkeypatch):
     for _ in range(trials):
         common = random.gamma(2.0, 1.0, (150, 1))
         treated = 0.5 * common + random.gamma(1.0, 0.5, (150, 5))  # mean 1.5 everywhere
-        table = contrasts(panel_of(treated, np.tile(common + 1.0, 5)), "violence", PAIRS)
+        table = contrasts(*with_estimates(panel_of(treated, np.tile(common + 1.0, 5))), PAIRS)
         assert [(row.point, row.other) for row in table.itertuples()] == pairs
-        held_at_once += bool(((table["all_low"] <= 0) & (table["all_high"] >= 0)).all())
+        held_at_once += not ((table["all_low"] > 0) | (table["all_high"] < 0)).any()
         alone += bool(((table["effect_low"] <= 0) & (table["effect_high"] >= 0)).all())
     assert held_at_once / trials >= 0.90 > alone / trials, (held_at_once, alone)
 
@@ -191,24 +206,25 @@ def test_identical_arms_do_not_count_as_a_comparison():
     random = np.random.default_rng(7)
     control = random.gamma(2.0, 1.0, (50, 2))
     treated = np.column_stack([control[:, 0], 0.5 * control[:, 1] + 0.1 * random.random(50)])
-    table = contrasts(panel_of(treated, control), "violence")
+    table = contrasts(*with_estimates(panel_of(treated, control)))
     same, other = table.iloc[0], table.iloc[1]
-    assert (same["effect"], same["all_low"], same["ratio"]) == (0, 0, 1) and math.isnan(same["p"])
+    assert (same["effect"], same["ratio"]) == (0, 1) and math.isnan(same["p"])
     assert other["p_holm"] == other["p"]  # one comparison, not two
 
 
-def test_an_outcome_that_is_zero_in_all_treated_runs_has_no_interval():
+def test_an_outcome_that_is_zero_in_all_treated_runs_has_no_test():
     random = np.random.default_rng(21)
-    control = np.repeat(random.gamma(2.0, 1.0, (30, 1)), 4, axis=1)
-    treated = control * np.array([0.0, 0.5, 0.6, 0.7]) * random.uniform(0.8, 1.2, (30, 4))
+    control = np.repeat(random.gamma(2.0, 1.0, (300, 1)), 4, axis=1)
+    treated = control * np.array([0.0, 0.5, 0.6, 0.7]) * random.uniform(0.8, 1.2, (300, 4))
     values = pd.DataFrame({"reliability": [1.0, 0.5, 0.5, 0.0], "delay": [6.0, 6.0, 24.0, 24.0]})
     table = panel_of(treated, control, values)
-    found, alone = contrasts(table, "violence").iloc[0], relative_fall(treated[:, 0], control[:, 0])
+    found, alone = contrasts(*with_estimates(table)).iloc[0], relative_fall(treated[:, 0], control[:, 0])
     assert found["effect"] == alone.value == 1
-    ends = [found[name] for name in ("effect_low", "effect_high", "all_low", "all_high", "error", "p")]
+    ends = [found[name] for name in ("all_low", "all_high", "p")]
+    assert 0.5 < found["effect_low"] < found["effect_high"] == 1
     assert np.isnan([*ends, alone.low, alone.high, alone.error]).all()
-    assert math.isnan(precision_table(table, "violence", 0.1)["needed"][0])
-    assert contrasts(table, "violence")["effect_low"].notna().tolist() == [False, True, True, True]
+    assert math.isnan(precision_table(*with_estimates(table), 0.1)["needed"][0])
+    assert contrasts(*with_estimates(table))["p"].notna().tolist() == [False, True, True, True]
     some = paired_estimates(table, "violence").combined(
         np.array([[1.0, 0.0], [-1.0, 1.0], [0.0, -1.0], [0.0, 0.0]])
     )
@@ -259,9 +275,9 @@ def test_known_slopes_and_interactions_are_recovered():
     assert slopes.loc["reliability", "low"] <= 0.4 <= slopes.loc["reliability", "high"]
     assert slopes.loc["delay", "slope"] == pytest.approx(0.1 / 6, abs=0.002)
     assert (slopes["p_same"] < 1e-6).all() and slopes.loc["reliability", "p_line"] > 0.01
-    assert (interactions(table, "violence")["p_holm"] > 0.01).all()
+    assert (interactions(*with_estimates(table))["p_holm"] > 0.01).all()
     bent_one = grid(random, 4000, [[0.9, 0.8], [0.7, 0.6], [0.5, 0.2]])
-    found = interactions(bent_one, "violence")
+    found = interactions(*with_estimates(bent_one))
     assert len(found) == 2 and found["p_holm"].tolist()[1] < 1e-6 < found["p_holm"].tolist()[0]
     assert found["low"][1] <= 0.2 <= found["high"][1]
 
@@ -311,11 +327,11 @@ def test_front_probabilities_are_certain_for_distant_points_and_uncertain_for_si
         [luck < chance if k != 2 else random.random(500) < chance for k, chance in enumerate(wars)]
     )
     table = panel_of(treated, np.tile(control[:, None], 4), war=war.astype(float))
-    found = pareto_front(table, "violence")
+    found = pareto_front(*with_estimates(table))
     assert found["chance"][0] == 1 and found["chance"][3] == 0 and not found["on_front"][3]
     assert 0.05 < found["chance"][1] < 0.999 or 0.05 < found["chance"][2] < 0.999
     assert found["beaten_by"][3] == "0; 1; 2"
-    assert found.equals(pareto_front(table, "violence"))
+    assert found.equals(pareto_front(*with_estimates(table)))
 
 
 def test_the_front_prefers_more_of_an_outcome_for_which_more_is_better():
@@ -324,14 +340,14 @@ def test_the_front_prefers_more_of_an_outcome_for_which_more_is_better():
     treated, control = (
         {**each, "days_survived": each["violence"]} for each in (table.treated, table.control)
     )
-    found = pareto_front(replace(table, treated=treated, control=control), "days_survived")
+    found = pareto_front(*with_estimates(replace(table, treated=treated, control=control), "days_survived"))
     assert found["effect"].tolist() == pytest.approx([-0.1, -0.3])
     assert found[["on_front", "chance", "beaten_by"]].values.tolist() == [[False, 0, "1"], [True, 1, ""]]
 
 
 def test_a_point_without_an_effect_is_on_no_front():
     control = np.column_stack([np.zeros(40), np.ones(40)])
-    found = pareto_front(panel_of(0.5 + np.zeros((40, 2)), control, war=np.zeros((40, 2))), "violence")
+    found = pareto_front(*with_estimates(panel_of(0.5 + np.zeros((40, 2)), control, war=np.zeros((40, 2)))))
     assert found["on_front"].tolist() == [False, True] and found["chance"].isna().tolist() == [True, False]
 
 
@@ -364,27 +380,21 @@ def test_a_panel_has_the_replications_that_are_complete_everywhere():
         build_panel(runs(), ["reliability"], ["violense"])
 
 
-def test_contrasts_agree_with_the_effects_table():
-    data = runs()
-    data = data[data["replication"] != 5]
-    table = contrasts(build_panel(data, ["reliability"], ["violence"]), "violence")
-    old = estimate_effects(data, ["reliability"], ["violence"])
-    for new, name in (("effect", "effect"), ("effect_low", "low"), ("error", "error")):
-        assert table[new].to_numpy() == pytest.approx(old[name].to_numpy(), abs=1e-12)
-
-
 def test_intervals_of_the_share_prevented_never_exceed_one():
-    treated, control = np.array([[1.0], [1.0], [4.0]]), np.array([[2.0], [4.0], [6.0]])
-    table = panel_of(treated, control)
-    found, alone = contrasts(table, "violence").iloc[0], relative_fall(treated[:, 0], control[:, 0])
-    assert found["effect_high"] == found["all_high"] == alone.high == 1
-    assert found["effect_low"] == pytest.approx(alone.low)
-    assert pareto_front(table, "violence")["high"][0] == 1
-    assert contrasts(panel_of(treated - 1.5, control), "violence")["effect_high"][0] > 1  # it may be negative
+    control = np.tile([2.0, 4.0], 20)[:, None]
+    treated = 1.0 * (np.arange(40) == 0)[:, None]
+    table = with_estimates(panel_of(treated, control))
+    assert contrasts(*table)["effect_high"][0] == pareto_front(*table)["high"][0] == 1
+    panel = panel_of(np.tile([-1.0, 1.0], 20)[:, None], control)
+    treated, control = ({**each, "balance": each["violence"]} for each in (panel.treated, panel.control))
+    signed = with_estimates(replace(panel, treated=treated, control=control), "balance")
+    assert contrasts(*signed)["effect_high"][0] > 1
 
 
 def test_the_table_of_precision_has_every_point_and_every_step():
-    found = precision_table(grid(np.random.default_rng(18), 100, [[0.9, 0.5], [0.6, 0.4]]), "violence", 0.05)
+    found = precision_table(
+        *with_estimates(grid(np.random.default_rng(18), 100, [[0.9, 0.5], [0.6, 0.4]])), 0.05
+    )
     assert found["needed"].gt(2).all() and found["step"].isna().tolist() == [False, False, False, True]
     assert found["step"][0] == pytest.approx(0.4, abs=0.1)
 

@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 
 from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines
-from analysis.effects.deterrence import COLUMNS, added_risk, days_gained, effect_csv, mean_difference
+from analysis.effects.deterrence import COLUMNS, effect_csv, mean_difference
 from analysis.estimation.paired_runs import relative_fall
 from analysis.figures.sweep import Line, draw
 from environment.errors import BadInput
@@ -33,6 +33,7 @@ def runs_frame(means: dict[float, tuple[float, float, float]], war: float = 0.1)
             violence=left * noise * (1 + 0.2 * random.standard_normal(40) * (left < 1)),
             ending=np.where(lost, "direct_war", "survived"),
             days_survived=365.0 - 100 * lost,
+            war_risk=1.0 * lost,
         )
 
     parts = [runs("observe-only", math.nan, math.nan, 1.0)]
@@ -102,45 +103,35 @@ def test_intervals_have_nominal_coverage(trials, size, seed, least, most):
     assert least <= inside / trials <= most
 
 
-def test_the_added_risk_agrees_with_a_hand_calculation():
-    # 20 pairs, war under the framework alone 3 times, under observe-only alone once, in both twice:
-    # p = 4/22, q = 2/22, difference .0909091, se = sqrt((6/22 - (2/22)^2) / 22) = .1096410
-    treated = np.array([True] * 3 + [False] + [True] * 2 + [False] * 14)
-    control = np.array([False] * 3 + [True] + [True] * 2 + [False] * 14)
-    found = added_risk(treated, control)
-    assert found.value == pytest.approx(0.1)
-    assert (found.low, found.high) == pytest.approx((-0.1239833, 0.3058015), abs=1e-6)
-
-
-def test_the_added_risk_has_an_interval_even_if_no_war_occurred():
-    found = added_risk(np.zeros(50, bool), np.zeros(50, bool))
-    assert found.value == 0 and found.low < 0 < found.high
-    assert found.high < added_risk(np.zeros(10, bool), np.zeros(10, bool)).high
-
-
 def test_the_gain_in_survival_agrees_with_a_hand_calculation():
     found = mean_difference(np.array([10.0, 20.0, 30.0]), np.array([9.0, 17.0, 28.0]))
     assert found.value == pytest.approx(2.0)
     assert found.high - 2.0 == pytest.approx(4.302652730 / math.sqrt(3))
 
 
-def test_days_are_gained_where_the_cease_fire_lasts_longer():
-    longer, shorter = (pd.DataFrame({"days_survived": days + np.arange(40.0)}) for days in (200, 100))
-    assert days_gained(longer, shorter).value == 100 == -days_gained(shorter, longer).value
+def test_days_are_lost_and_risk_is_added_where_wars_end_the_cease_fire():
+    frame = runs_frame({0.5: (0.8, 0.6, 0.5)}, war=0.5)
+    wars = (frame.query("arm == 'full'")["ending"] == "direct_war").mean()
+    [row] = effects_of(frame).to_dict("records")
+    assert row["days_low"] < row["days_gained"] == pytest.approx(-100 * wars) and row["days_high"] < 0
+    assert 0 < row["direct_war_low"] < row["direct_war_risk"] == pytest.approx(wars)
 
 
 def test_the_split_adds_up_to_the_effect_and_is_exactly_zero_at_reliability_zero():
     table, parts = effects_of(runs_frame(SWEEP)).set_index("value"), ["general", "immediate", "denial"]
     assert np.allclose(table[parts].sum(axis=1), table["effect"], atol=1e-12)
     assert table.loc["0.5", parts].tolist() == pytest.approx([0.2, 0.2, 0.1], abs=0.05)
-    assert (table.loc["0", ["effect", "low", "high", *parts, "direct_war_risk"]] == 0).all()
+    assert (table.loc["0", ["effect", *parts, "direct_war_risk"]] == 0).all()
 
 
-def test_only_replications_complete_in_all_arms_count():
-    frame = runs_frame({0.5: (0.8, 0.6, 0.5)})
-    third = frame["replication"] == 3
+def test_a_failed_run_of_a_nested_arm_affects_only_the_parts():
+    frame, parts = runs_frame({0.5: (0.8, 0.6, 0.5)}), ["general", "immediate", "denial"]
+    whole, third = effects_of(frame), frame["replication"] == 3
     frame.loc[third & (frame["arm"] == "reviews"), ["status", "violence"]] = "failed", np.nan
-    assert effects_of(frame)["runs"][0] == 39 and effects_of(frame).equals(effects_of(frame[~third]))
+    assert effects_of(frame)[parts].equals(effects_of(frame[~third])[parts])
+    assert effects_of(frame)[["effect", "low", "high", "runs"]].equals(
+        whole[["effect", "low", "high", "runs"]]
+    )
 
 
 def test_the_order_of_rows_makes_no_difference():
@@ -180,7 +171,7 @@ def test_the_printed_table_shows_effects_strengths_and_notes():
     text = effect_table(table, {0: (0.1, 0.2, 0.3), 1: (0.4, 0.5, 0.6), 2: (0.7, 0.8, 0.9)})
     lines = text.splitlines()
     assert "\x1b" not in text and max(map(len, lines)) <= 160
-    assert "R2" in lines[0] and "0.50" in lines[-2] and "0.000 [0.000, 0.000]" in lines[-3]
+    assert "R2" in lines[0] and "0.50" in lines[-2] and "0.000 [" in lines[-3]
     assert "Primary outcome: violence" in head_lines(table, "t", "q")
     foot = foot_lines(5, 40, 2, "Closed form: from r* = 0.437 on.")
     assert "Seed 5" in foot and "0.437" in foot and "2 runs failed" in foot

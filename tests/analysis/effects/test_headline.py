@@ -149,7 +149,7 @@ def test_a_longer_cease_fire_is_shown_as_an_improvement_and_stored_as_before():
     shown = as_improvements(table)
     assert shown["effect"].iloc[0] == pytest.approx(0.5)
     assert (shown["low"] <= shown["effect"]).all() and (shown["effect"] <= shown["high"]).all()
-    assert "0.500 [0.500, 0.500]" in effect_table(table)
+    assert "0.500 [0.388, 0.613]" in effect_table(table)
 
 
 def test_a_share_is_not_rounded_to_all_or_nothing_and_an_unknown_one_is_a_dash():

@@ -18,7 +18,9 @@ from analysis.effects.panel import build_panel
 from analysis.effects.precision import precision_table
 from analysis.effects.reach import REACHED, TOO_FEW, reach_table, response_curves
 from analysis.estimation.arms import Arm, blocks_of
+from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.estimates import FEWEST_BLOCKS, Paired, proportion, share_estimate
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.quantity_estimates import estimate, estimate_change
@@ -108,7 +110,14 @@ def test_repeating_runs_within_blocks_does_not_narrow_effects() -> None:
     runs = study_runs(60)
     once, copies = (effect_rows(each, ["reliability"], ["violence"]) for each in (runs, repeated(runs)))
     assert copies["runs"].tolist() == [240] * 4 and copies["low"].notna().all()
-    pd.testing.assert_frame_equal(once.drop(columns="runs"), copies.drop(columns="runs"))
+    counted_in_runs = [
+        "runs",
+        "direct_war_low",
+        "direct_war_high",
+        "days_low",
+        "days_high",
+    ]  # the rule of three
+    pd.testing.assert_frame_equal(once.drop(columns=counted_in_runs), copies.drop(columns=counted_in_runs))
 
 
 @pytest.mark.parametrize("key", LEVELS)
@@ -145,27 +154,36 @@ def test_a_longer_run_gives_the_one_year_estimate_of_a_one_year_run() -> None:
 LABELS = {point: str(point) for point in range(4)}
 
 
+def violence_in(runs):
+    return OutcomeEstimates(EstimateTable(runs, ["reliability"]), "violence")
+
+
 def comparisons(runs: pd.DataFrame) -> dict[str, pd.DataFrame]:
     """Return every table that compares design points."""
     panel = build_panel(runs, ["reliability"], ["violence"])
     grid = build_panel(runs.assign(a=runs["point"] // 2, b=runs["point"] % 2), ["a", "b"], ["violence"])
+    estimates = violence_in(runs)
     return {
-        **{kind: contrasts(panel, "violence", kind).drop(columns="pairs") for kind in KINDS},
+        **{kind: contrasts(panel, estimates, kind).drop(columns="pairs") for kind in KINDS},
         "same": pd.DataFrame([vars(homogeneity_test(panel, "days_survived"))]),
         "slopes": effect_slopes(panel, "violence"),
-        "interactions": interactions(grid, "violence"),
-        "front": pareto_front(panel, "violence"),
+        "interactions": interactions(grid, estimates),
+        "front": pareto_front(panel, estimates),
         "reach": reach_table(response_curves(runs, ["reliability"], ["violence"]), 0.5).drop(columns="runs"),
     }
 
 
 @pytest.mark.slow
-def test_repeating_runs_within_blocks_changes_no_comparison() -> None:
+def test_repeating_runs_within_blocks_changes_no_comparison(monkeypatch) -> None:
+    monkeypatch.setattr(Arm, "even_sets", None)  # copies are not evenly spread
     runs = study_runs(60)
     once, copies = comparisons(runs), comparisons(repeated(runs))
     assert once["reach"]["status"].tolist() == [REACHED] and once["interactions"]["p"].notna().all()
     for name, table in once.items():
-        pd.testing.assert_frame_equal(table, copies[name], obj=name)
+        counted_in_runs = table.filter(regex="^(difference|ratio|risk)_").columns  # the rule of three
+        pd.testing.assert_frame_equal(
+            table.drop(columns=counted_in_runs), copies[name].drop(columns=counted_in_runs), obj=name
+        )
 
 
 def test_too_few_blocks_give_no_test() -> None:
@@ -178,7 +196,7 @@ def test_too_few_blocks_give_no_test() -> None:
 def test_the_runs_needed_are_counted_in_runs() -> None:
     runs = study_runs(60)
     once, copies = (
-        precision_table(build_panel(each, ["reliability"], ["violence"]), "violence", 0.05)
+        precision_table(build_panel(each, ["reliability"], ["violence"]), violence_in(each), 0.05)
         for each in (runs, repeated(runs))
     )
     counts = ["pairs", "needed", "needed_low", "needed_high", "step_needed"]

@@ -10,7 +10,7 @@ import pytest
 
 import ceasefire
 from analysis.answers.several_quantities import answer_about
-from analysis.effects.deterrence import effect_rows
+from analysis.effects.deterrence import PARTS, effect_rows
 from analysis.effects.reach import find_threshold
 from analysis.estimation.estimate_table import FIRST_CASE, MONITORING_ONLY, OWN, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
@@ -45,7 +45,7 @@ DIGESTS = {
         "relative_changes": -3017.856436444,
         "rare_events": -9931.111863897,
         "posterior_intervals": -291.091913054,
-        "effects_and_thresholds": 52.418445016,
+        "effects_and_thresholds": 7.842089537,
         "events": -1351.609577576,
         "talks": -2769.332899350,
         "sampled_assumptions": -124.128676126,
@@ -163,7 +163,9 @@ def posterior_intervals():
 
 def effects_and_thresholds():
     results = fixed_sweep(120, nested=True)
-    yield effect_rows(results.runs, ["reliability"], ["violence"])
+    parts = [part + end for part in PARTS for end in ("", "_low", "_high")]
+    effects = effect_rows(results.runs, ["reliability"], ["violence", "days_survived", "violations_5"])
+    yield effects[["effect", "low", "high", "error", "runs", *parts]]
     gains = [results.table.row("holds", point, UKRAINE_ALONE) for point in range(len(RELIABILITIES))]
     surpluses = [Estimate(gain.value - 0.1, gain.low - 0.1, gain.high - 0.1) for gain in gains]
     yield find_threshold(RELIABILITIES, surpluses).estimate

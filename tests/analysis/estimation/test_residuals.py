@@ -11,11 +11,11 @@ import pandas as pd
 import pytest
 from scipy import special
 
-from analysis.effects.deterrence import added_war_risk, days_gained
 from analysis.effects.heterogeneity import homogeneity_test
 from analysis.effects.panel import Panel
 from analysis.estimation.arms import Arm as Completed
 from analysis.estimation.estimates import Estimate
+from analysis.estimation.estimators import difference
 from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import HEADLINE_COLUMNS as MEASURED
 from analysis.estimation.quantity_estimates import headline_estimates as measures
@@ -128,12 +128,12 @@ def test_adjusted_outcomes_subtract_their_residual_columns():
     assert adjusted_outcome(runs, "violence").tolist() == [50.0, 15.0]
     assert adjusted_outcome(runs, "days_survived").tolist() == [350.0, 362.0]
     assert adjusted_outcome(runs, "violations_5").tolist() == pytest.approx([0.3, 0.2])
-    assert war_risk(runs).values.tolist() == [0.02, 0.0]
+    assert war_risk(runs).tolist() == [0.02, 0.0]
     assert adjusted_survival(runs).tolist() == pytest.approx([0.98, 0.9])
-    earlier = runs.drop(columns="violence_residual")
+    earlier = runs.drop(columns=["violence_residual", "war_risk"])
     assert has_residuals(runs) and not has_residuals(earlier)
     assert adjusted_outcome(earlier, "violence").tolist() == [300.0, 10.0]
-    assert war_risk(earlier).values.tolist() == [1.0, 0.0] and adjusted_survival(earlier).tolist() == [
+    assert war_risk(earlier).tolist() == [1.0, 0.0] and adjusted_survival(earlier).tolist() == [
         0.0,
         1.0,
     ]
@@ -171,12 +171,17 @@ def simulate_pairs(count: int) -> tuple[Arm, Arm]:
     scenario = resolve("multi-tier", settings={"reliability": 0.22})
     names = dict.fromkeys((*RESIDUAL_COLUMNS, *RESIDUALS, *MEASURED))
     runs = [simulate_many(each, 9, range(count)) for each in (scenario, without_response(scenario))]
-    plan, before = ({name: np.asarray(each[name]) for name in names} for each in runs)
+    plan, before = (
+        {name: np.asarray(each[name]) for name in names} | {"replication": np.arange(count)} for each in runs
+    )
     return plan, before
 
 
 def sample(population: tuple[Arm, Arm], picked: np.ndarray) -> list[Arm]:
-    return [{name: column[picked] for name, column in arm.items()} for arm in population]
+    return [
+        {name: column[picked] for name, column in arm.items()} | {"replication": np.arange(len(picked))}
+        for arm in population
+    ]
 
 
 def estimates(plan: Arm, before: Arm) -> dict[str, Estimate]:
@@ -185,8 +190,8 @@ def estimates(plan: Arm, before: Arm) -> dict[str, Estimate]:
     found |= {f"{key} under observe-only": each for key, each in measures(Completed(before)).items()}
     return found | {
         "effect": effect_on("violence", plan, before),
-        "added war": added_war_risk(war_risk(plan), war_risk(before)),
-        "days gained": days_gained(plan, before),
+        "added war": difference("war-by", Completed(plan), Completed(before)),
+        "days gained": difference("days_in_force", Completed(plan), Completed(before)),
     }
 
 
@@ -204,16 +209,12 @@ def trials(population, request):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ESTIMATES)
 def test_intervals_have_nominal_coverage(population, trials, name):
-    size, samples = trials
+    _, samples = trials
     truth, found = estimates(*population)[name].value, [each[name] for each in samples]
     given = [each for each in found if not np.isnan([each.low, each.high]).any()]
-    if (size, name) == (100, "days gained"):
-        assert len(given) < 0.2 * TRIALS, (
-            "a few prevented renunciations decide it, so the interval is withheld"
-        )
-        return
     assert len(given) > 0.8 * TRIALS, "few samples are so small that they have no interval"
-    assert LEAST <= np.mean([each.low <= truth <= each.high for each in given]) <= MOST
+    most = 1.0 if name in ("added war", "days gained") else MOST  # differences allow for unseen events
+    assert LEAST <= np.mean([each.low <= truth <= each.high for each in given]) <= most
 
 
 @pytest.mark.slow
@@ -271,7 +272,7 @@ def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome():
     assert np.mean(np.array(found) < 0.05) <= 0.09
 
 
-def test_a_row_with_few_effective_pairs_has_no_interval():
+def test_a_row_with_few_effective_pairs_allows_for_three_more_events():
     rows = [
         {
             "framework": "f", "arm": arm, "point": point, "baseline": 0, "reliability": 0.5, "replication": k,
@@ -282,4 +283,5 @@ def test_a_row_with_few_effective_pairs_has_no_interval():
         for k in range(200)
     ]  # fmt: skip
     row = estimate_effects(pd.DataFrame(rows), ["reliability"], ["violence"]).iloc[0]
-    assert row["effect"] > 0 and np.isnan([row["low"], row["high"], row["days_low"], row["days_high"]]).all()
+    event = 300 / 200  # the days that one ending takes from the mean
+    assert row["days_gained"] == 3 * event and row["days_low"] < 0 and row["days_high"] >= 6 * event
