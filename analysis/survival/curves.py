@@ -196,6 +196,11 @@ def survival(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Curve:
     ValueError
         Without any run.
     """
+    return _thinned(_every_step(ending, days))
+
+
+def _every_step(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Curve:
+    """Return the curve of `survival` with a point at every ending."""
     how, when = np.asarray(ending, dtype=object), np.asarray(days, float)
     if not len(how):
         raise ValueError("cannot estimate survival from no runs")
@@ -211,22 +216,12 @@ def survival(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Curve:
         reach = np.where(some, z * error / np.abs(share * np.log(share)), 0.0)
     low, high = _wilson(share, np.zeros(len(at)), len(how))
     low, high = np.where(some, share ** np.exp(reach), low), np.where(some, share ** np.exp(-reach), high)
-    return _thinned(Curve(at, share, low, high))
+    return Curve(at, share, low, high)
 
 
 def half_alive(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Estimate:
-    """Estimate median survival in days, with the log-log interval of Brookmeyer and Crowley (1982).
-
-    The median, or a limit, is infinite if it lies beyond the horizon.
-    """
-    fitted = _kaplan_meier(np.asarray(ending, dtype=object), np.asarray(days, float))
-    if fitted is None:
-        return Estimate(math.inf, math.inf, math.inf, math.nan)
-    low, high = fitted.quantile_ci(0.5, 1 - CONFIDENCE, "cloglog")
-    value, low, high = (
-        math.inf if math.isnan(each) else float(each) for each in (fitted.quantile(0.5), low, high)
-    )
-    return Estimate(value, low, high, math.nan)
+    """Estimate median survival in days, with the log-log interval of Brookmeyer and Crowley (1982)."""
+    return _median(_every_step(ending, days))
 
 
 def _kaplan_meier(how: NDArray[np.object_], when: Floats) -> SurvfuncRight | None:
@@ -363,13 +358,18 @@ def _survival_curve(rows: pd.DataFrame, horizon: float) -> Curve:
 
 
 def _median(curve: Curve) -> Estimate:
-    """Return the first days on which a survival curve and the ends of its band are below one half."""
+    """Return the first days on which a survival curve and the ends of its band are below one half.
 
-    def first(shares: Floats) -> float:
+    The median and its upper limit are infinite if they lie beyond the last day. The lower limit is at most that day.
+    """
+
+    def first(shares: Floats, otherwise: float) -> float:
         below = curve.days[shares < 0.5]
-        return math.nan if np.isnan(shares).all() else float(below.min(initial=math.inf))
+        return math.nan if np.isnan(shares).all() else float(below.min(initial=otherwise))
 
-    return Estimate(first(curve.share), first(curve.low), first(curve.high), math.nan)
+    low = first(curve.low, otherwise=float(curve.days[-1]))
+    high = first(curve.high, otherwise=math.inf)
+    return Estimate(first(curve.share, otherwise=math.inf), low, high).from_sample()
 
 
 def survival_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:

@@ -13,6 +13,7 @@ set. A framework may lower the rate of collapse and still raise the share that e
 from __future__ import annotations
 
 import math
+import warnings
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -33,6 +34,8 @@ ANY = "any"
 KINDS = ("cause-specific", "subdistribution")
 MOST_ROWS = 12_000
 """Maximum number of runs in one Cox fit, taken from each arm's first replications. Larger fits take a minute."""
+LEAST_ERROR = 1e-7
+"""The standard error of a log ratio below which it only shows that all clusters are alike."""
 
 
 @dataclass(frozen=True)
@@ -116,24 +119,25 @@ def hazard_ratios(
     DataFrame
         The columns ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and
         ``p_proportional``, which tests proportional hazards. An arm without such an ending has a ratio of 0 and an
-        exact Poisson upper limit. If the reference has no such ending, the ratios are NaN.
+        exact Poisson upper limit. One whose runs equal the reference's has a ratio of 1 and no interval. The ratio is
+        NaN if the reference has no such ending, or if the fit has no maximum or does not converge.
     """
     data = survival_records(runs, arms, cause, kind, horizon)
     counts = np.bincount(data.arm[data.ended], minlength=len(arms))
     sizes = np.bincount(data.arm, minlength=len(arms))
-    estimable = [k for k in range(1, len(arms)) if counts[k] and counts[0] and not _same(data, k)]
+    estimable = [k for k in range(1, len(arms)) if _has_maximum(data, k) and not _same(data, k)]
     fitted = _fit(data, estimable) if estimable else {}
     rows = []
     for k in range(1, len(arms)):
         row: dict[str, Any] = {"arm": arms[k], "reference": arms[0], "cause": cause, "kind": kind}
         nothing = dict.fromkeys(("ratio", "low", "high", "p", "p_proportional"), math.nan)
         if _same(data, k):
-            nothing |= {"ratio": 1.0, "low": 1.0, "high": 1.0}
+            nothing |= {"ratio": 1.0}
         elif k in fitted:
             nothing = fitted[k]
-        elif counts[0]:
+        elif not counts[k] and _ends_beside(data, 0, k):
             nothing |= {"ratio": 0.0, "low": 0.0, "high": _upper_limit(data, k)}
-        if too_few_blocks(data.blocks) and not _same(data, k):
+        if too_few_blocks(data.blocks):
             nothing |= dict.fromkeys(("low", "high", "p", "p_proportional"), math.nan)
         rows.append(
             row
@@ -152,17 +156,39 @@ def _same(data: SurvivalRecords, k: int) -> bool:
     return equal and bool(one.ended.any())
 
 
+def _ends_beside(data: SurvivalRecords, arm: int, other: int) -> bool:
+    """Return whether a run of one arm has the ending while a run of another arm is still at risk."""
+    first_ending = data.days[data.ended & (data.arm == arm)].min(initial=math.inf)
+    last_at_risk = data.days[data.arm == other].max(initial=-math.inf)
+    return bool(first_ending <= last_at_risk)
+
+
+def _has_maximum(data: SurvivalRecords, k: int) -> bool:
+    """Return whether Cox's likelihood has a maximum at a finite ratio of arm k to the reference."""
+    return _ends_beside(data, 0, k) and _ends_beside(data, k, 0)
+
+
 def _fit(data: SurvivalRecords, arms: Sequence[int]) -> dict[int, dict[str, float]]:
-    """Fit a Cox model, and return each arm's hazard ratio against arm 0 with its interval and p-values."""
+    """Fit a Cox model, and return each arm's hazard ratio against arm 0 with its interval and p-values.
+
+    The result is empty if the fit fails.
+    """
     from scipy import stats  # the two take a second to import
     from statsmodels.duration.hazard_regression import PHReg
+    from statsmodels.tools.sm_exceptions import ConvergenceWarning
 
     records = data.some(np.isin(data.arm, [0, *arms]))
     design = (records.arm[:, None] == np.array(arms)).astype(float)
     model = PHReg(records.days, design, status=records.ended.astype(int), ties="breslow")
-    with np.errstate(all="ignore"):
-        result = model.fit()
+    try:
+        with np.errstate(all="ignore"), warnings.catch_warnings(action="error", category=ConvergenceWarning):
+            result = model.fit()
+    except (ConvergenceWarning, np.linalg.LinAlgError):
+        return {}
+    if not np.isfinite(result.params).all():
+        return {}
     errors = clustered_errors(records, design, np.asarray(result.params), np.asarray(result.cov_params()))
+    errors = np.where(errors > LEAST_ERROR, errors, math.nan)
     distribution: Any = stats.norm
     if records.blocks is None:
         drift = _proportional(result, records)
@@ -275,7 +301,7 @@ def _upper_limit(data: SurvivalRecords, k: int) -> float:
     expected = float(np.sum(hazard[np.searchsorted(times, data.days[data.arm == k], side="right")]))
     if zero.blocks is not None:
         expected *= len(np.unique(zero.blocks)) / len(zero.blocks)
-    return -math.log((1 - CONFIDENCE) / 2) / expected if expected > 0 else math.inf
+    return -math.log((1 - CONFIDENCE) / 2) / expected
 
 
 def hazard_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:

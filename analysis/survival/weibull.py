@@ -51,18 +51,20 @@ def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats, blocks
     Returns
     -------
     Estimate
-        nan where fewer than `FEWEST_ENDING_TIMES` different times of endings are known.
+        nan where fewer than `FEWEST_ENDING_TIMES` different times of endings are known, or the fit fails.
     """
     how, when = np.asarray(ending, dtype=object), np.maximum(np.asarray(days, float), EARLIEST_ENDING)
     ended = np.isin(how, CAUSES)
     if len(np.unique(when[ended])) < FEWEST_ENDING_TIMES:
         return NOTHING
     shape, scale = fit_weibull(when[ended], when[~ended])
+    if math.isnan(shape):
+        return NOTHING
     error = _error_of_log_shape(when, ended, shape, scale, blocks)
     reach = float(special.ndtri(0.5 + CONFIDENCE / 2)) * error
     if blocks is not None:
         reach = math.nan if too_few_blocks(blocks) else t_quantile(len(np.unique(blocks))) * error
-    return Estimate(shape, shape * math.exp(-reach), shape * math.exp(reach), shape * error)
+    return Estimate(shape, shape * math.exp(-reach), shape * math.exp(reach), shape * error).from_sample()
 
 
 def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
@@ -70,14 +72,14 @@ def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
 
     SciPy copies and checks the data at every evaluation of the likelihood, which takes ten times as long as the sum
     itself. This function supplies a bit-identical likelihood without that overhead, and falls back on SciPy's where it
-    is not finite.
+    is not finite. Both results are NaN if the search does not converge.
 
     Parameters
     ----------
     ended, alive
         Days to the endings, above 0, and days for which those still alive were followed.
     """
-    from scipy import optimize  # slow to import
+    from scipy import optimize, stats  # slow to import
 
     def minimised(scipy_objective: Any, start: Any, args: Any, disp: int) -> Any:
         def negative_log_likelihood(parameters: Floats) -> Any:
@@ -91,12 +93,16 @@ def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
             return scipy_objective(parameters, *args)
 
         with np.errstate(over="ignore"):
-            return optimize.fmin(negative_log_likelihood, start, disp=disp)
-
-    from scipy import stats  # takes long to import
+            best, *_, has_failed = optimize.fmin(negative_log_likelihood, start, disp=disp, full_output=True)
+        if has_failed:
+            raise stats.FitError("the search for the maximum did not converge")
+        return best
 
     data = stats.CensoredData(uncensored=ended, right=alive)
-    shape, _, scale = stats.weibull_min.fit(data, floc=0.0, optimizer=minimised)
+    try:
+        shape, _, scale = stats.weibull_min.fit(data, floc=0.0, optimizer=minimised)
+    except stats.FitError:
+        return math.nan, math.nan
     return float(shape), float(scale)
 
 
@@ -114,7 +120,10 @@ def _error_of_log_shape(
     by_shape = float(np.sum(u[over]) - np.sum((u + u * u) * hazard))
     by_both = float(-shape * ended + shape * np.sum((1 + u) * hazard))
     by_scale = float(-shape * shape * np.sum(hazard))
-    inverse = np.linalg.inv(-np.array([[by_shape, by_both], [by_both, by_scale]]))
+    information = -np.array([[by_shape, by_both], [by_both, by_scale]])
+    if not np.all(np.linalg.eigvalsh(information) > 0):
+        return math.nan
+    inverse = np.linalg.inv(information)
     if blocks is None:
         return math.sqrt(inverse[0, 0])
     scores = np.column_stack([over * (1 + u) - u * hazard, shape * (hazard - over)])

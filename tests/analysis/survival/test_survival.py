@@ -218,7 +218,8 @@ def test_an_arm_without_endings_gets_an_upper_limit():
     assert found["high"] == pytest.approx(-math.log(0.025) / (100 * hazard), rel=0.02)
     assert math.isnan(hazard_ratios(none, ["b", "a"])["ratio"][0])
     same = pd.concat([table[table["arm"] == "a"], table[table["arm"] == "a"].assign(arm="c")])
-    assert hazard_ratios(same, ["a", "c"])[["ratio", "low", "high"]].iloc[0].tolist() == [1, 1, 1]
+    equal = hazard_ratios(same, ["a", "c"]).iloc[0]
+    assert equal["ratio"] == 1 and equal[["low", "high", "p"]].isna().all()
     with pytest.raises(BadInput, match="cause"):
         hazard_ratios(table, ["a", "b"], cause="peace")
 
