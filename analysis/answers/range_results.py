@@ -171,7 +171,7 @@ class RangeResults(Result):
 
     def numbers(self) -> Iterator[NumberRow]:
         """Yield the quantity at both ends of each range, and the change between them."""
-        for effect in self.effects:
+        for effect in sorted(self.effects, key=lambda effect: effect.key):
             low, high = (f"{setting_label(effect.key)}: {end}" for end in self.ends(effect))
             yield NumberRow.level({"end_of_range": low}, self.measure, Estimate(effect.at_low))
             yield NumberRow.level({"end_of_range": high}, self.measure, Estimate(effect.at_high))

@@ -228,7 +228,7 @@ class ThresholdAnswer(MainTable):
         value = self._value(self.setting, self._grid[point][self.setting])
         return f"{value} {self.at(point)}" if point == self.rival else value
 
-    def title(self, line: TableLine, as_stored: bool = False) -> str:
+    def title(self, line: TableLine) -> str:
         """Return the label of a line, or else a name that tells its design point from all others."""
         if line.label:
             return line.label

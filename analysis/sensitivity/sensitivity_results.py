@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -148,7 +147,7 @@ class SensitivityResults(Result):
                 case | {"index": names[case["index"]]}, measure, estimate, measure.selection.baseline
             )
             unit = "share of variance" if self._is_sobol else row.unit
-            yield row._replace(quantity=f"sensitivity of {replace(measure, as_stored=True).noun}", unit=unit)
+            yield row._replace(quantity=f"sensitivity of {measure.noun}", unit=unit)
 
     def plot(self, ax: Axes | None = None, *, plain: bool = False, paired: bool = False) -> ChartAxes:
         """Plot the indices of the strongest parameters with their intervals.

@@ -129,27 +129,33 @@ class Terms:
         return self._shared[pair]
 
     @cached_property
+    def _open_issues(self) -> list[list[OptionShare]]:
+        """The agreed options of each other issue on which the talks differ."""
+        other_issues = [self.agreed_options(issue) for issue in issues() if issue not in self.asked]
+        return [shares for shares in other_issues if len(shares) > 1]
+
+    @property
+    def trade_comparisons(self) -> int:
+        """The number of changes in other issues for which their intervals allow."""
+        return max(1, len(self.pairs) * sum(map(len, self._open_issues)))
+
+    @cached_property
     def trades(self) -> dict[PointPair, list[OptionChange]]:
         """For each pair, the other issues that clearly move, each with its clear change that is most upward.
 
         These changes are among the talks that agree in both cases. Among all talks, every issue would seem to move
         whenever more talks agree.
         """
-        other_issues = [self.agreed_options(issue) for issue in issues() if issue not in self.asked]
-        open_issues = [shares for shares in other_issues if len(shares) > 1]
-        comparisons = len(self.pairs) * sum(map(len, open_issues))
-        return {pair: self._trades_in(pair, open_issues, comparisons) for pair in self.pairs}
+        return {pair: self._trades_in(pair) for pair in self.pairs}
 
-    def _trades_in(
-        self, pair: PointPair, open_issues: Sequence[Sequence[OptionShare]], comparisons: int
-    ) -> list[OptionChange]:
+    def _trades_in(self, pair: PointPair) -> list[OptionChange]:
         shared = self.shared(pair)
         if not shared.with_other_terms:
             return []
         trades = []
-        for shares in open_issues:
+        for shares in self._open_issues:
             changes = [
-                OptionChange(share, pair.effect(shared.restricted(share.factorial), comparisons))
+                OptionChange(share, pair.effect(shared.restricted(share.factorial), self.trade_comparisons))
                 for share in shares
             ]
             if any(change.effect.is_change for change in changes):

@@ -26,12 +26,17 @@ QUANTITIES = {  # the words and keys of each quantity; the first that matches co
     "war_risk": "direct war|war_risk",
     "major_attacks": "major.attacks",
     "lesser_violations": "lesser.violations",
+    "fighting_intensity": "intensity",
+    "shelling": "shelling",
+    "deep_strikes": "strikes",
+    "incursions": "incursions",
     "cost": "cost|volume of responses",
     "survival": "survival|contribution|gain over|last a year|cease-fires that last",
 }
 UNITS = {
     "major_attacks": "per year",
     "lesser_violations": "per year",
+    **dict.fromkeys(("shelling", "deep_strikes", "incursions"), "per year"),
     "cost": "deliveries a year",
     "talks_days": "days",
 }

@@ -10,7 +10,7 @@ from tests.shown_numbers.reading import NUMBER, SHARE, flat
 LEEWAY = 0.13
 """The share by which a margin may differ from the normal one, for Student's t and the noise of percentiles."""
 EVENTS = 4
-"""A Monte Carlo margin may allow for this many events that no run has shown."""
+"""A Monte Carlo margin may allow for this many events that no run has shown, and more if it is simultaneous."""
 RISES, FALLS = ("rise", "more", "higher"), ("fall", "fewer", "lower")
 
 
@@ -58,7 +58,8 @@ def _faults_of(kind, shown, number, stored):
             continue
         if number.deviation is not None:
             margin = scale * kind.margin(number, interval)
-            unseen = scale * EVENTS / max(kind.runs, 80) if interval == 95 else 0
+            events = EVENTS + (np.log(kind.comparisons) if number.is_change else 0)
+            unseen = scale * events / max(kind.runs, 80) if interval == 95 else 0
             for end, side in zip(ends, (-1, 1), strict=True):
                 excess = side * (size(end) - value) - margin
                 slack = LEEWAY * margin + rounding(end)

@@ -46,7 +46,7 @@ SIDES = {"before|20%": {"reliability": 0.2}, "after|90%": {"reliability": 0.9}}
 DELAYS = {r"\b6\b": {"arrival_hours": 12}, r"\b60\b": {"arrival_hours": 66}}
 HOURS = {"18": {}, "72": {"arrival_hours": 72}}
 SHARED_TALKS = {  # 9 of the 20 lucks agree in both cases; 4 of these change the army, and one more the line
-    "800,000.*in the 180 talks": Number(4 / 9, "percentage points"),
+    "800,000.*in the talks": Number(4 / 9, "percentage points"),
     "on other terms": Number(100, "number"),
     "^talks that agree in both cases": Number(180, "number"),
 }

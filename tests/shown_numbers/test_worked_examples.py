@@ -49,11 +49,7 @@ def test_an_accompanying_outcome_allows_for_the_three_pairs_of_three_cases():
     """Bonferroni's margin is then 2.39 standard errors, instead of 1.96."""
     outcomes = {"a": (0.5, 30, 0.05), "b": (0.6, 20, 0.05), "c": (0.9, 10, 0.05)}
     design = {"named": {"option": {name: {"reliability": values[0]} for name, values in outcomes.items()}}}
-    rows = (
-        with_outcomes(design, lambda case: outcomes[case["option"]])
-        .about("survival")
-        .other_outcomes.numbers()
-    )
+    rows = with_outcomes(design, lambda case: outcomes[case["option"]]).about("survival").numbers()
     change = next(row.estimate for row in rows if row.is_change and "major attacks" in row.quantity)
     assert (change.high - change.low) / 2 / change.error == pytest.approx(2.39, abs=0.03)
 

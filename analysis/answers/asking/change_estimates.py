@@ -133,13 +133,12 @@ class ChangeEstimates:
     def numbers(self, conditions: Sequence[str]) -> Iterator[NumberRow]:
         """Yield the main result, and how far each change moves it. `conditions` are the changes in words."""
         yield NumberRow({"case": BEFORE}, self.name.removeprefix("the "), POINTS, self.before)
-        for change in self.ranked:
-            move = self.moves[change].corrected(len(conditions)).monte_carlo
+        for condition, move in zip(conditions, self.moves, strict=True):
             yield NumberRow(
-                case={"case": conditions[change]},
+                case={"case": condition},
                 quantity=f"change in {self.name}",
                 unit=POINTS,
-                estimate=move,
+                estimate=move.corrected(len(conditions)).monte_carlo,
                 compared_with=BEFORE,
             )
 

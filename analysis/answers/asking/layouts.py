@@ -38,7 +38,7 @@ def study_layout(facts: StudyFacts) -> Layout:
     for point, columns in tidy_columns(study, facts.table).items():
         place = tuple(factor.values.index(grid[point][factor.key]) for factor in factors)
         labels = [factor.labels[level] for factor, level in zip(factors, place, strict=True)]
-        cells[place] = DesignCell(facts.table, point, columns, labels)
+        cells[place] = DesignCell(facts.table, point, columns, labels, order=place)
     has_reference_point = RANKING_REFERENCE in facts.table.points
     is_ranking = bool(study.figure.ranking and factors and has_reference_point)
     is_full_grid = len(grid) == math.prod(level_counts.values())
@@ -71,29 +71,24 @@ def _single_factor_layout(
     """Return a layout whose only factor, "case", has a level for each design point."""
     points = list(facts.table.points)
     lines = [TableLine(label="", point=point) for point in points]
-    stored_labels = [facts.title(line, as_stored=True) for line in lines]
+    labels = [facts.title(line) for line in lines]
     phrases = [facts.at(point) for point in points]
     heads = [factor.head for factor in factors]
     reasons = [factor.why_unused for factor in factors]
-    stored_factor = replace(
-        Factor.of_cases("case", stored_labels, phrases),
+    case = replace(
+        Factor.of_cases("case", labels, phrases),
         head=", ".join(heads),
         has_reference=is_ranking,
         why_unused=" ".join(reasons) if all(reasons) else "",
         points=points,
-    )
-    cells_by_place: dict[tuple[int, ...], DesignCell] = {(level,): cell for level, cell in enumerate(cells)}
-    stored_layout = Layout([stored_factor], cells_by_place, heads)
-    # Answers use other labels than stored tables do. `with_factors` passes them on to the cells.
-    answer_labels = [facts.title(line) for line in lines]
-    answer_factor = replace(
-        stored_factor,
-        labels=answer_labels,
-        stored=stored_factor,
         has_own_labels=all(factor.key in facts.study.named for factor in factors),
         ranking=(facts.study.figure.ranking or "") if is_ranking else "",
     )
-    return stored_layout.with_factors([answer_factor])
+    cells_by_place: dict[tuple[int, ...], DesignCell] = {
+        (level,): cell._replace(order=(level,)) for level, cell in enumerate(cells)
+    }
+    # `with_factors` passes the labels on to the cells.
+    return Layout([case], cells_by_place, heads).with_factors([case])
 
 
 def what_if_layout(
@@ -129,7 +124,7 @@ def what_if_layout(
         for level, (table, point) in enumerate([unchanged_case, *changed_cases]):
             columns = {**cell.columns, change.key: change.values[level]}
             labels = [*cell.labels, change.labels[level]]
-            cells[*place, level] = DesignCell(table, point, columns, labels)
+            cells[*place, level] = DesignCell(table, point, columns, labels, order=(*cell.order, level))
     return Layout([*factors, change], cells, [*before.heads, change.head])
 
 
@@ -213,28 +208,27 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     return replace(factor, axis=facts.with_actors(axis_label(key)), rise=rise, fall=fall)
 
 
-def _worded_factor(facts: StudyFacts, stored: Factor, is_only_factor: bool) -> Factor:
+def _worded_factor(facts: StudyFacts, plain: Factor, is_only_factor: bool) -> Factor:
     """Return a factor with the labels that answers use. The plan as reported comes first, except on a scale."""
-    key = stored.key
-    values = stored.values
+    key = plain.key
+    values = plain.values
     grid = facts.study.grid()
     if facts.is_label(key):
-        return _with_own_labels(facts, stored)
+        return _with_own_labels(facts, plain)
     points = {grid[point][key]: point for point in facts.table.points}
     reported_levels = (level for level, value in enumerate(values) if facts.is_as_reported(key, value))
     reported = next(reported_levels, None)
     has_clauses = any(facts.meaning(key, value) for value in values)
-    labels = stored.labels
+    labels = plain.labels
     if key != "framework":
         labels = [facts.name_of_value(key, value) for value in values]
     factor = replace(
-        stored,
+        plain,
         labels=labels,
         phrases=[facts.at(points[value], key) for value in values],
-        axis="" if has_clauses else stored.axis,
+        axis="" if has_clauses else plain.axis,
         reported=reported,
         has_clauses=has_clauses,
-        stored=stored,
     )
     swept = [facts.told_apart(key, value) for value in values]
     cases = zip(swept, factor.phrases, labels, strict=True)
@@ -258,17 +252,17 @@ def _with_phrases(facts: StudyFacts, factor: Factor, phrases: Sequence[CasePhras
     return replace(factor, introductions=introductions, reminders=reminders) if are_distinct else factor
 
 
-def _with_own_labels(facts: StudyFacts, stored: Factor) -> Factor:
+def _with_own_labels(facts: StudyFacts, plain: Factor) -> Factor:
     """Return a factor of named cases with phrases that quote their labels; return any other factor unchanged.
 
     If several factors have named cases, a phrase also says which of them it means.
     """
     named_keys = facts.study.named.keys() & facts.study.varied()
-    if stored.key not in named_keys:
-        return stored
-    opening = "for" if len(named_keys) == 1 else f"with {stored.head}"
-    phrases = [f"{opening} “{label}”" for label in stored.labels]
-    return replace(stored, phrases=phrases, has_own_labels=True, stored=stored)
+    if plain.key not in named_keys:
+        return plain
+    opening = "for" if len(named_keys) == 1 else f"with {plain.head}"
+    phrases = [f"{opening} “{label}”" for label in plain.labels]
+    return replace(plain, phrases=phrases, has_own_labels=True)
 
 
 def _is_scale(setting: str, values: Sequence[Any]) -> bool:

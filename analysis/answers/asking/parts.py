@@ -102,6 +102,7 @@ def _divided_layout(
                 point=cell.point,
                 columns={**cell.columns, column: factor.values[level]},
                 labels=[*cell.labels, factor.labels[level]],
+                order=(*cell.order, level),
             )
     return Layout(
         factors=[*layout.factors, factor],

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from analysis.answers.exports.number_rows import NumberRow, effect_rows
 from analysis.effects.factorial import Effect, Factorial, Layout, Place
 from analysis.estimation.arms import Arm, common_replications, select_runs
 from analysis.estimation.estimate_table import OWN
@@ -85,6 +86,12 @@ class SharedAgreements:
     def restricted(self, factorial: Factorial) -> Factorial:
         """Return a quantity at the two design points, in these talks alone."""
         return Factorial(self._layout, factorial.measure)
+
+    def change_row(self, factorial: Factorial, comparisons: int) -> NumberRow:
+        """Return the row of ``answer.csv`` for a quantity's change in these talks."""
+        restricted = self.restricted(factorial)
+        [row] = effect_rows(restricted, [self.pair.effect(restricted, comparisons)])
+        return row._replace(quantity=f"{row.quantity}, in the talks that agree in both cases")
 
     def count_changed(self, *columns: str) -> int:
         """Count the talks in which any of some columns differs between the two cases."""

@@ -1,4 +1,4 @@
-"""List the numbers behind an answer, as ``answer.csv`` has them."""
+"""List the numbers behind an answer, as ``answer.csv`` has them. The study decides the rows, never its results."""
 
 from __future__ import annotations
 
@@ -6,12 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from analysis.effects.factorial import Effect, Factor, Factorial, Layout
+from analysis.effects.factorial import Effect, Factorial, Layout
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.reported import Estimate
-from analysis.estimation.vocabulary import Measure
-from analysis.wording.setting_words import setting_label, value_words
-from experiments.settings.labels import label_of
+from analysis.estimation.vocabulary import BASELINES, Measure
 from experiments.settings.plain_names import plain_framework
 
 PERCENT = "%"
@@ -34,11 +32,10 @@ class NumberRow(NamedTuple):
     @classmethod
     def level(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate) -> NumberRow:
         """Return the row of a quantity as it was asked for."""
-        noun = replace(measure, as_stored=True).noun
         unit = measure.unit.strip()
         return cls(
             case=case,
-            quantity=noun.removeprefix("the "),
+            quantity=measure.noun.removeprefix("the "),
             unit=_EXPORTED_UNITS.get(unit, unit),
             estimate=estimate,
             compared_with=measure.selection.baseline,
@@ -48,13 +45,12 @@ class NumberRow(NamedTuple):
     def change(cls, case: Mapping[str, Any], measure: Measure, estimate: Estimate, start: str) -> NumberRow:
         """Return the row of a quantity's paired change from the case `start`."""
         unit = POINTS if measure.unit == PERCENT else cls.level(case, measure, estimate).unit
-        noun = replace(measure, as_stored=True).noun
         shown = estimate.monte_carlo
         if measure.has_ranges:
             shown = replace(shown, p05=estimate.p05, p95=estimate.p95)
         return cls(
             case=case,
-            quantity=f"change in {noun}",
+            quantity=f"change in {measure.noun}",
             unit=unit,
             estimate=shown,
             compared_with=start,
@@ -67,21 +63,21 @@ def level_rows(factorial: Factorial) -> Iterator[NumberRow]:
 
     If all points share a baseline, its rows are identical and name no factors.
     """
-    factorial = factorial.as_stored
-    cells = factorial.layout.cells
+    cells = factorial.layout.exported_cells
     measure = factorial.measure
     if not factorial.known:
         return
-    for place, estimate in factorial.estimates.items():
-        yield NumberRow.level(cells[place].columns, measure, estimate)
+    for place, cell in cells.items():
+        yield NumberRow.level(cell.columns, measure, factorial.estimates[place])
     if measure.selection.baseline or measure.selection.arm:
         return
     frameworks = {cell.columns["framework"] for cell in cells.values()}
     for arm in (UKRAINE_ALONE, MONITORING_ONLY):
         estimates = factorial.selecting(arm=arm).estimates
-        is_shared = len(set(estimates.values())) == 1
-        for place, estimate in estimates.items():
-            case = {} if is_shared else dict(cells[place].columns)
+        is_shared = factorial.shares_baseline(arm)
+        for place, cell in cells.items():
+            estimate = estimates[place]
+            case = {} if is_shared else dict(cell.columns)
             if len(frameworks) > 1 and not is_shared:
                 case["baseline_of"] = plain_framework(case["framework"])
             if estimate.is_known:
@@ -103,7 +99,8 @@ def effect_rows(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Num
     is_nonnegative_amount = measure.kind == "amount" and measure.bounds[0] >= 0
     for effect in effects:
         case = _end_case(layout, effect)
-        start_label = _released_label(layout.factors[effect.factor], effect.start)
+        factor = layout.factors[effect.factor]
+        start_label = f"{factor.head}: {factor.labels[effect.start]}"
         row = NumberRow.change(case, measure, effect.change, start_label)
         if is_nonnegative_amount and effect.change.is_clear:
             start_mean = effect.means[effect.start]
@@ -112,15 +109,14 @@ def effect_rows(factorial: Factorial, effects: Iterable[Effect]) -> Iterator[Num
         yield row
 
 
-def _released_label(factor: Factor, level: int) -> str:
-    """Return the name of a level for the column ``compared_with``, whose words do not change."""
-    head, name = factor.head, factor.labels[level]
-    label = label_of(factor.key)
-    if head == setting_label(factor.key):
-        head = label.text
-        if label.is_abstract:
-            name = value_words(factor.key, factor.values[level])
-    return f"{head}: {name}"
+def change_rows(factorial: Factorial, by_case: bool = False) -> Iterator[NumberRow]:
+    """Yield a quantity's changes from the reference of each factor or, without factors, from each baseline."""
+    selection = factorial.measure.selection
+    if factorial.layout.factors:
+        yield from effect_rows(factorial, factorial.from_references(by_case))
+    elif not (selection.baseline or selection.arm):
+        for arm in BASELINES:
+            yield from level_rows(factorial.selecting(baseline=arm))
 
 
 def _end_case(layout: Layout, effect: Effect) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from typing import Any
 import pandas as pd
 
 from analysis.answers.asking.experiment import Experiment
-from analysis.answers.exports.number_rows import NumberRow, compared_rows, effect_rows, level_rows
+from analysis.answers.exports.number_rows import NumberRow, change_rows, compared_rows, level_rows
 from analysis.answers.quantity_subject import QuantitySubject
 from analysis.answers.words.other_outcomes import WHOLE_RISK
 from analysis.effects.factorial import Effect, Factor, Factorial
@@ -21,29 +21,19 @@ EFFECT_COLUMNS = (
 
 
 def number_rows(subject: QuantitySubject, further: Sequence[Factorial]) -> Iterator[NumberRow]:
-    """Yield the rows of ``answer.csv``, with those of any `further` quantities.
-
-    Effects come twice: measured from the reference cases of earlier releases, and then from those of the answer.
-    """
+    """Yield the rows of ``answer.csv``, with those of any `further` quantities."""
     main_factorial = subject.factorial
-    factorials = [factorial for factorial in (main_factorial, *further) if factorial.known]
+    factorials = [main_factorial, *further]
+    if main_factorial.measure.is_relative:  # sentences may give the difference in the quantity's own units
+        factorials.append(main_factorial.selecting(key=main_factorial.measure.quantity.key))
     for factorial in factorials:
         yield from compared_rows(factorial)
-        yield from effect_rows(factorial.as_stored, factorial.as_stored.listed)
+        yield from change_rows(factorial, by_case=True)
     if subject.measure.is_survival:
         yield from _risk_rows(subject.experiment)
     if subject.ranking:
         yield from subject.ranking.numbers()
-    for factorial in factorials:
-        yield from effect_rows(factorial, factorial.listed)
-    if subject.lacks_percentages:
-        differences = main_factorial.in_own_units
-        yield from level_rows(differences)
-        yield from effect_rows(differences, differences.listed)
     yield from subject.paragraph.numbers()
-    if main_factorial.gain.is_known:
-        first_baseline = next(iter(main_factorial.baselines))
-        yield from level_rows(main_factorial.selecting(baseline=first_baseline))
 
 
 def _risk_rows(experiment: Experiment) -> Iterator[NumberRow]:
@@ -55,9 +45,9 @@ def _risk_rows(experiment: Experiment) -> Iterator[NumberRow]:
 
 def effects_frame(subject: QuantitySubject, by_case: bool) -> pd.DataFrame:
     """Return the effect of each factor, followed by those of any ranges; see `QuantityResults.main_effects`."""
-    stored = subject.factorial.as_stored
-    effects = stored.listed if by_case else stored.effects
-    records = [effect_record(stored.layout.factors, effect) for effect in effects]
+    factorial = subject.factorial
+    effects = factorial.listed if by_case else factorial.effects
+    records = [effect_record(factorial.layout.factors, effect) for effect in effects]
     records += _range_records(subject)
     return pd.DataFrame(records, columns=list(EFFECT_COLUMNS))
 

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from typing import NamedTuple
 
-from analysis.answers.exports.number_rows import NumberRow, effect_rows
 from analysis.answers.words.factor_levels import ALONE, introduction, reminder
 from analysis.answers.words.level_words import LevelWords, topic
 from analysis.answers.words.statements import sentence
@@ -56,7 +55,3 @@ class MovedBaseline(NamedTuple):
             start, end = introduction(factor, stated.start), reminder(factor, stated.end)
             figures = f"is {words.level(old)} {start} and {words.level(new)} {without_known_unit(end, start)}"
         return sentence(ALONE, f"{words.short_subject} {figures}")
-
-    def numbers(self) -> Iterator[NumberRow]:
-        """Yield the change. The levels are among those of the baselines."""
-        yield from effect_rows(self.alone, [self.effect])

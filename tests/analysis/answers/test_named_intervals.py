@@ -39,17 +39,17 @@ def test_a_widened_interval_is_named_in_tables_and_files(design, count):
     assert set(about.main_effects()["comparisons"]) == {count}
     rows = answer_table(answer)
     is_change = rows["quantity"].str.startswith("change")
-    assert set(rows["comparisons"][is_change]) == {count}
+    assert set(rows["comparisons"][is_change]) == {count, count**2}  # on average, and by case
     assert set(rows["comparisons"][~is_change]) == {1}
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("count", [2, 3])
-def test_the_lead_among_several_frameworks_has_a_simultaneous_interval(count):
+@pytest.mark.parametrize(("count", "pairs"), [(2, 1), (3, 3)])
+def test_changes_between_frameworks_allow_for_every_pair(count, pairs):
     cases = [(0, 0, 0.004), (200, 0, 0.004), (0, 400, 0.004)]
     answer = invented({"frameworks": FRAMEWORKS[:count]}, *cases[:count]).answer()
-    leads = answer_table(answer).query("compared_with == 'the plan' and quantity.str.contains('survival')")
-    assert set(leads["comparisons"]) == {count - 1}
+    changes = answer_table(answer).query("quantity == 'change in one-year survival'")
+    assert changes["comparisons"].tolist() == [pairs] * (count - 1)
 
 
 @pytest.mark.slow
@@ -117,7 +117,7 @@ def test_a_switch_that_changes_no_run_may_still_remove_three_events():
 def test_files_have_no_90_per_cent_interval_where_no_run_had_an_event():
     results = toy_results(GRID, lambda case: 0 if case["reliability"] < 0.5 else 10, runs=80, calibrated=True)
     about = results.about("incursions")
-    rows = answer_table(about.answer())
+    rows = answer_table(about.answer()).query("quantity.str.contains('incursions')")
     for frame, low, high in ((about.tidy(), "p05", "p95"), (rows, "low_90", "high_90")):
         assert frame[low].notna().any()
         assert not (frame[low] == frame[high]).any()

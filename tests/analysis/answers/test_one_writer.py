@@ -231,10 +231,7 @@ def test_a_value_without_effect_is_the_reference_and_is_called_what_it_means():
         assert "the United States stays" in [row[0] for row in answer.rows]
         assert each.tidy()[key].drop_duplicates().tolist() == [90, 180, 400]
     changes = answer_table(results.answer()).query("quantity == 'change in one-year survival'")
-    assert {text.partition(": ")[2] for text in changes["compared_with"]} == {
-        "day 90",
-        "the United States stays",
-    }
+    assert {text.partition(": ")[2] for text in changes["compared_with"]} == {"the United States stays"}
     assert results.about("survival").main_effects().loc[0, ["start", "end"]].tolist() == [90, 400]
 
 
@@ -278,12 +275,12 @@ def test_two_frameworks_have_their_risks_whichever_lasts_longer(saved, risks):
     assert f"{risks[0]:.1%} under the plan and {risks[1]:.1%} under collective defence" in paragraph
 
 
-def test_long_periods_are_named_in_years_but_keep_their_stored_labels():
+def test_long_periods_are_named_in_years():
     design = {"parameters": {"entry.term_days": [7300, 10950]}, "days": 7300}
     answer = with_outcomes(design, lambda _: (0.7, 1, 0.05)).answer()
     assert "last 20 years" in answer.paragraph and "7,300" not in answer.text()
     assert [row[0] for row in answer.rows][-2:] == ["20 years", "30 years"]
-    assert "7,300-day survival" in {*answer_table(answer)["quantity"]}
+    assert "20-year survival" in {*answer_table(answer)["quantity"]}
 
 
 @pytest.mark.slow

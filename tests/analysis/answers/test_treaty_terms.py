@@ -113,7 +113,6 @@ def test_monitoring_only_has_the_same_outcomes_whatever_the_partners_terms():
 def test_a_period_with_leap_days_is_named_in_years():
     names = [describe_horizon([days]) for days in (18262, 1826, 1830)]
     assert names == ["50 years", "five years", "1,830 days"]
-    assert describe_horizon([18262], as_stored=True) == "18,262 days"
 
 
 def short_period(study, *changes):

@@ -220,7 +220,7 @@ def test_an_answer_about_gains_leads_with_the_change_in_the_same_talks():
     )
     name = "change in Russia's gain from an agreement"
     assert changes[name] == pytest.approx(-0.05)
-    assert changes[f"{name}, in the 40 talks that agree in both cases"] == pytest.approx(-0.1)
+    assert changes[f"{name}, in the talks that agree in both cases"] == pytest.approx(-0.1)
 
 
 def test_cases_with_the_same_agreements_get_the_usual_answer_about_gains():
