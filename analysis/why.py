@@ -6,7 +6,7 @@ The mechanisms are listed in ``effects/mechanisms.toml``. Storing a study with i
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -43,7 +43,7 @@ from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import DAYS
 from experiments.storage.explanation import WHY
 from experiments.storage.folder import RESULTS
-from experiments.sweep import design_of, run_sweep
+from experiments.sweep import design_of, locked_sweep
 from experiments.versioning.earlier_versions import KEY as VERSION_KEY
 
 STANDARD_ERRORS = 8
@@ -128,18 +128,6 @@ def explain(
         runs=runs or _enough_runs(effect),
         command=_command(results, arguments),
     )
-
-    def answer(table: EstimateTable, folder: Path) -> WhyResults:
-        runs_by_switch = _runs_by_switch(table, effect, groups, tested_keys)
-        attribution = attribute(effect.measure, runs_by_switch, effect.is_relative)
-        return replace(
-            unexplained,
-            attribution=attribution,
-            runs=switch_study.runs,
-            folder=folder,
-            notes=notes + warnings,
-        )
-
     explained_folder = _original(results).source.folder
     if RESULTS.resolve().is_relative_to(explained_folder.resolve()):
         raise CeasefireError(
@@ -149,7 +137,19 @@ def explain(
         say(
             f"why: switching off {len(tested_keys)} mechanisms in turn, with {switch_study.runs:,} runs of each case"
         )
-    return _run(switch_study, answer, workers, progress)
+    with showing_progress(progress):
+        warm()
+        with locked_sweep(switch_study, workers=workers, progress=progress) as folder:
+            runs_by_switch = _runs_by_switch(_finished_table(folder), effect, groups, tested_keys)
+            explanation = replace(
+                unexplained,
+                attribution=attribute(effect.measure, runs_by_switch, effect.is_relative),
+                runs=switch_study.runs,
+                folder=folder,
+                notes=notes + warnings,
+            )
+            store_answer(folder, explanation)
+    return explanation
 
 
 def _runs_by_switch(
@@ -300,29 +300,17 @@ def _command(results: Results | ChangeResults, arguments: _WhyArguments) -> str:
     return shell_join(words)
 
 
-def _run(
-    study: Study, answer: Callable[[EstimateTable, Path], WhyResults], workers: int | None, progress: bool
-) -> WhyResults:
-    """Run a study into a new default folder, and store its tables and the `answer` there."""
-    answers: list[WhyResults] = []  # filled by `finish`
-
-    def finish(folder: Path) -> None:
-        draft = Draft(folder, figures=False)
-        write_outputs(folder, early=draft)
-        if failed := draft.results.failed:
-            raise RunFailed(f"{failed} runs failed, so there is no explanation. {first_failure(folder)}")
-        explanation = answer(draft.results.table, folder)
-        store_answer(folder, explanation)
-        answers.append(explanation)
-
-    with showing_progress(progress):
-        warm()
-        run_sweep(study, workers=workers, progress=progress, finish=finish)
-    return answers[0]
+def _finished_table(folder: Path) -> EstimateTable:
+    """Store the tables of a locked folder and return its estimates; raise `RunFailed` if runs failed."""
+    draft = Draft(folder, figures=False)
+    write_outputs(folder, early=draft)
+    if failed := draft.results.failed:
+        raise RunFailed(f"{failed} runs failed, so there is no explanation. {first_failure(folder)}")
+    return draft.results.table
 
 
 def _reproduction(results: Results | ChangeResults, arguments: _WhyArguments) -> Reproduction:
-    """Return how to repeat the original runs and their explanation, without completing a deferred comparison."""
+    """Return how to repeat the original runs and their explanation."""
     changes = getattr(results, "changes", [None])  # only `ChangeResults` has changes
     ranks_assumptions = len(changes) > 1
     change = None if ranks_assumptions else changes[0]

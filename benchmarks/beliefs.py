@@ -50,7 +50,8 @@ def fitted_effects(seed: int) -> pd.DataFrame:
     study = configured(comparison((), RANGES), seed=seed)
     with TemporaryDirectory() as folder:
         execution = Execution(Path(folder, "runs"), workers=1, progress=False)
-        return Sweep(study, execution).run(figures=False).what_matters().summary()
+        with Sweep(study, execution).simulating() as results:
+            return results.what_matters().summary()
 
 
 def check_ranges(runs: int) -> Iterator[Figures]:

@@ -25,7 +25,7 @@ from benchmarks.workers import Piece, WarmPool, halves, warm_pool
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import Study, parse_study
 from experiments.settings.scenario import Scenario
-from experiments.sweep import design_of, run_sweep
+from experiments.sweep import design_of, locked_sweep
 
 SMALL, LARGE, ROUNDS, WORKERS = 400, 4000, 5, 2
 SIZES, FULL = (10_000, 100_000), 1_000_000
@@ -69,12 +69,9 @@ def taken(part: Callable[[], object]) -> Took:
 
 def sweep(runs: int, folder: Path, workers: int, days: float | None, whole: bool = False) -> None:
     """Run a sweep; if `whole` is true, also write its tables and figures."""
-    last = _conclude if whole else None
-    run_sweep(study(runs, days), folder, workers=workers, progress=False, simulate="compiled", finish=last)
-
-
-def _conclude(folder: Path) -> None:
-    conclude(folder)
+    with locked_sweep(study(runs, days), folder, workers=workers, progress=False, simulate="compiled"):
+        if whole:
+            conclude(folder)
 
 
 def kernel(workers: WarmPool, groups: int, runs: int, count: int) -> None:

@@ -35,7 +35,7 @@ from experiments.storage.folder import store_file
 from experiments.storage.kept_runs import describe_kept_runs
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.store import load
-from experiments.sweep import run_sweep
+from experiments.sweep import locked_sweep
 from experiments.versioning.identity import SEMANTICS
 
 HOME = Path("results")
@@ -163,17 +163,14 @@ def folder_of(study: Study) -> Path:
 def simulated(study: Study, workers: int | None = None, progress: bool = True) -> Path:
     """Simulate the runs of a study that are not stored yet, and return its results folder."""
     folder = folder_of(study)
-
-    def finish(folder: Path) -> None:
-        stored = load(folder, run_columns(study), categories=True)
-        failed = int((stored["status"] == "failed").sum()) + open_unchecked(folder).failed_baselines
-        if failed:
-            raise RunFailed(f"{failed} runs failed; `ceasefire effects {folder}` reports the others")
-        effects = effect_rows(stored, study.varied(), study.outcomes)
-        store_file(folder, "effect.csv", effect_csv(effects).encode())
-
     try:
-        run_sweep(study, folder, workers=workers, progress=progress, resume=True, finish=finish)
+        with locked_sweep(study, folder, workers=workers, progress=progress, resume=True):
+            stored = load(folder, run_columns(study), categories=True)
+            failed = int((stored["status"] == "failed").sum()) + open_unchecked(folder).failed_baselines
+            if failed:
+                raise RunFailed(f"{failed} runs failed; `ceasefire effects {folder}` reports the others")
+            effects = effect_rows(stored, study.varied(), study.outcomes)
+            store_file(folder, "effect.csv", effect_csv(effects).encode())
     except KeyboardInterrupt:
         raise KeyboardInterrupt(f"{describe_kept_runs(folder)}; the same command resumes") from None
     return folder

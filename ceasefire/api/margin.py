@@ -6,14 +6,13 @@ A margin extends an ordinary folder, so no study stores it, and a memo's command
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95, Estimate
-from ceasefire.api.running import Execution, Sweep, check_complete
+from ceasefire.api.running import Execution, Sweep, check_complete, failed_runs
 from environment.errors import BadInput, CeasefireError, notice
 from experiments.designs.study import Study, override, stored_study
 from experiments.designs.study_model import DEFAULT_RUNS
@@ -42,11 +41,7 @@ def check_margin(margin: object, study: Study, **conflicts: object) -> None:
 
 
 def run_to_margin(
-    study: Study,
-    execution: Execution,
-    margin: float,
-    most_runs: int | None = None,
-    changes: Mapping[str, Any] | None = None,
+    study: Study, execution: Execution, margin: float, most_runs: int | None = None
 ) -> tuple[Study, Execution]:
     """Add runs to the folder ``execution.out`` until every printed survival, or change in it, is precise enough.
 
@@ -56,8 +51,6 @@ def run_to_margin(
         The largest half-width of a 95% Monte Carlo interval, in percentage points.
     most_runs
         The number of runs at which to give up, with a notice.
-    changes
-        The settings of a what-if.
 
     Returns
     -------
@@ -68,27 +61,20 @@ def run_to_margin(
     from experiments.storage.resume import resumed_study
 
     limit = most_runs or MOST_RUNS
-    is_resumed = execution.resume or execution.recheck
-    if is_resumed:
-        study = resumed_study(study, Path(str(execution.out)))
-    runs, trial = min(DEFAULT_RUNS, limit), override(study, "--margin", violators=())
-    if is_resumed:
-        with suppress(
-            OSError, CeasefireError
-        ):  # missing or damaged: resuming starts it, or reports the error
-            stored = stored_study(Path(str(execution.out)))
-            runs, trial = (
-                min(max(runs, stored.runs), limit),
-                override(study, "--margin", violators=stored.violators),
-            )
+    runs = min(DEFAULT_RUNS, limit)
+    if execution.resume or execution.recheck:
+        folder = Path(str(execution.out))
+        study = resumed_study(study, folder)
+        with suppress(OSError, CeasefireError):  # resuming starts a missing folder, and reports a damaged one
+            runs = min(max(runs, stored_study(folder).runs), limit)
     while True:
-        reached = max(map(_margin_of, _estimates(override(trial, "--margin", runs=runs), execution, changes)))
+        reached = max(map(_margin_of, _estimates(override(study, "--margin", runs=runs), execution)))
         execution = replace(execution, resume=True, recheck=False)
         if reached <= margin or runs >= limit:
             break
         growth = min(max(1.1 * (reached / margin) ** 2, LEAST_GROWTH), MOST_GROWTH)
         runs = min(ROUNDING * math.ceil(runs * growth / ROUNDING), limit)
-    measured = "the change in survival" if changes or study.figure.ranking else "survival in each case"
+    measured = "the change in survival" if study.changes or study.figure.ranking else "survival in each case"
     if reached > margin:
         notice(
             f"at the limit of {runs:,} runs, the Monte Carlo margin is ±{reached:.2f} points "
@@ -99,19 +85,21 @@ def run_to_margin(
     return override(study, "--margin", runs=runs), execution
 
 
-def _estimates(study: Study, execution: Execution, changes: Mapping[str, Any] | None) -> list[Estimate]:
+def _estimates(study: Study, execution: Execution) -> list[Estimate]:
     """Run a study, and return its levels of survival or, for a what-if or a ranking, their changes."""
     from analysis.estimation.quantities import HOLDS, LASTS
-    from ceasefire.api.changes import changed_study, run_changes
+    from ceasefire.api.changes import WhatIf
 
-    changed = changed_study(study, changes, assumptions=False) if changes else None
-    results = Sweep(study, execution).run(figures=False, answered_by=lambda _: None)
-    check_complete(results.folder, results.failed)
+    job: Any = WhatIf(study, execution) if study.changes else Sweep(study, execution)
+    with job.simulating() as results:
+        if failed := failed_runs(results):  # the search ends here, so finish the folder
+            job.store(results)
+    check_complete(results.folder, failed)
+    if study.changes:
+        before, after = results.results.table, results.after
+        survival = LASTS if LASTS in (before.survival, after.survival) else HOLDS
+        return [_change(survival, after.points[point], at) for point, at in before.points.items()]
     table = results.table
-    if changed:
-        after = run_changes(results, changed, execution).after
-        survival = LASTS if LASTS in (table.survival, after.survival) else HOLDS
-        return [_change(survival, after.points[point], at) for point, at in table.points.items()]
     if study.figure.ranking:
         comparisons = max(len(table.points) - 1, 1)
         return [_change(table.survival, at, table.points[0], comparisons) for at in table.points.values()]

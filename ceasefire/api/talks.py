@@ -14,7 +14,7 @@ from analysis.answers.exports.call import records_call
 from analysis.talks.results import Negotiation
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import merged_settings, name_or_path
-from ceasefire.api.running import check_outcomes, results_folder
+from ceasefire.api.running import Execution, check_outcomes, results_folder
 from environment.errors import BadInput, nearest
 from environment.frameworks.names import PLAN
 from environment.support.formatting import counted
@@ -44,7 +44,7 @@ LONG_SWEEP = 1000
 OF_ALL_ATTEMPTS = {"ever_agreed", "agreement_survival"}
 """The quantities that depend on more than the first attempt at talks."""
 
-__all__ = ["Negotiation", "sweep_talks", "talks"]
+__all__ = ["Negotiation", "TalksSweep", "talks"]
 
 
 @names_arguments
@@ -125,86 +125,72 @@ def talks(
     return Negotiation(setting, worth, negotiation, seed, replication, worth.origin)
 
 
-def sweep_talks(
-    study: Study,
-    *,
-    out: str | Path | None = None,
-    workers: int | None = None,
-    resume: bool = False,
-    cluster: str | None = None,
-    engine: str | None = None,
-    progress: bool = True,
-    figures: bool = True,
-) -> TalksResults:
-    """Run a study of talks into a results folder and return its results. `ceasefire.sweep` calls this.
-
-    Parameters
-    ----------
-    study : Study
-        A study of kind ``"talks"``.
-    out, workers, resume, cluster, engine, progress, figures
-        As for `ceasefire.sweep`.
-
-    Returns
-    -------
-    TalksResults
-        Its ``failed`` counts the negotiations that failed; all others are stored.
+class TalksSweep:
+    """A study of talks that has been checked and is ready to run. Nothing has been written yet.
 
     Raises
     ------
     BadInput
-        If the study, the engine or the folder cannot be used. Nothing is written then.
+        If the study, the engine or the folder cannot be used.
     """
-    from analysis.documents.stored_answer.answer_files import store_answer
-    from analysis.talks.conclusion import conclude_talks
-    from analysis.talks.experiment import framework_warnings
-    from analysis.talks.study_results import TalksResults
-    from experiments.storage.folder import store_files
-    from experiments.storage.resume import resumed_study
-    from experiments.sweep import checked_workers, claimed_folder, design_of, run_sweep
 
-    simulate = ENGINES[_checked_engine(engine)]
-    study = _checked_study(study)
-    threads = checked_workers(workers, cluster)
-    if resume:
-        out = results_folder(out, study, resume)
-        study = resumed_study(study, out)
-    design = design_of(study)
-    settings = cast("list[Setting]", [group.scenario for group in design.groups])
-    for setting in settings:
-        refuse_package_settings(setting)
-    _ = design.own_classes  # refuses a faulty class before the packages are valued
-    finished: list[TalksResults] = []
+    def __init__(self, study: Study, execution: Execution) -> None:
+        from experiments.storage.resume import resumed_study
+        from experiments.sweep import checked_workers, design_of
 
-    def finish(folder: Path) -> None:
-        finished.append(results := TalksResults(folder, conclude_talks(folder, figures)))
-        if figures:
-            store_files(folder, {f"figures/{name}": data for name, data in results.figure_files().items()})
-        store_answer(folder, results)
+        if execution.recheck:
+            raise BadInput("--recheck", "given", "a study of cease-fires")
+        self._execution = execution
+        self._engine = ENGINES[_checked_engine(execution.engine)]
+        study = _checked_study(study)
+        self._threads = checked_workers(execution.workers, execution.cluster)
+        self._folder = results_folder(execution.out, study, execution.resume)
+        self._study = resumed_study(study, self._folder) if execution.resume else study
+        self._design = design_of(self._study)
+        self._settings = cast("list[Setting]", [group.scenario for group in self._design.groups])
+        for setting in self._settings:
+            refuse_package_settings(setting)
+        _ = self._design.own_classes  # refuses a faulty class before the packages are valued
 
-    with showing_progress(progress), claimed_folder(out, study, resume) as folder:
-        results_folder(folder, study, resume)  # refuse it before simulating package values for minutes
-        for warning in framework_warnings(study):
+    @contextmanager
+    def simulating(self) -> Iterator[TalksResults]:
+        """Value the packages, store the missing negotiations and yield their results, while the folder is locked."""
+        from analysis.talks.conclusion import conclude_talks
+        from analysis.talks.experiment import framework_warnings
+        from analysis.talks.study_results import TalksResults
+        from experiments.sweep import locked_sweep
+
+        execution, negotiations = self._execution, self._design.size()
+        for warning in framework_warnings(self._study):
             announce(warning)
         warm()
-        if design.size() >= LONG_SWEEP and _has_needless_attempts(study, settings):
+        if negotiations >= LONG_SWEEP and _has_needless_attempts(self._study, self._settings):
             announce(
                 "this question concerns only the first attempt at talks; talks.meetings=1 answers it sooner"
             )
-        _simulate_package_values(settings, design.size(), threads)
-        run_sweep(
-            study,
-            folder,
-            workers=workers,
-            progress=progress,
-            resume=resume,
-            finish=finish,
-            simulate=simulate,
+        _simulate_package_values(self._settings, negotiations, self._threads)
+        with locked_sweep(
+            self._study,
+            self._folder,
+            workers=execution.workers,
+            progress=execution.progress,
+            resume=execution.resume,
+            simulate=self._engine,
             resolve=resolve_talks,  # type: ignore[arg-type]
-            cluster=cluster,
-            design=design,
-        )
-    return finished[0]
+            cluster=execution.cluster,
+            design=self._design,
+        ) as folder:
+            yield TalksResults(folder, conclude_talks(folder, execution.figures))
+
+    def store(self, results: TalksResults) -> None:
+        """Finish the locked folder with the answer of its negotiations."""
+        from analysis.documents.stored_answer.answer_files import store_answer
+        from experiments.storage.folder import store_files
+
+        if self._execution.figures:
+            figures = results.figure_files()
+            store_files(self._folder, {f"figures/{name}": data for name, data in figures.items()})
+        store_answer(self._folder, results)
 
 
 def _checked_engine(engine: str | None) -> str:

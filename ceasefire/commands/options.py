@@ -284,7 +284,8 @@ SWEEP = (
     option(
         "--all",
         "everything",
-        help="Also print every note, and tables on attacks, violence, other incentives and the parts of the effect.",
+        help="Also print every note, and tables on attacks, violence and the parts of the effect. A comparison, and "
+        "the studies reliability and frameworks, then also simulate a low and a high incentive to attack.",
         is_flag=True,
     ),
     format_option,

@@ -79,6 +79,11 @@ def offer_explanation(folder: str | Path, result: Result, *options: str) -> None
         print(f"The outcomes disagree. To learn why, run: {' '.join(map(shell_quote, words))}")
 
 
+def print_answer(result: Result, everything: bool) -> None:
+    """Print the answer of a result as text; `everything` adds all its notes."""
+    print(result.displayed().text(everything), end="\n\n", flush=True)
+
+
 def print_result(result: Result, folder: str | Path | None = None) -> None:
     """Print a result as JSON: its `to_dict`, and the `folder` that has its files, if there is one."""
     place = {} if folder is None else {"folder": str(folder)}

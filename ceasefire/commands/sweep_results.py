@@ -1,35 +1,30 @@
-"""Print the further tables and the JSON of a sweep over a grid."""
+"""Print what follows the answer of a sweep."""
 
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pandas as pd
 
-from analysis.answers.caveats import study_caveats
-from analysis.answers.range_results import ranges_table
+from analysis.answers.changes import ChangeResults
+from analysis.answers.result import Result
 from analysis.answers.words.totals import outcome_note
 from analysis.conclusions.grid import ALTERNATIVES
 from analysis.documents.printed_details import detail_tables
 from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines, headline_lines
 from analysis.documents.stored_answer.answer_files import ranges_answer
-from analysis.effects.deterrence import COLUMNS, replications, replications_text
+from analysis.documents.stored_answer.runs_file import WithRuns, runs_behind
+from analysis.effects.deterrence import replications_text
 from analysis.effects.reach_text import reach_lines
 from analysis.effects.robustness import describe_findings
-from analysis.formats.named_numbers import finite
-from analysis.formats.point_columns import joined
 from analysis.formats.table_files import read_table
-from analysis.formats.tables import json_rows, narrow_head, text_table
+from analysis.formats.tables import narrow_head, text_table
 from analysis.results import Results
-from analysis.storage.results_folder import open_unchecked
 from environment.support.formatting import filled, fixed
 from experiments.designs.design import FIRST_ROUND
 from experiments.designs.study import Study
-
-if TYPE_CHECKING:
-    from analysis.answers.changes import ChangeResults
-    from analysis.closed_forms import ClosedForms
+from experiments.sweep import design_of
 
 AFTER = (
     "Violence is summed to the horizon. The time after a cease-fire ends counts as open war, which accounts for most "
@@ -39,18 +34,56 @@ MOST_ANSWERS = 12
 """Maximum number of parameter thresholds that a sweep prints. ``ceasefire effects --reach`` prints all."""
 
 
-def halving_values(study: Study, folder: Path) -> pd.DataFrame:
-    """Return the value of each swept numeric parameter at which major attacks fall by half."""
-    return Results.from_folder(open_unchecked(folder)).attacks_halved()
+def print_details(result: Result, everything: bool) -> None:
+    """Print which of the user's ranges matters most and, with `everything`, the further tables of any sweep."""
+    if isinstance(result, Results):
+        if answer := ranges_answer(result, has_chart=True):
+            print(answer.text(), end="\n\n")
+        _print_grid(result, everything)
+    elif isinstance(result, ChangeResults):
+        if everything:
+            print("The following tables describe the comparison before the change.\n")
+        _print_grid(result.results, everything)
+    elif everything:
+        _print_others(result)
 
 
-def print_tables(study: Study, table: pd.DataFrame, failed: int, theory: ClosedForms, folder: Path) -> None:
+def runs_of(result: Any) -> WithRuns | None:
+    """Return the results that have the runs behind an answer; None for talks, which have no table of runs."""
+    if isinstance(result, Results | ChangeResults):
+        return result
+    return runs_behind(result.folder, result)
+
+
+def _print_others(results: Any) -> None:
+    """Print the further tables of talks or of a sampled study."""
+    if results.study.kind == "talks":
+        from analysis.talks.agreement import format_talks
+
+        print(results.study.title, format_talks(results.table), sep="\n", end="\n\n")
+    else:
+        from ceasefire.commands.sweep_sampled import print_sampled
+
+        print_sampled(results)
+
+
+def _print_grid(results: Results, everything: bool) -> None:
+    if everything:
+        print_tables(results)
+    elif results.study.precision:
+        print(precision_sentence(results.study, results.primary))
+
+
+def print_tables(results: Results) -> None:
     """Print the tables that ``--all`` adds, including the parts of the effect and the closed-form threshold."""
+    from analysis.closed_forms import closed_forms
+
+    study, table, failed, folder = results.study, results.all_effects, results.failed, results.folder
+    theory = closed_forms(study, design_of(study).scenarios, folder)
     closed_form = theory.sentence if study.fixed_parameters else ""  # it holds at fixed parameters only
     foot = foot_lines(study.seed or 0, replications_text(study, table), failed, closed_form)
     if study.precision:
         foot += "\n" + precision_sentence(study, table)
-    results = Results.from_folder(open_unchecked(folder))
     print(
         study.title,
         "",
@@ -63,7 +96,7 @@ def print_tables(study: Study, table: pd.DataFrame, failed: int, theory: ClosedF
         foot += "\n" + filled(note)
     for text in detail_tables(wording):
         print(text, "", sep="\n")
-    answers = halving_values(study, folder)
+    answers = results.attacks_halved()
     if 0 < len(answers) <= MOST_ANSWERS:
         drawn = not (study.fixed_parameters or study.sets_violator())
         print("When attacks fall by half", *reach_lines(answers, drawn), "", sep="\n")
@@ -73,65 +106,6 @@ def print_tables(study: Study, table: pd.DataFrame, failed: int, theory: ClosedF
     named = (folder / ALTERNATIVES).is_file()
     body = alternatives_text(folder, study.outcomes[0]) if named else effect_table(table, theory.strengths)
     print(body, "", foot, sep="\n")
-
-
-def sweep_json(
-    study: Study,
-    table: pd.DataFrame,
-    failed: int,
-    theory: ClosedForms,
-    folder: Path,
-) -> dict[str, Any]:
-    """Return what ``--format json`` prints."""
-    results = Results.from_folder(open_unchecked(folder))
-    more = results.partner_effects(table)
-    rows = [
-        {name: finite(row[name]) for name in (*COLUMNS, "error", "war", "days", "days_before")}
-        | {"strengths": list(theory.strengths.get(int(row["point"]), ()))}
-        for row in joined(table).to_dict("records")
-    ]
-    target = {"target": json_rows(results.summary().reset_index())[0]} if study.target else {}
-    return {
-        "study": study.name,
-        "folder": str(folder),
-        "seed": study.seed,
-        "runs": replications(study, table),
-        "failed": failed,
-        "outcome": study.outcomes[0],
-        "threshold": theory.threshold,
-        "basis": results.basis,
-        "caveats": study_caveats(study),
-        "estimates": json_rows(results.estimates),
-        "headline": json_rows(results.headline()),
-        "reach": json_rows(results.attacks_halved()),
-        "rows": [own | new for own, new in zip(rows, json_rows(more), strict=True)],
-        "likely": likely_json(results),
-        "differences": json_rows(results.differences()),
-        **target,
-    } | ({"ranges": json_rows(ranges_table(results.wording))} if results.wording.ranges else {})
-
-
-def print_ranges(results: Results) -> None:
-    """Print which of a study's ranges matters most, if it has any."""
-    if answer := ranges_answer(results, has_chart=True):
-        print(answer.text(), end="\n\n")
-
-
-def likely_json(results: Results) -> list[dict[str, Any]]:
-    """Return the posterior means and their 90% intervals, as the JSON key ``likely`` lists them."""
-    return json_rows(results.likely()[["point", "quantity", "best", "likely_low", "likely_high", "draws"]])
-
-
-def changes_json(changes: ChangeResults | None) -> dict[str, Any]:
-    """Return what ``--change`` or ``--assumptions`` adds to the JSON output."""
-    if changes is None:
-        return {}
-    rows = [
-        {key: finite(x) if isinstance(x, float) else x for key, x in row.items()} for row in changes.rows()
-    ]
-    if changes.over_assumptions:
-        return {"changes": rows, "over_assumptions": changes.over_assumptions.to_dict()}
-    return {"changes": rows}
 
 
 def alternatives_text(folder: Path, outcome: str) -> str:

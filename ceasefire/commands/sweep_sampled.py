@@ -1,23 +1,17 @@
-"""Print all tables, or the JSON, of a sampled study."""
+"""Print the further tables of a sampled study."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Mapping
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.answers.caveats import study_caveats
-from analysis.conclusions.sample import Concluded
 from analysis.documents.printed_details import detail_tables, harm_tables
 from analysis.documents.printed_sweep import effect_table
-from analysis.formats.tables import json_rows
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
-from ceasefire.commands.output import print_json
 
 if TYPE_CHECKING:
     from analysis.sensitivity.sampled_results import SampledResults
-    from analysis.sensitivity.uncertainty import Uncertainty
 
 
 def band_line(row: Mapping[Any, Any]) -> str:
@@ -38,46 +32,13 @@ def band_line(row: Mapping[Any, Any]) -> str:
     return f"{at}95% of the draws have effects within {band}, a conservative range; {noise}."
 
 
-def sampled_json(concluded: Concluded, folder: Path) -> dict[str, Any]:
-    """Return what ``--format json`` prints."""
-    study = concluded.study
-    head: dict[str, Any] = {
-        "study": study.name,
-        "folder": str(folder),
-        "seed": study.seed,
-        "runs": study.runs,
-    }
-    head["caveats"] = study_caveats(study)
-    return head | {"failed": concluded.failed, "told": concluded.lines, "rows": json_rows(concluded.over)}
-
-
-def uncertainty_json(uncertainty: Uncertainty | None) -> dict[str, list[dict[str, Any]]]:
-    """Return what a study of all assumptions adds to the JSON output."""
-    if uncertainty is None:
-        return {}
-    tables = {
-        "uncertainty": uncertainty.table,
-        "harm_endings": uncertainty.endings,
-        "harm_parameters": uncertainty.markers,
-    }
-    return {name: json_rows(table) for name, table in tables.items()}
-
-
-def print_details(results: SampledResults) -> None:
-    """Print the further tables of a study whose points are complete parameter sets."""
+def print_sampled(results: SampledResults) -> None:
+    """Print every table of a sampled study."""
     texts = [*harm_tables(results.uncertainty)] if results.uncertainty else []
     for text in (*texts, *(detail_tables(results.pooled.wording) if results.pooled else ())):
         print(text, "", sep="\n")
-
-
-def print_sampled(
-    concluded: Concluded, folder: Path, form: str, guesser: object = None, everything: bool = False
-) -> None:
-    """Print every table of a sampled study, as text or as JSON. `guesser` and `everything` are not used."""
+    concluded = results.concluded
     study = concluded.study
-    if form == "json":
-        print_json(sampled_json(concluded, folder))
-        return
     print(study.title, "", "\n".join(concluded.lines), sep="\n")
     print(
         "Over all draws (intervals count draws as clusters):", "", effect_table(concluded.table), "", sep="\n"

@@ -1,9 +1,8 @@
-"""``ceasefire talks``, and the output of ``ceasefire sweep`` for a study of talks."""
+"""``ceasefire talks``: simulate one negotiation, or evaluate one package."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from experiments.storage.export_folder import ExportKind
@@ -17,24 +16,20 @@ DEFERRED_MODULES = (
 with deferred(*DEFERRED_MODULES):
     import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
-    from analysis.formats.tables import json_rows
-    from analysis.talks.agreement import format_talks
     from analysis.talks.answer import assumption_notes, setting_warnings
     from analysis.talks.negotiation import about
-    from ceasefire.api.talks import Negotiation, sweep_talks, talks
-    from ceasefire.commands.options import Options, figure_names
-    from ceasefire.commands.output import Output, print_json, print_place
-    from ceasefire.commands.stopping import resumable, stoppable
+    from ceasefire.api.talks import Negotiation, talks
+    from ceasefire.commands.options import figure_names
+    from ceasefire.commands.output import Output
+    from ceasefire.commands.stopping import stoppable
     from environment.errors import BadInput
-    from environment.frameworks.framework import caveats
     from environment.log import write
     from environment.talks.parameters import schema
-    from experiments.designs.study import Study
     from experiments.settings.explaining import explain_parameters, meanings_of
-    from experiments.talks.setting import explained, guarantees_of
+    from experiments.talks.setting import explained
 
 if TYPE_CHECKING:
-    from analysis.talks.study_results import TalksResults
+    pass
 
 
 def talks_command(
@@ -130,44 +125,3 @@ def _figure_files(result: Negotiation) -> dict[str, bytes]:
 def _explained(word: str) -> str:
     """Return the ``--explain`` text: the description of a negotiation parameter, or those that match a word."""
     return explain_parameters(word, meanings_of(schema()), explained, "ceasefire talks --explain")
-
-
-def run_talks(study: Study, options: Options) -> Path:
-    """Run a study of talks with the options of ``ceasefire sweep``, print it, and return its results folder."""
-    from ceasefire.api.sweeps import check_complete
-    from experiments.sweep import claimed_folder
-
-    with claimed_folder(options.out, study, options.resume) as folder, resumable(folder):
-        results = sweep_talks(
-            study,
-            out=folder,
-            workers=options.workers,
-            resume=options.resume,
-            cluster=options.cluster,
-            engine=options.engine,
-        )
-    print_talks_sweep(results, options.form, options.everything)
-    return check_complete(results.folder, results.failed)
-
-
-def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> None:
-    """Print a study of talks as JSON or as its short answer; `everything` adds the full table."""
-    from analysis.storage.stored_tables import first_failure
-
-    study, folder = results.study, results.folder
-    if form == "json":
-        head = {"study": study.name, "folder": str(folder), "seed": study.seed, "runs": study.runs}
-        rest = {
-            "failed": results.failed,
-            "notes": caveats(guarantees_of(study)),
-            "rows": json_rows(results.table),
-        }
-        answer = {"about": results.chosen.to_dict()} if results.chosen else {}
-        print_json(head | rest | answer)
-    elif form == "text":
-        if results.failed:
-            print(first_failure(folder), end="\n\n")
-        print(results, end="\n\n")
-        if everything:
-            print(study.title, format_talks(results.table), sep="\n", end="\n\n")
-        print_place(folder, results, everything)

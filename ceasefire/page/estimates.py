@@ -69,7 +69,7 @@ def framework_estimates(runs: int = RUNS, known: Known | None = None) -> dict[st
         survival from the plan (``more``), each as returned by `row_as_json`.
     """
     names = [PLAN, *(name for name in shipped() if name != PLAN and not caveats([name]))]
-    study = override(comparison(tuple(names), {}), "the web app", runs=runs, violators=())
+    study = override(comparison(tuple(names), {}), "the web app", runs=runs)
     table = results_in_memory(study, known).table
     return {
         name: {

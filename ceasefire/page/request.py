@@ -28,7 +28,7 @@ from environment.log import record
 from environment.parameters import Value
 from environment.support.formatting import listed
 from experiments.compiled import run, simulate_many, simulate_over_sets
-from experiments.designs.study import Study, override
+from experiments.designs.study import Study
 from experiments.settings.combining import refuse_two_names
 from experiments.settings.plain_names import stored_framework
 from experiments.settings.scenario import Scenario, resolve, shipped
@@ -158,11 +158,10 @@ class CeasefireRequest:
         return replace(scenario, values={**scenario.values, **self.fitted}, parameter_set=self.version)
 
     def study(self) -> Study:
-        """Return the study of ``ceasefire compare`` for these settings, without further types of violator."""
+        """Return the study of ``ceasefire compare`` for these settings."""
         _ = self.undrawn  # checks the horizon
         framework = own_framework(self.text) if self.text else self.framework
-        study = comparison((framework,), {**self.fitted, **self.settings}, self.scenario)
-        return override(study, "the web app", violators=())
+        return comparison((framework,), {**self.fitted, **self.settings}, self.scenario)
 
 
 def _whole_number(name: str, value: Any) -> int:

@@ -47,6 +47,8 @@ def with_files(study: Study, base: Path) -> Study:
             name, values, _ = read_patch(str(path))
             files[study.scenario] = {"name": name, "set": values}
     changes["settings"] = {key: _resolve_rule_path(value, base) for key, value in study.settings.items()}
+    if study.changes:
+        changes["changes"] = {key: _resolve_rule_path(value, base) for key, value in study.changes.items()}
     changes["parameters"] = {
         key: tuple(_resolve_rule_path(value, base) for value in values)
         for key, values in study.parameters.items()
@@ -67,7 +69,7 @@ def with_stored_files(study: Study, folder: Path) -> Study:
 
 def files_of(study: Study) -> list[Path]:
     """Return the framework, scenario and agent files that a study names."""
-    values = chain(study.settings.values(), *study.parameters.values())
+    values = chain(study.settings.values(), (study.changes or {}).values(), *study.parameters.values())
     rules = [file for file in map(rule_file, values) if file]
     return [user_path(name) for name in (*study.files, study.scenario, *rules) if Path(name).suffix]
 

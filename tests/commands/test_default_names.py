@@ -10,10 +10,7 @@ import pandas as pd
 import pytest
 
 from ceasefire import Results, Study, compare, sweep
-from ceasefire.api.talks import sweep_talks
-from ceasefire.commands.options import Options
-from ceasefire.commands.sweep import compare_command
-from ceasefire.commands.talks import run_talks
+from ceasefire.commands.sweep import compare_command, sweep_command
 from environment.errors import BadInput
 from environment.support import user_files
 from environment.support.user_files import write_new_file
@@ -108,10 +105,10 @@ TALKS = Study(kind="talks", parameters={"talks.protocol": ["alternating"]})
 ROUTES = {
     "compare": lambda: compare(**SMALL),
     "sweep": lambda: sweep({"reliability": [0.5]}, **SMALL),
-    "talks": lambda: sweep_talks(TALKS),
+    "talks": lambda: sweep(TALKS),
     "runner": lambda: run_sweep(compare_study(["multi-tier"]), runs=4, workers=1),
     "command": lambda: compare_command(["multi-tier"], runs=4, workers=1),
-    "command for talks": lambda: run_talks(TALKS, Options()),
+    "command for talks": lambda: sweep_command(varied=["talks.protocol=alternating"]),
 }
 
 

@@ -154,11 +154,10 @@ def test_talks_take_a_row_and_numpy_seeds():
 
 
 def test_a_sweep_takes_its_arguments_from_a_row(monkeypatch, tmp_path):
-    def received(study, execution, limited):
-        results = SimpleNamespace(study=study, workers=execution.workers, folder=execution.out, failed=0)
-        return SimpleNamespace(run=lambda: results)
+    def received(study, execution, runs, precision, margin):
+        return SimpleNamespace(study=study, workers=execution.workers)
 
-    monkeypatch.setattr("ceasefire.api.sweeps.Sweep", received)
+    monkeypatch.setattr("ceasefire.api.sweeps._results", received)
     counts = pd.Series({"runs": 2.0, "seed": 3.0, "workers": 1.0})
     results = ceasefire.sweep("reliability", tmp_path, ROW.iloc[1:2], **counts)
     assert repr((results.study.runs, results.study.seed, results.workers)) == "(2, 3, 1)"

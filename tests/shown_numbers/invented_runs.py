@@ -144,8 +144,6 @@ def _run_in_this_process(engine, rounds, deliver, **options):
             path.parent.mkdir(exist_ok=True)
             path.write_bytes(content)
             deliver(receipt)
-    if options.get("meanwhile"):
-        options["meanwhile"]()
 
 
 @contextmanager

@@ -20,7 +20,7 @@ from experiments.designs.study import NESTED, parse_study  # noqa: E402
 from experiments.running.shards import run_shard  # noqa: E402
 from experiments.storage.folder import write_atomically  # noqa: E402
 from experiments.storage.layout import run_file  # noqa: E402
-from experiments.sweep import run_sweep  # noqa: E402
+from experiments.sweep import locked_sweep  # noqa: E402
 from tests.support.toy_engines import resolve, simulate  # noqa: E402
 
 SEED = 3
@@ -44,8 +44,11 @@ def sweep(folder: Path, **options: Any) -> Path:
         "simulate": simulate, "resolve": resolve, "seed": SEED, "progress": False, "workers": 2, **options,
     }  # fmt: skip
     study = settings.pop("study", STUDY)
-    finish = None if settings.pop("bare", False) else _conclude
-    return run_sweep(study, folder, finish=finish, **settings)
+    is_bare = settings.pop("bare", False) or settings.get("part")
+    with locked_sweep(study, folder, **settings) as stored:
+        if not is_bare:
+            _conclude(stored)
+    return stored
 
 
 def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:

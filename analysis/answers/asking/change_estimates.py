@@ -22,8 +22,6 @@ from analysis.estimation.estimates import NOTHING, Estimate
 from analysis.estimation.estimators import linear_combination
 from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES
 
-CHANGE = "change"
-"""Name of the chart, and of the swept parameter that numbers several changes. It varies fastest."""
 BEFORE = "before"
 AFTER = "after"
 DIFFERENCE = "difference"

@@ -13,11 +13,11 @@ from collections.abc import Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from analysis.answers.asking.change_estimates import CHANGE
 from analysis.documents.report.content import Content
 from analysis.documents.report.page_tables import BARE
 from analysis.documents.report.report_data import ReportContext
 from environment.errors import BadInput
+from experiments.designs.study_model import CHANGE
 from experiments.running.plan import PROVENANCE, STUDY_FILE
 from experiments.storage.checksums import scan_ledger
 from experiments.storage.layout import CHANGED, LIKELY, is_shard

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from analysis.answers.asking.change_estimates import CHANGE, DIFFERENCE
+from analysis.answers.asking.change_estimates import DIFFERENCE
 from analysis.answers.changes import ChangeResults
 from analysis.answers.exports.tidy import MAIN
 from analysis.documents.rendering import Drawing
@@ -14,6 +14,7 @@ from analysis.documents.report.report_data import ReportContext
 from analysis.formats.named_numbers import NamedEstimate, Selector
 from analysis.formats.tables import Cell, Table
 from analysis.wording.phrases import capital
+from experiments.designs.study_model import CHANGE
 
 CHANGE_FILE = f"{OWN}{CHANGE}.csv"
 BEFORE = "Before the change."

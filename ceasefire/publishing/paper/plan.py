@@ -18,7 +18,17 @@ from environment.engine.sources import ROOT
 from environment.errors import BadInput
 from environment.support.platforms import shell_join, shell_quote
 from environment.support.toml_files import read_toml
-from experiments.designs.study import DEFAULT_SEED, NESTED, SHIPPED, Study, Violator, load_study, override
+from experiments.designs.study import (
+    DEFAULT_SEED,
+    NESTED,
+    SHIPPED,
+    WITH_INCENTIVES,
+    Study,
+    Violator,
+    load_study,
+    override,
+    with_other_incentives,
+)
 from experiments.storage.checksums import read_ledger
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import is_shard
@@ -167,7 +177,8 @@ class Sweep(PaperInput):
 
     def load(self) -> Study:
         """Read and return the study as its file defines it now."""
-        return load_study(study_file(self.study))
+        study = load_study(study_file(self.study))
+        return with_other_incentives(study) if self.by_type else study
 
 
 def study_file(name: str) -> Path:
@@ -349,9 +360,9 @@ class PaperResults:
             return own.command.format(folder=shell_quote(folder), runs=runs)
         assert isinstance(own, Sweep)
         split = ["--split"] if self._is_split(name) else []
-        return shell_join(
-            ["ceasefire", "sweep", own.source, "--runs", str(runs), "--out", folder, "--resume", *split]
-        )
+        incentives = ["--all"] if own.by_type and own.study in WITH_INCENTIVES else []
+        words = ["ceasefire", "sweep", own.source, "--runs", str(runs), "--out", folder, "--resume"]
+        return shell_join([*words, *split, *incentives])
 
     def refuse_missing(self) -> None:
         """Raise `BadInput`, listing the commands to run, if any required results are missing."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import json
 import math
 import warnings
 from dataclasses import replace
@@ -28,7 +27,7 @@ from experiments.designs.study import Study, parse_study
 from experiments.storage.integrity import inspect_folder
 from experiments.storage.points import read_points
 from experiments.storage.store import load
-from experiments.sweep import run_sweep
+from experiments.sweep import locked_sweep
 from tests.support.stored_sweeps import rendering_nothing
 from tests.support.toy_engines import interacting, resolve
 
@@ -41,10 +40,9 @@ def study_of(sample: dict[str, Any], **more: Any) -> Study:
 
 
 def sweep(study: Study, folder: Path, **options: Any) -> Concluded:
-    found: list[Concluded] = []
     options = {"workers": 2, "simulate": interacting, "resolve": resolve, "progress": False} | options
-    run_sweep(study, folder, finish=lambda done: found.append(write_sampled_outputs(done)), **options)
-    return found[0]
+    with locked_sweep(study, folder, **options):
+        return write_sampled_outputs(folder)
 
 
 def digests(folder: Path) -> dict[str, str]:
@@ -72,11 +70,10 @@ def test_sobol_indices_rank_the_known_driver_first_and_are_stored(driven, capsys
     war = table[table["outcome"] == "added_war_risk"].set_index("parameter")
     assert war.loc["war.intensity", "total"] == pytest.approx(1, abs=0.25)  # nothing else moves it
     assert (folder / "figures" / "drivers.svg").is_file() and (folder / "interactions.csv").is_file()
-    print_sampled(concluded, folder, "text")
+    print_sampled(SampledResults(folder, concluded))
     said = capsys.readouterr().out
     assert "What drives the deterrence effect" in said and "1 [1, 1]" in said
-    print_sampled(concluded, folder, "json")
-    assert json.loads(capsys.readouterr().out)["rows"][0]["draws"] == 32
+    assert concluded.over.loc[0, "draws"] == 32
 
 
 @pytest.mark.slow

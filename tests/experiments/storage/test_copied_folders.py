@@ -237,9 +237,8 @@ def test_report_and_trace_use_the_runs_when_a_table_was_saved_again(tmp_path):
 def test_a_changed_table_of_a_sampled_sweep_is_not_reported_or_confirmed(tmp_path):
     sample = {"method": "latin-hypercube", "size": 4, "keys": {"reliability": [0.0, 0.8]}}
     study = parse_study({"name": "toy", "runs": 3, "outcomes": ["violence"], "sample": sample}, "test")
-    folder = run_sweep(
-        study, tmp_path / "out", simulate=interacting, resolve=resolve, finish=conclude_sampled
-    )
+    folder = run_sweep(study, tmp_path / "out", simulate=interacting, resolve=resolve)
+    conclude_sampled(folder)
     printed("report", str(folder))
     numbers = json.loads((folder / "report" / "numbers.json").read_bytes())
     number = next(name for name in numbers if "over-sample" in name)

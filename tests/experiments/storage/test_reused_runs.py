@@ -1,4 +1,4 @@
-"""A what-if copies the runs that its change cannot affect, and answers before the runs that it does not need."""
+"""A what-if copies the runs that its change cannot affect, and answers before its files are written."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ import numpy as np
 import pytest
 
 from analysis.answers.changes import ChangeResults
-from ceasefire.api.changes import changed_study, run_with_changes
-from ceasefire.api.running import Execution, Sweep, configured
+from ceasefire.api.run_study import run_study
+from ceasefire.api.running import Execution, configured
 from ceasefire.commands.stopping import guarded
 from environment.errors import RunFailed
 from experiments.compiled import simulate_many
-from experiments.designs.study import override
+from experiments.designs.study import override, with_other_incentives
 from experiments.running.shards import run_shard
 from experiments.settings.scenario import OF_RESPONSES, with_usual_responses, without_partners
 from experiments.storage.checksums import read_ledger
@@ -24,7 +24,7 @@ from experiments.sweep import compare_study, run_sweep
 from tests.support.configurations import MEMBERS, configuration, scenario_of
 
 RUNS = 8
-STUDY = configured(compare_study(["multi-tier"]), runs=RUNS, days=20)
+STUDY = configured(with_other_incentives(compare_study(["multi-tier"])), runs=RUNS, days=20)
 SLOWER = {"response.preagreed_mean_hours": 36}
 
 
@@ -66,9 +66,9 @@ def checksums(folder):
 
 def what_if(folder, on_answer=lambda answer: None, resume=False):
     execution = Execution(folder, resume=resume, progress=False)
-    return run_with_changes(
-        Sweep(STUDY, execution), changed_study(STUDY, SLOWER, False), execution, on_answer
-    )
+    with run_study(configured(STUDY, changes=SLOWER), execution) as result:
+        on_answer(result)
+    return result
 
 
 @pytest.mark.slow_cases(2)
@@ -125,17 +125,10 @@ def test_ukraine_alone_has_the_same_runs_with_the_usual_responses_of_partners(gr
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-def test_the_answer_comes_before_other_incentives_tables_and_figures(pool, tmp_path):
+def test_the_answer_comes_before_its_files(pool, tmp_path):
     seen = []
-
-    def note(answer):
-        files = [*read_ledger(tmp_path), *read_ledger(tmp_path / "changed")]
-        seen.append(
-            (str(answer), pool.runs.total(), [name for name in files if name.endswith(("csv", "svg"))])
-        )
-
-    final = what_if(tmp_path, note)
-    assert seen == [(str(final), 4 * RUNS, [])]
+    final = what_if(tmp_path, lambda answer: seen.append((str(answer), "answer.md" in read_ledger(tmp_path))))
+    assert seen == [(str(final), False)] and "answer.md" in read_ledger(tmp_path)
     assert pool.runs.total() == 8 * RUNS and inspect_with_changes(tmp_path).complete
     assert str(ChangeResults.load(tmp_path)) == str(final)
 

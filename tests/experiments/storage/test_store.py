@@ -290,8 +290,8 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
 
 def test_the_seed_of_a_study_file_counts_unless_another_is_given(tmp_path, monkeypatch):
     seeds = []
-    monkeypatch.setattr("ceasefire.commands.sweep._grid", lambda job, *_: seeds.append(job.study.seed))
+    monkeypatch.setattr("ceasefire.commands.sweep._run_part", lambda study, *_: seeds.append(study.seed))
     (tmp_path / "study.toml").write_text("seed = 7\nparameters.reliability = [0.5]\n", "utf-8")
     for words in ([], ["--seed", "9"]):
-        printed("sweep", str(tmp_path / "study.toml"), *words)
+        printed("sweep", str(tmp_path / "study.toml"), "--part", "1/2", *words)
     assert seeds == [7, 9]
