@@ -18,7 +18,6 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
 from scipy.optimize import brentq
@@ -41,7 +40,6 @@ from experiments.running.progress import if_long
 from experiments.settings.scenario import OF_REPUTATION, Scenario, refuse_reputation
 from experiments.settings.what_if_checks import refuse_what_ifs
 from experiments.settings.what_ifs import is_what_if
-from experiments.storage.checksums import describe_damage, scan_ledger
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study
@@ -296,7 +294,6 @@ def threshold_sentence(scenario: Scenario, threshold: float | None) -> str:
     )
 
 
-THRESHOLDS = "thresholds.csv"
 MOST_MAPPED = 400  # largest two-parameter grid for which thresholds are computed
 
 
@@ -319,16 +316,6 @@ class ClosedForms:
     sentence: str = ""
     thresholds: Mapping[int, float | None] = field(default_factory=dict)
 
-    def files(self) -> dict[str, bytes]:
-        """Return the CSV file of thresholds by design point, which is saved because it is slow to compute."""
-        if not self.thresholds:
-            return {}
-        lines = ["point,threshold\n"]
-        for point, threshold in self.thresholds.items():
-            cell = "" if threshold is None else repr(threshold)
-            lines.append(f"{point},{cell}\n")
-        return {THRESHOLDS: "".join(lines).encode()}
-
     def second_tier(self, study: Study) -> list[tuple[float, float]]:
         """Return pairs of reliability and the second tier's response probability, for a sweep over reliability."""
         if not varies_reliability(study):
@@ -340,18 +327,6 @@ class ClosedForms:
             if len(probabilities) > 1:
                 pairs.append((float(reliability), probabilities[1]))
         return pairs
-
-
-def _stored_thresholds(folder: Path) -> dict[int, float | None]:
-    entry = scan_ledger(folder).entries.get(THRESHOLDS)
-    if entry is None or describe_damage(folder, entry):
-        return {}
-    lines = (folder / THRESHOLDS).read_text("utf-8").splitlines()
-    thresholds: dict[int, float | None] = {}
-    for line in lines[1:]:
-        point, threshold = line.split(",")
-        thresholds[int(point)] = float(threshold) if threshold else None
-    return thresholds
 
 
 class _Strengths(Mapping[int, tuple[float, ...]]):
@@ -378,8 +353,8 @@ class _Strengths(Mapping[int, tuple[float, ...]]):
         return len(self._points)
 
 
-def closed_forms(study: Study, scenarios: Sequence[Scenario], folder: Path | None = None) -> ClosedForms:
-    """Return the analytical results for a study's design points, reusing thresholds saved in `folder`."""
+def closed_forms(study: Study, scenarios: Sequence[Scenario]) -> ClosedForms:
+    """Return the analytical results for a study's design points."""
     strengths = _Strengths(scenarios)
     if RELIABILITY in study.varied() and len(study.varied()) <= 2 and not _has_closed_form(scenarios):
         sentence = (
@@ -388,8 +363,7 @@ def closed_forms(study: Study, scenarios: Sequence[Scenario], folder: Path | Non
         return ClosedForms(None, strengths, sentence)
     # One threshold can be stated only where nothing but reliability changes it from row to row.
     if study.varied() != (RELIABILITY,):
-        stored = _stored_thresholds(folder) if folder else {}
-        return ClosedForms(None, strengths, thresholds=stored or map_thresholds(study, scenarios))
+        return ClosedForms(None, strengths, thresholds=map_thresholds(study, scenarios))
     threshold = reliability_threshold(scenarios[0])
     return ClosedForms(threshold, strengths, threshold_sentence(scenarios[0], threshold))
 

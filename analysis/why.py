@@ -1,6 +1,6 @@
 """Explain an effect: run its cases again without each of the model's mechanisms, as an ordinary stored study.
 
-The mechanisms are listed in ``effects/mechanisms.toml``. Storing a study with its tables and its answer needs
+The mechanisms are listed in ``effects/mechanisms.toml``. Storing a study with its answer needs
 `Results`, so the method ``why`` loads this module at run time.
 """
 
@@ -18,7 +18,6 @@ from analysis.answers.changes import ChangeResults
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.why_results import WhyResults, label_of_switch
-from analysis.conclusions.grid import Draft, write_outputs
 from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.effects.mechanisms import DETERRENCE, NONE, attribute, mechanisms
 from analysis.estimation.chosen_quantity import chosen_quantity, undeclared_outcomes
@@ -28,6 +27,7 @@ from analysis.estimation.quantity_names import released_name
 from analysis.estimation.verdicts import Verdict
 from analysis.results import Results
 from analysis.storage.replays import groups_of
+from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stored_tables import first_failure
 from environment.errors import CeasefireError, RunFailed
 from environment.support.plain_values import plain, whole_number
@@ -140,7 +140,7 @@ def explain(
     with showing_progress(progress):
         warm()
         with locked_sweep(switch_study, workers=workers, progress=progress) as folder:
-            runs_by_switch = _runs_by_switch(_finished_table(folder), effect, groups, tested_keys)
+            runs_by_switch = _runs_by_switch(_estimates_of(folder), effect, groups, tested_keys)
             explanation = replace(
                 unexplained,
                 attribution=attribute(effect.measure, runs_by_switch, effect.is_relative),
@@ -300,13 +300,12 @@ def _command(results: Results | ChangeResults, arguments: _WhyArguments) -> str:
     return shell_join(words)
 
 
-def _finished_table(folder: Path) -> EstimateTable:
-    """Store the tables of a locked folder and return its estimates; raise `RunFailed` if runs failed."""
-    draft = Draft(folder, figures=False)
-    write_outputs(folder, early=draft)
-    if failed := draft.results.failed:
+def _estimates_of(folder: Path) -> EstimateTable:
+    """Return the estimates of a locked folder; raise `RunFailed` if runs failed."""
+    results = Results.from_folder(open_unchecked(folder))
+    if failed := results.failed:
         raise RunFailed(f"{failed} runs failed, so there is no explanation. {first_failure(folder)}")
-    return draft.results.table
+    return results.table
 
 
 def _reproduction(results: Results | ChangeResults, arguments: _WhyArguments) -> Reproduction:

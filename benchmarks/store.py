@@ -19,7 +19,9 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from analysis.conclusions.grid import write_outputs as conclude
+from analysis.documents.stored_answer.answer_files import store_answer
+from analysis.results import Results
+from analysis.storage.results_folder import open_unchecked
 from benchmarks.common import Figures, Took, finish, say_machine
 from benchmarks.workers import Piece, WarmPool, halves, warm_pool
 from environment.engine.compiler.kernel import ROOT
@@ -68,10 +70,10 @@ def taken(part: Callable[[], object]) -> Took:
 
 
 def sweep(runs: int, folder: Path, workers: int, days: float | None, whole: bool = False) -> None:
-    """Run a sweep; if `whole` is true, also write its tables and figures."""
+    """Run a sweep; if `whole` is true, also store its answer."""
     with locked_sweep(study(runs, days), folder, workers=workers, progress=False, simulate="compiled"):
         if whole:
-            conclude(folder)
+            store_answer(folder, Results.from_folder(open_unchecked(folder)))
 
 
 def kernel(workers: WarmPool, groups: int, runs: int, count: int) -> None:

@@ -253,12 +253,8 @@ class RangeResults(Result):
     def _reproduction(self) -> Reproduction:
         assert self._source is not None
         reproduction = Reproduction.of_folder(self._source())
-        if self.quantity in MAIN:
-            where = f"{NAME}.csv (point {self.point}, quantity {self.quantity})"
-            reproduction.remark = f"The command writes this table to {where}."
-        else:
-            call = f"ceasefire.Results(FOLDER).what_matters({self.quantity!r}, {self.point})"
-            reproduction.remark = f"{call} then gives this table."
+        call = f"ceasefire.load(FOLDER).what_matters({self.quantity!r}, {self.point})"
+        reproduction.remark = f"{call} then gives this table."
         return reproduction
 
     @property
@@ -507,7 +503,7 @@ def _factor_column(key: str) -> str:
 
 
 def ranges_table(facts: StudyNotes) -> pd.DataFrame:
-    """Return `RangeResults.summary` for every design point and quantity, for ``ranges.csv`` and JSON."""
+    """Return `RangeResults.summary` for every design point and quantity."""
     factors_by_point = factors(facts.study, facts.table) if facts.ranges else {}
     rows = []
     for point in ranged_points(facts):

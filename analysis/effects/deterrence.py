@@ -31,7 +31,6 @@ from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.residuals import adjusted_outcome
 from analysis.formats.point_columns import joined, place_cells
-from analysis.formats.table_files import csv_text
 from analysis.wording.labels import improvement_sign
 from environment.errors import BadInput, nearest
 from experiments.designs.design import FULL, OBSERVE_ONLY
@@ -170,7 +169,7 @@ def has_parts(table: pd.DataFrame) -> bool:
 def as_improvements(table: pd.DataFrame) -> pd.DataFrame:
     """Return a table of effects with signs changed so that a positive effect is always an improvement.
 
-    `effect.csv` keeps relative falls, in which a cease-fire that lasts longer has a negative effect.
+    `effect_rows` gives relative falls, in which a cease-fire that lasts longer has a negative effect.
     """
     flipped = table.copy()
     higher_is_better = table["outcome"].map(improvement_sign) < 0
@@ -186,13 +185,8 @@ def as_improvements(table: pd.DataFrame) -> pd.DataFrame:
 
 
 def effect_file(table: pd.DataFrame) -> pd.DataFrame:
-    """Select the leading columns of effect.csv from a table of effects."""
+    """Select the leading columns of a table of effects."""
     return joined(table)[list(COLUMNS)]
-
-
-def effect_csv(table: pd.DataFrame) -> str:
-    """Return a table of effects as the CSV text of effect.csv."""
-    return csv_text(effect_file(table))
 
 
 def _effect_columns(effect: Estimate, arms: Mapping[str, Runs], outcome: str) -> dict[str, Any]:

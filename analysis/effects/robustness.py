@@ -13,7 +13,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.contrasts import p_values
-from analysis.effects.panel import Panel, paired_estimates
+from analysis.effects.panel import Panel, build_panel, paired_estimates
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RELATIVE, is_change
 from analysis.wording.labels import ZERO_BASELINE
@@ -149,3 +149,10 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
                 clauses.append(f"{word} under {changes}")
         lines.append("; ".join(clauses) + ".")
     return lines
+
+
+def alternatives_table(study: Study, runs: pd.DataFrame) -> pd.DataFrame | None:
+    """Return `compare_alternatives` for a study's primary outcome; None unless it has alternative assumptions."""
+    if named_pair(study) is None:
+        return None
+    return compare_alternatives(build_panel(runs, study.varied(), study.outcomes), study.outcomes[0])

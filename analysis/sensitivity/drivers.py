@@ -101,7 +101,7 @@ def main_quantity(table: pd.DataFrame) -> str:
     Parameters
     ----------
     table
-        Rows of sensitivity.csv; those of the first grid value decide.
+        Rows of the table ``sensitivity``; those of the first grid value decide.
     """
     effect = table[(table["at"] == table["at"].iloc[0]) & (table["outcome"] == EFFECT)]
     precise = "total_low" in table and (effect["total_high"] - effect["total_low"]).median() < WIDEST_INTERVAL
@@ -109,13 +109,13 @@ def main_quantity(table: pd.DataFrame) -> str:
 
 
 def sensitivity_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
-    """Return the rows of sensitivity.csv: one per quantity, grid value and parameter, ordered by rank."""
+    """Return the rows of the table ``sensitivity``: one per quantity, grid value and parameter, ordered by rank."""
     tables = {(each.quantity, grid_text(each.at)): each.table for each in results}
     return pd.concat(tables, names=["outcome", "at"]).reset_index()
 
 
 def interactions_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
-    """Return the rows of interactions.csv: the second-order Sobol' index of each pair of parameters."""
+    """Return the rows of the table ``interactions``: the second-order Sobol' index of each pair of parameters."""
     tables = {(each.quantity, grid_text(each.at)): each.sobol.pairs for each in results if each.sobol}
     table = pd.concat(tables, names=["outcome", "at"]).reset_index(["outcome", "at"])
     return table.rename(columns={"share_low": "low", "share_high": "high"})

@@ -13,7 +13,7 @@ indices follow Saltelli (2002). With r = 1, or without noise, they equal SALib's
 
 Noise that the points of a row share does not bias these products, but it can swamp them. With ``within_rows``, the
 variance and all indices are instead sums of squared differences between points of one row (Jansen 1999), in which
-shared noise cancels. ``sensitivity.csv`` has the first form, and the answer about a named quantity has the second.
+shared noise cancels. The table ``sensitivity`` has the first form; the answer about a named quantity has the second.
 
 This module does not optimise the trade-off between points and replications (Mazo 2021, SIAM/ASA J. Uncertainty
 Quantification 9: 1-31), compute indices of the noise variance (Zhu and Sudret 2021), or average indices over fixed

@@ -222,7 +222,7 @@ def _from_clusters(found: Paired, rows: NDArray[np.int64]) -> Estimate:
 
 
 def band_rows(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> pd.DataFrame:
-    """Return the rows of over-sample.csv: the effect and its spread over parameter draws at each grid value.
+    """Return the rows of the table ``over-sample``: the effect and its spread over parameter draws at each grid value.
 
     `effect` is the fall of the outcome pooled over all runs, a ratio of two means, in which draws with much violence
     weigh more; `mean_of_draws` is the mean of the draws' own effects. The ends of the band are the outer ones.

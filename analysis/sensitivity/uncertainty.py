@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
 import pandas as pd
-from matplotlib.figure import Figure
 
 from analysis.answers.answer import Answer
 from analysis.answers.exports.number_rows import PERCENT, POINTS, NumberRow
@@ -27,8 +26,7 @@ from analysis.estimation.estimators import FEWEST_SETS, difference, level, set_d
 from analysis.estimation.quantities import HOLDS
 from analysis.figures.axes import ChartAxes, axes_or_new
 from analysis.figures.colours import GREY, Colour
-from analysis.figures.frame import house_style, mark_as_model, plain, rendered
-from analysis.formats.table_files import csv_text
+from analysis.figures.frame import mark_as_model, plain
 from analysis.sensitivity.harm import (
     ENDINGS,
     MARGIN,
@@ -97,7 +95,7 @@ class Uncertainty(Result):
     Attributes
     ----------
     table, endings, markers : pandas.DataFrame
-        The contents of ``uncertainty.csv``, ``harm-endings.csv`` and ``harm-parameters.csv``.
+        The estimates; how cease-fires end in the sets where partners do harm; and the parameters of those sets.
 
     Examples
     --------
@@ -188,17 +186,9 @@ class Uncertainty(Result):
     def _reproduction(self) -> Reproduction:
         return Reproduction.of_folder(self._source) if self._source else super()._reproduction()
 
-    def files(self, figures: bool = True) -> dict[str, bytes]:
-        """Return the tables and, with `figures`, the figure by their names in a results folder."""
-        tables = {NAME: self.table, "harm-endings": self.endings, "harm-parameters": self.markers}
-        files = {f"{name}.csv": csv_text(table).encode() for name, table in tables.items()}
-        if self._draws.empty or not figures:
-            return files
-        with house_style():
-            figure = Figure(SIZE, layout="constrained")
-            self.plot(figure.subplots())
-            drawn = rendered(figure, NAME, capital(self._finding()), " ".join(self.answer().sentences))
-        return files | {f"figures/{name}": data for name, data in drawn.items()}
+    def tables(self) -> dict[str, pd.DataFrame]:
+        """Return `table`, `endings` and `markers` by the names that reports give them."""
+        return {NAME: self.table, "harm-endings": self.endings, "harm-parameters": self.markers}
 
     def answer(self) -> Answer:
         """Return the short answer that the result prints."""

@@ -1,4 +1,4 @@
-"""Read the runs of a finished sweep and store tables beside them, for every kind of study."""
+"""Read the runs of a finished sweep and describe its failures, for every kind of study."""
 
 from __future__ import annotations
 
@@ -7,26 +7,14 @@ from pathlib import Path
 
 import pandas as pd
 
-from analysis.effects.study_tables import append_columns
-from analysis.formats.point_columns import with_parameters
-from analysis.formats.table_files import csv_text
 from environment.errors import RunFailed
 from environment.support.spellings import CLASS_REFERENCE
-from experiments.designs.design import replay, replay_in_python
-from experiments.designs.study import Study, stored_study
+from experiments.designs.design import OBSERVE_ONLY, replay, replay_in_python
+from experiments.designs.study import stored_study
 from experiments.storage.checksums import read_ledger
-from experiments.storage.folder import store_file
 from experiments.storage.layout import BASELINES
 from experiments.storage.store import OpenedFiles, load
 from experiments.sweep import design_of
-
-
-def store_table(
-    folder: Path, name: str, table: pd.DataFrame, study: Study, more: pd.DataFrame | None = None
-) -> None:
-    """Store a table of design points as CSV, adding a column per swept parameter and the columns of `more`."""
-    table = with_parameters(table, study)
-    store_file(folder, name, csv_text(table if more is None else append_columns(table, more)).encode())
 
 
 def stored_runs(folder: Path | OpenedFiles, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
@@ -37,6 +25,14 @@ def stored_runs(folder: Path | OpenedFiles, columns: Iterable[str] | None) -> tu
     runs = files.load(None if columns is None else tuple(dict.fromkeys(columns)), categories=True)
     failed = int((runs["status"] == "failed").sum())
     refuse_all_failed(files.folder, failed, len(runs))
+    return runs, failed
+
+
+def stored_talks(files: OpenedFiles) -> tuple[pd.DataFrame, int]:
+    """Return the stored negotiations and the number that failed; raise `RunFailed` if none with guarantees ran."""
+    runs, failed = stored_runs(files, None)
+    if not (runs.loc[runs["arm"] != OBSERVE_ONLY, "status"] == "done").any():
+        raise RunFailed(f"every negotiation with guarantees failed. {first_failure(files.folder)}")
     return runs, failed
 
 

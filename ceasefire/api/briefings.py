@@ -17,8 +17,7 @@ from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import scenario_of
 from analysis.documents.briefing.result import BriefingResult
-from analysis.effects.deterrence import effect_csv, effect_rows
-from analysis.storage.results_folder import open_unchecked, run_columns
+from analysis.storage.results_folder import open_unchecked
 from ceasefire.api.errors import names_arguments
 from ceasefire.api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
@@ -31,10 +30,10 @@ from experiments.running.progress import say
 from experiments.running.warmup import warm
 from experiments.settings.plain_names import stored_framework, stored_settings
 from experiments.settings.scenario import Scenario
+from experiments.storage.finishing import mark_finished
 from experiments.storage.folder import store_file
 from experiments.storage.kept_runs import describe_kept_runs
 from experiments.storage.layout import ASSESSMENT
-from experiments.storage.store import load
 from experiments.sweep import locked_sweep
 from experiments.versioning.identity import SEMANTICS
 
@@ -165,12 +164,9 @@ def simulated(study: Study, workers: int | None = None, progress: bool = True) -
     folder = folder_of(study)
     try:
         with locked_sweep(study, folder, workers=workers, progress=progress, resume=True):
-            stored = load(folder, run_columns(study), categories=True)
-            failed = int((stored["status"] == "failed").sum()) + open_unchecked(folder).failed_baselines
-            if failed:
+            mark_finished(folder)
+            if failed := open_unchecked(folder).failed:
                 raise RunFailed(f"{failed} runs failed; `ceasefire effects {folder}` reports the others")
-            effects = effect_rows(stored, study.varied(), study.outcomes)
-            store_file(folder, "effect.csv", effect_csv(effects).encode())
     except KeyboardInterrupt:
         raise KeyboardInterrupt(f"{describe_kept_runs(folder)}; the same command resumes") from None
     return folder

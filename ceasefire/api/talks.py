@@ -155,7 +155,7 @@ class TalksSweep:
     @contextmanager
     def simulating(self) -> Iterator[TalksResults]:
         """Value the packages, store the missing negotiations and yield their results, while the folder is locked."""
-        from analysis.talks.conclusion import conclude_talks
+        from analysis.storage.results_folder import open_unchecked
         from analysis.talks.experiment import framework_warnings
         from analysis.talks.study_results import TalksResults
         from experiments.sweep import locked_sweep
@@ -180,17 +180,13 @@ class TalksSweep:
             cluster=execution.cluster,
             design=self._design,
         ) as folder:
-            yield TalksResults(folder, conclude_talks(folder, execution.figures))
+            yield TalksResults.from_folder(open_unchecked(folder))
 
     def store(self, results: TalksResults) -> None:
         """Finish the locked folder with the answer of its negotiations."""
         from analysis.documents.stored_answer.answer_files import store_answer
-        from experiments.storage.folder import store_files
 
-        if self._execution.figures:
-            figures = results.figure_files()
-            store_files(self._folder, {f"figures/{name}": data for name, data in figures.items()})
-        store_answer(self._folder, results)
+        store_answer(self._folder, results, self._execution.figures)
 
 
 def _checked_engine(engine: str | None) -> str:

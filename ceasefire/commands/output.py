@@ -64,7 +64,7 @@ def print_place(folder: Path, result: Result, everything: bool, runs: WithRuns |
     if not everything:
         print("Add --all to print every note and table.")
     offer_explanation(folder, result)
-    print(describe_place(folder, stored_chart(folder, result), runs=runs))
+    print(describe_place(folder, stored_chart(folder), runs=runs))
     command = ["ceasefire", "app"]
     parent = Path(os.path.normpath(folder / ".."))  # also of "."
     if parent.resolve() != RESULTS.resolve():

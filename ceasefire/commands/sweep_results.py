@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pandas as pd
@@ -10,15 +9,13 @@ import pandas as pd
 from analysis.answers.changes import ChangeResults
 from analysis.answers.result import Result
 from analysis.answers.words.totals import outcome_note
-from analysis.conclusions.grid import ALTERNATIVES
 from analysis.documents.printed_details import detail_tables
 from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines, headline_lines
 from analysis.documents.stored_answer.answer_files import ranges_answer
 from analysis.documents.stored_answer.runs_file import WithRuns, runs_behind
 from analysis.effects.deterrence import replications_text
 from analysis.effects.reach_text import reach_lines
-from analysis.effects.robustness import describe_findings
-from analysis.formats.table_files import read_table
+from analysis.effects.robustness import alternatives_table, describe_findings
 from analysis.formats.tables import narrow_head, text_table
 from analysis.results import Results
 from environment.support.formatting import filled, fixed
@@ -37,7 +34,7 @@ MOST_ANSWERS = 12
 def print_details(result: Result, everything: bool) -> None:
     """Print which of the user's ranges matters most and, with `everything`, the further tables of any sweep."""
     if isinstance(result, Results):
-        if answer := ranges_answer(result, has_chart=True):
+        if answer := ranges_answer(result):
             print(answer.text(), end="\n\n")
         _print_grid(result, everything)
     elif isinstance(result, ChangeResults):
@@ -79,7 +76,7 @@ def print_tables(results: Results) -> None:
     from analysis.closed_forms import closed_forms
 
     study, table, failed, folder = results.study, results.all_effects, results.failed, results.folder
-    theory = closed_forms(study, design_of(study).scenarios, folder)
+    theory = closed_forms(study, design_of(study).scenarios)
     closed_form = theory.sentence if study.fixed_parameters else ""  # it holds at fixed parameters only
     foot = foot_lines(study.seed or 0, replications_text(study, table), failed, closed_form)
     if study.precision:
@@ -103,14 +100,13 @@ def print_tables(results: Results) -> None:
     print(
         head_lines(table, "Deterrence effect and its parts", AFTER, not study.fixed_parameters), "", sep="\n"
     )
-    named = (folder / ALTERNATIVES).is_file()
-    body = alternatives_text(folder, study.outcomes[0]) if named else effect_table(table, theory.strengths)
+    compared, outcome = alternatives_table(study, results.core_runs), study.outcomes[0]
+    body = effect_table(table, theory.strengths) if compared is None else alternatives_text(compared, outcome)
     print(body, "", foot, sep="\n")
 
 
-def alternatives_text(folder: Path, outcome: str) -> str:
-    """Format alternatives.csv as a table of effects by assumption and case, with a sentence per finding."""
-    compared = read_table(folder / ALTERNATIVES, text_columns=(0, 1))  # the assumption and the case
+def alternatives_text(compared: pd.DataFrame, outcome: str) -> str:
+    """Format the effects by assumption and case as a table, with a sentence per finding."""
     first, second = (str(name) for name in compared.columns[:2])
     wide = compared.pivot(index=first, columns=second, values="effect")
     wide = wide.loc[list(dict.fromkeys(compared[first])), list(dict.fromkeys(compared[second]))]

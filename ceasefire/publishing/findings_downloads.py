@@ -76,11 +76,10 @@ def _cited_estimates(results: PaperResults, name: str) -> CommittedStudy:
 
 
 def _copied_tables(results: PaperResults, name: str) -> dict[str, bytes]:
-    folder = results.folder(name)
     files = {
         f"{copy}.csv": about["file"] for copy, about in TEXTS["downloads"].items() if about["study"] == name
     }
-    return {copy: (folder / f"{file}.csv").read_bytes() for copy, file in files.items()}
+    return {copy: results.table(name, f"{file}.csv").read() for copy, file in files.items()}
 
 
 def downloads(paper: Paper, estimates: CommittedEstimates) -> dict[str, bytes]:

@@ -64,7 +64,7 @@ MOST_LISTED = 20
 PAPER = "paper"
 """The name of the subfolder in which the working paper is built, next to its results."""
 FILES_BY_POINT = ("effect.csv", "talks.csv")
-"""The CSV files of a results folder that have one row per design point."""
+"""The CSV files with one row per design point that the reports of release 1 cite."""
 WITH_UKRAINE_ALONE = (ESTIMATES_FILE, CHANGE_FILE, *RESTS_ON, f"{OWN}design.csv", f"{OWN}brief.csv")
 """The report tables that also need the runs of the baseline "Ukraine alone"."""
 PREFIXES_WITHOUT_FOLDER = (LIKELY, EARLIER)
@@ -203,12 +203,6 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
     shards, scenarios = ((), {}) if other_runs else _runs_behind(stored, point, baselines)
     if other_runs:
         shards += _shards(folder, stored.entries, [RESTS_ON[selector.file]])
-    if (
-        _function(stored, selector) == READ
-        and selector.file in stored.entries
-        and not stored.has_intact(selector.file)
-    ):
-        shards += _shards(folder, stored.entries, [selector.file])
     if selector.file == CHANGE_FILE:
         changed, _ = _runs_behind(open_unchecked(folder / CHANGED), None, baselines=True)
         shards += tuple(replace(shard, name=f"{CHANGED}/{shard.name}") for shard in changed)
@@ -239,7 +233,7 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
 def _point(stored: ResultsFolder, selector: Selector) -> int | None:
     """Return the design point that a number describes, or None if it depends on all runs."""
     row = dict(selector.row)
-    if selector.file == CHANGE_FILE:
+    if selector.file == CHANGE_FILE or stored.sampled:
         return None
     if selector.file == ESTIMATES_FILE:
         return None if stored.study.figure.ranking else int(row["point"])
@@ -319,8 +313,8 @@ def _function(stored: ResultsFolder, selector: Selector) -> str:
         table = "likely-version-7" if _is_of_other_runs(stored, selector) else Path(file).stem
         return str(DECLARED["tables"][table]["calculation"])
     if stored.sampled and file != "design.csv":
-        return READ
-    file = next((f"{one}.csv" for one in ("effect", "headline") if file.startswith(f"{one}-")), file)
+        return CALCULATIONS["sample"]["other"]
+    file = next((f"{one}.csv" for one in ("effect", "headline", "talks") if file.startswith(f"{one}-")), file)
     by_column = CALCULATIONS.get(file, {})
     return by_column.get(selector.column) or by_column.get("other", READ)
 

@@ -1,7 +1,8 @@
 """Read and append to a results folder's checksum file, which is named ``ledger``.
 
 Each line has a file's name, row count and SHA-256 digest, and a checksum of the line itself. A line is appended only
-after its file is completely on disk, so a file without a line counts as never stored.
+after its file is completely on disk, so a file without a line counts as never stored. One line names no file: it marks
+the folder as finished (`experiments.storage.finishing`).
 
 A later release may add files. `scan_ledger` keeps their entries apart, so only ``verify`` opens them, and only if their
 names are safe. Resuming keeps their lines, unread.
@@ -20,9 +21,11 @@ from typing import Any
 
 from environment.errors import BadInput, CeasefireError
 from experiments.storage.copied_files import original_bytes
-from experiments.storage.layout import LEDGER, NAME, is_derived
+from experiments.storage.layout import LEDGER, NAME, is_derived, is_shard
 
 DIGEST = re.compile("[0-9a-f]{64}")
+FINISHED = "(finished)"
+"""The name in the line that marks a finished folder. Its digest is that of the runs."""
 
 type LedgerEntry = dict[str, Any]
 
@@ -38,6 +41,18 @@ class Scan:
     damaged: list[int] = field(default_factory=list)
     torn: bool = False
     further: dict[str, LedgerEntry] = field(default_factory=dict)
+    finished_runs: str = ""
+
+    @property
+    def is_marked_finished(self) -> bool:
+        """Whether the folder was marked as finished when it had its present runs."""
+        return self.finished_runs == runs_digest(self.entries)
+
+
+def runs_digest(entries: Mapping[str, LedgerEntry]) -> str:
+    """Return one SHA-256 digest for all runs among the entries. It does not depend on their order."""
+    lines = [f"{name} {entries[name]['sha256']}\n" for name in sorted(entries) if is_shard(name)]
+    return hashlib.sha256("".join(lines).encode()).hexdigest()
 
 
 def ledger_line(name: str, rows: int, sha256: str) -> bytes:
@@ -79,6 +94,9 @@ def scan_ledger(folder: Path) -> Scan:
             check = entry.pop("check")
             if check != _check(entry) or not _is_entry(entry):
                 raise ValueError
+            if entry["name"] == FINISHED:
+                scan.finished_runs = entry["sha256"]
+                continue
             entries = scan.entries if NAME.fullmatch(entry["name"]) else scan.further
             entries[entry["name"]] = entry
         except (ValueError, KeyError, AttributeError, TypeError, RecursionError):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from experiments.designs.study import Study
-from experiments.storage.layout import ANSWER_NUMBERS, ANSWER_WORDS
+from experiments.storage.layout import ANSWER_NUMBERS, ANSWER_WORDS, CHART
 
 WHY = "why"
 ALL_MECHANISMS = "all mechanisms on"
@@ -23,4 +23,5 @@ def explanation_files(folder: Path, study: Study) -> list[str]:
     if not is_explanation(study):
         return []
     present = [name for name in MARKS if (folder / name).is_file()]
-    return [name for name in present if MARKS[name].encode() in (folder / name).read_bytes()]
+    explaining = [name for name in present if MARKS[name].encode() in (folder / name).read_bytes()]
+    return [*explaining, CHART] if explaining else []

@@ -226,7 +226,7 @@ def write_atomically(folder: Path, name: str, data: bytes) -> str:
 
 
 def rewrite_ledger(folder: Path, entries: Iterable[LedgerEntry]) -> None:
-    """Replace the entries of a folder's checksum file, but keep those of further files."""
+    """Replace the entries of a folder's checksum file, but keep those of further files. It is then unfinished."""
     write_atomically(folder, LEDGER, ledger_text([*entries, *scan_ledger(folder).further.values()]))
 
 

@@ -21,14 +21,13 @@ from experiments.storage.copied_files import contents
 from experiments.storage.folder import is_ours, read_provenance
 from experiments.storage.layout import (
     ANSWER_FILES,
-    BESIDE,
     CHANGED,
     FAILURES,
     LEDGER,
     NAME,
+    RECORDS,
     SHARD_FOLDERS,
     SUBFOLDERS,
-    TABLES,
     VARIED_FOLDERS,
     is_safe,
     is_shard,
@@ -38,8 +37,8 @@ from experiments.storage.lock import LEASE, is_locked
 from experiments.storage.manifest import REPORT, UNLISTED, manifest_flaws, results_digest
 from experiments.storage.store import failure_file
 
-EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
-FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *ANSWER_FILES, *(f"{name}.csv" for name in TABLES)}
+FIGURES = "figures"
+FILES = {*RECORDS, *ANSWER_FILES}
 OWN_ENTRIES = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
 MOVE = "move it elsewhere"
 TORN = "its last line is cut short"
@@ -58,7 +57,7 @@ class Fault:
 class Report:
     """The result of checking a folder: counts of intact files, rows and shards, and the problems found.
 
-    A folder is `finished` if its sweep has written every file, and `complete` if the required ones are also intact.
+    A folder is `finished` if its sweep has ended, and `complete` if the runs are also intact.
     `unchecked` names the further files that have no checksum or an unsafe name. They are not faults.
     """
 
@@ -114,7 +113,7 @@ def inspect_folder(folder: Path, *, further: bool = True) -> Report:
         report.faults.append(Fault(LEDGER, TORN, advice.repair(LEDGER)))
     names = if_long(sorted(scan.entries), "checking files", "file")
     intact = {name for name in names if _check_file(folder, scan.entries[name], report, advice)}
-    _check_design(folder, scan.entries, intact, report, advice)
+    _check_design(folder, scan, intact, report, advice)
     _check_report(folder, scan.entries, report, advice)
     if further:
         _check_further(folder, scan.further, report)
@@ -133,6 +132,16 @@ def _check_further(folder: Path, entries: Mapping[str, LedgerEntry], report: Rep
             report.faults.append(Fault(name, fault, do))
         else:
             report.files += 1
+
+
+def is_finished(folder: Path) -> bool:
+    """Return whether a path is a results folder whose sweep has ended, without checking its files."""
+    return (folder / LEDGER).is_file() and _has_mark(scan_ledger(folder))
+
+
+def _has_mark(scan: Scan) -> bool:
+    """Return whether a folder is marked as finished. The mark of release 1 was its table of effects."""
+    return scan.is_marked_finished or "effect.csv" in scan.entries
 
 
 def has_changes(folder: Path) -> bool:
@@ -218,10 +227,9 @@ def _unreadable(path: Path, rows: int) -> str | None:
     return None if table.num_rows == rows else f"has {table.num_rows} rows, but {rows} were recorded"
 
 
-def _check_design(
-    folder: Path, entries: Mapping[str, LedgerEntry], intact: set[str], report: Report, advice: Advice
-) -> None:
+def _check_design(folder: Path, scan: Scan, intact: set[str], report: Report, advice: Advice) -> None:
     """Compare a folder's files with its design, and add missing or unrelated files to the report."""
+    entries = scan.entries
     origin = _read_origin(folder, entries)
     if origin is None and not report.being_written:
         report.faults += [
@@ -245,7 +253,7 @@ def _check_design(
     _check_unlisted(folder, entries, designed, report, advice)
     report.shards = sum(is_shard(name) and (not origin or name in shards) for name in intact)
     if origin:
-        _check_complete(set(entries), intact, origin[0], expected, report)
+        _check_complete(scan, intact, origin[0], expected, report)
 
 
 def _check_unlisted(
@@ -279,17 +287,17 @@ def _check_unlisted(
 
 
 def _check_complete(
-    written: set[str], intact: set[str], study: Study, expected: list[set[str]], report: Report
+    scan: Scan, intact: set[str], study: Study, expected: list[set[str]], report: Report
 ) -> None:
-    """Record in the report whether all required shards and tables have been written and are intact."""
+    """Record in the report whether the sweep has ended, and whether its runs are intact."""
     required = set().union(*expected)
     if study.precision is not None:
         required = _up_to_last(expected, intact)
     report.expected = len(required)
-    if study.comparison != NO_BASELINE:
-        required |= {EFFECT, TALKS} if study.kind == "talks" else {EFFECT}
     required |= {POINTS_FILE} if study.sample else set()
-    report.finished, report.complete = required <= written, required <= intact
+    has_ended = _has_mark(scan) or study.comparison == NO_BASELINE  # a step of a what-if has only runs
+    report.finished = has_ended and required <= scan.entries.keys()
+    report.complete = report.finished and required <= intact
 
 
 def _up_to_last(expected: list[set[str]], intact: set[str]) -> set[str]:

@@ -13,7 +13,7 @@ TABLES = (
     "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
     "alternatives", "thresholds", "uncertainty", "harm-endings", "harm-parameters", "ranges", "indices", "quantity",
 )  # fmt: skip
-"""Base names of the CSV files that a sweep may write."""
+"""Base names of the CSV files that a folder may list. All but ``points`` come from release 1."""
 ASSESSMENT = "assessment.json"
 """File with the parts of a briefing that are not computed from its stored runs."""
 LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
@@ -23,6 +23,11 @@ ANSWER_WORDS, ANSWER_NUMBERS = ANSWER_FILES = ("answer.md", "answer.csv")
 """Files with the printed answer."""
 RUNS_TABLE = "runs.csv"
 """File with one row for each run. In a folder that does not list it, a file of this name is the user's own."""
+CHART = "figures/estimates.png"
+PRESENTED = (*ANSWER_FILES, RUNS_TABLE, CHART)
+"""The files that present a folder's answer. Nothing reads them back."""
+RECORDS = ("study.toml", "provenance.json", "points.csv", ASSESSMENT)
+"""The files that say how the runs were made, or that the runs cannot replace."""
 SHARD = r"\d+-[\w.-]+-\d+"
 NAME = re.compile(
     rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, (*BESIDE, *ANSWER_FILES, RUNS_TABLE)))}"

@@ -7,7 +7,7 @@ A results folder contains::
     ledger            the checksum file, with one line per file: name, rows, SHA-256
     runs/*.parquet    one row per run, one file per shard
     failures/         tracebacks of failed runs
-    effect.csv, figures/
+    answer.md, answer.csv, runs.csv, figures/estimates.png
     lease             the lock file, while a sweep is writing
     quarantine/       damaged files and users' files that would otherwise have been replaced
 

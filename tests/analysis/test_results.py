@@ -22,7 +22,7 @@ from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve, without_response
-from experiments.storage.folder import store_file
+from experiments.storage.finishing import mark_finished
 from experiments.storage.store import OpenedFiles
 from experiments.sweep import run_sweep
 from tests.support.command_line import ceasefire
@@ -163,19 +163,17 @@ def test_an_unfinished_sweep_is_refused_with_advice_to_resume(folder, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("method", "instead"), [("sobol", "sensitivity.csv"), ("latin-hypercube", "regions.csv")]
-)
-def test_sampled_points_get_their_answer_and_no_tables_of_a_grid(tmp_path, method, instead):
+@pytest.mark.parametrize("method", ["sobol", "latin-hypercube"])
+def test_sampled_points_get_their_answer_and_no_tables_of_a_grid(tmp_path, method):
     sample = {"method": method, "size": 4, "keys": {"reliability": [0.0, 1.0], "war.intensity": "evidence"}}
     kept = {key: value for key, value in GRID.items() if key != "parameters"}
     study = parse_study(kept | {"sample": sample, "runs": 2, "days": 10.0}, "test")
     run_sweep(study, tmp_path / "s", workers=1, simulate="compiled", progress=False)
-    store_file(tmp_path / "s", "effect.csv", b"")
+    mark_finished(tmp_path / "s")
     assert invoke(str(tmp_path / "s")).exit_code == 0
     done = invoke(str(tmp_path / "s"), "--outcome", "violence")
     assert done.exit_code == 2 and "Traceback" not in done.output
-    assert instead in done.output and "ceasefire report" in done.output
+    assert "ceasefire report" in done.output
 
 
 @pytest.mark.slow

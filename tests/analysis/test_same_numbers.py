@@ -57,15 +57,14 @@ def swept(tmp_path_factory):
 
 
 @pytest.mark.usefixtures("svg_only")
-def test_files_frames_and_the_report_hold_the_same_numbers(swept):
+def test_frames_and_the_report_hold_the_same_numbers(swept):
     effect = swept.results.effects().set_index("reliability")
-    file = pd.read_csv(swept.folder / "effect.csv").set_index("reliability")
     first = swept.results.headline()
     first = first[(first["violator"] == "marginally") & (first["arm"] == "full")].set_index("reliability")
     printed("report", str(swept.folder))
     numbers = json.loads((swept.folder / "report" / "numbers.json").read_text("utf-8"))
     for point in POINTS:
-        same = [row.loc[point, ["effect", "low", "high"]].to_numpy(float) for row in (effect, file)]
+        same = [effect.loc[point, ["effect", "low", "high"]].to_numpy(float)]
         reported = numbers[f"same.effect.{point:g}"]
         same.append([np.nan if reported[end] is None else reported[end] for end in ("value", "low", "high")])
         for row in same[1:]:

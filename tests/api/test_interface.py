@@ -45,5 +45,5 @@ def test_results_open_what_run_sweep_wrote(tmp_path):
 
     study = override(load_study("reliability"), "test", settings={"scenario.days": 3})
     folder = run_sweep(study, tmp_path / "out", runs=2, workers=1, progress=False)
-    assert not (folder / "effect.csv").exists()
+    assert not (folder / "answer.csv").exists()
     assert len(ceasefire.Results(folder).runs) > 2

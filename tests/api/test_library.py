@@ -111,7 +111,7 @@ def test_a_damaged_baseline_is_refused_and_resuming_restores_its_bytes(
     with rendering_nothing():
         ceasefire.sweep(folder / "study.toml", folder, resume=True, workers=1, progress=False)
     assert shard.read_bytes() == whole
-    for name in ("effect.csv", "answer.csv"):
+    for name in ("runs.csv", "answer.csv"):
         assert (folder / name).read_bytes() == (compared.folder / name).read_bytes()
 
 

@@ -72,13 +72,13 @@ def test_a_label_with_a_comma_stays_whole_in_results_files_and_figures(tmp_path)
     options = {label: {"reliability": 0.2 * number} for number, label in enumerate(LABELS, 1)}
     path = ceasefire.Study(named={"option": options}).save(tmp_path / "study.toml")
     folder = ceasefire.sweep(path, tmp_path / "out", **SMALL).folder
-    results, stored = ceasefire.Results(folder), pd.read_csv(folder / "effect.csv")
+    results, stored = ceasefire.Results(folder), pd.read_csv(folder / "answer.csv")
     assert results.tidy("survival")["option"].tolist() == LABELS
-    assert [*stored["value"].unique()] == [*stored["option"].unique()] == LABELS
+    assert [*stored["option"].dropna().unique()] == LABELS
     for text in (
         str(results),
         printed("effects", str(folder)),
-        (folder / "figures/estimates.svg").read_text("utf-8"),
+        results.figure_files(["svg"]).popitem()[1].decode(),
     ):
         assert LABELS[1] in text and f'"{LABELS[1]}' not in text
 

@@ -184,7 +184,7 @@ def folder(swept, tmp_path) -> Path:
 
 
 def test_resuming_adds_a_value_and_a_baseline_and_keeps_edited_files(folder):
-    edited = [*ANSWER_FILES, "effect.csv"]
+    edited = [*ANSWER_FILES, "runs.csv"]
     for name in edited:
         (folder / name).write_text("my notes", "utf-8")
     words = f"{VARY_TWO},0.5 --runs 8 --days 60 --workers 1 --quantity major_attacks --baseline ukraine-alone"

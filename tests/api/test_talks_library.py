@@ -3,7 +3,6 @@
 import json
 from dataclasses import replace
 
-import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
@@ -75,7 +74,7 @@ def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_com
     study, out = tiny(tmp_path), tmp_path / "out"
     results = ceasefire.sweep(study, out, workers=1)
     assert capsys.readouterr().out == "" and (results.folder, results.failed) == (out, 0)
-    stored, summary = pd.read_csv(out / "talks.csv"), results.summary()
+    stored, summary = results.table, results.summary()
     for name, rows in summary.groupby("quantity"):
         assert rows["estimate"].tolist() == pytest.approx(stored[name].tolist())
         assert rows["high"].tolist() == pytest.approx(stored[f"{name}_high"].tolist())

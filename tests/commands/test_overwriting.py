@@ -134,7 +134,7 @@ def test_a_log_may_replace_an_earlier_one_or_go_to_a_device():
 def test_effects_does_not_write_through_a_link_into_its_results(stored_sweep):
     shutil.copytree(stored_sweep, "results")
     Path("out").mkdir()
-    link(os.symlink, Path("results/effect.csv").absolute(), "out/contrasts.csv")
+    link(os.symlink, Path("results/answer.csv").absolute(), "out/contrasts.csv")
     assert "overwrite the input" in refused("effects results --out out")
 
 

@@ -64,7 +64,7 @@ def test_readers_get_plain_names_and_programs_get_stored_ones(tmp_path, unrender
     for table in (results.tidy(), results.runs):
         assert "multi-tier" in {*table["framework"]}
     assert "multi-tier" in {row["framework"] for row in results.to_dict()["tidy"]}
-    assert "multi-tier" in (results.folder / "effect.csv").read_text("utf-8")
+    assert "multi-tier" in set(results.runs["framework"])
 
 
 def test_a_framework_is_shown_with_its_plain_title():

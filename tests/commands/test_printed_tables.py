@@ -32,8 +32,8 @@ def ends(row, key, scale=100):
 
 @pytest.fixture(scope="module")
 def stored(stored_sweep):
-    """The monitoring-only row; by reliability, the plan's rows of `Results.headline` and of `effect.csv`."""
-    headline, effect = Results(stored_sweep).headline(), pd.read_csv(stored_sweep / "effect.csv")
+    """The monitoring-only row; by reliability, the plan's rows of `Results.headline` and of `Results.effects`."""
+    headline, effect = Results(stored_sweep).headline(), Results(stored_sweep).effects()
     alone, plan = headline.query("arm == 'observe-only'").iloc[0], headline.query("arm == 'full'")
     assert abs(plan["holds"] - alone["holds"]).max() > 0.01, "else exchanged columns would look alike"
     return (

@@ -34,7 +34,7 @@ def test_an_interrupted_sweep_counts_its_stored_runs(tmp_path):
     (tmp_path / "changed").mkdir()
     append_entry(tmp_path, "runs/000000-full-00000000.parquet", 400, "0" * 64)
     append_entry(tmp_path, "baselines/000001-ukraine-acts-00000000.parquet", 400, "0" * 64)
-    append_entry(tmp_path, "effect.csv", 7, "0" * 64)
+    append_entry(tmp_path, "answer.csv", 7, "0" * 64)
     append_entry(tmp_path / "changed", "runs/000000-full-00000000.parquet", 300, "0" * 64)
     with pytest.raises(KeyboardInterrupt, match=r"^1,100 runs are kept in .*--resume$"), resumable(tmp_path):
         raise KeyboardInterrupt

@@ -10,7 +10,9 @@ import pandas as pd
 import pytest
 from click.testing import Result
 
+from analysis.formats.point_columns import joined
 from analysis.talks.negotiation import agreement_reason, open_issues
+from analysis.talks.study_results import TalksResults
 from environment.log import TALKS_ENDINGS
 from environment.support.platforms import shell_split
 from environment.talks.model import AGREED
@@ -206,13 +208,14 @@ def files(folder: Path) -> dict[str, bytes]:
 
 
 @pytest.mark.slow
-def test_a_study_of_talks_writes_complete_tables_and_figures(swept):
+def test_a_study_of_talks_stores_its_answer_and_one_chart(swept):
     found = files(swept)
-    assert {"talks.csv", "effect.csv", "study.toml", "figures/zone.png", "figures/zone.svg"} <= set(found)
-    table = pd.read_csv(swept / "talks.csv", dtype={"value": str})
-    assert table["value"].tolist() == ["15", "15|50"] and table["runs"].tolist() == [12, 12]
+    presented = {name for name in found if name.endswith((".csv", ".png", ".svg", ".pdf"))}
+    assert presented == {"answer.csv", "figures/estimates.png"}
+    table = TalksResults(swept).table
+    assert joined(table)["value"].tolist() == ["15", "15|50"] and table["runs"].tolist() == [12, 12]
     assert table["agreed"].between(0, 1).all() and (table["agreed_low"] <= table["agreed_high"]).all()
-    assert found["figures/zone.png"].startswith(b"\x89PNG") and b"<svg" in found["figures/zone.svg"]
+    assert found["figures/estimates.png"].startswith(b"\x89PNG")
     verdict = ceasefire("verify", str(swept))
     assert verdict.exit_code == 0 and "match their checksums" in verdict.stdout
     runs = load(swept)

@@ -45,6 +45,7 @@ from environment.errors import BadInput, RunFailed
 from environment.frameworks.framework import Framework
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve
+from experiments.storage.finishing import mark_finished
 from experiments.talks import shipped as worth
 from experiments.versioning import identity, outdated
 from experiments.versioning.model_record import values_of
@@ -249,9 +250,10 @@ def test_stored_results_are_not_simulated_again(results, tmp_path, monkeypatch):
         == len(set(every))
         == len({*results.plan.studies, *results.plan.other_results} - {*STUDIES})
     )
-    for name, file in (("signs", "signs.csv"), ("term", "effect.csv")):
+    for name, file in (("signs", "signs.csv"), ("term", "ledger")):
         (tmp_path / name).mkdir()
         (tmp_path / name / file).touch()
+    mark_finished(tmp_path / "term")
     assert {*every} - {*left()} == {results.command("signs"), results.command("term")}
     monkeypatch.setattr(shipped, "stale", lambda: ["none", "ad-hoc"])
     assert left()[0] == f"python -m {shipped.__name__} none ad-hoc"
@@ -282,13 +284,13 @@ def test_the_default_results_folder_changes_with_the_model(monkeypatch):
 def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(results, monkeypatch):
     claim_folder(results, "backing")
     results.folder("backing").mkdir()
-    results.file("backing").write_text("mine", "utf-8")
+    (results.folder("backing") / "notes.txt").write_text("mine", "utf-8")
     claim_folder(results, "backing")
     monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
     with pytest.raises(BadInput, match=r"behaves differently.*move this folder away"):
         claim_folder(results, "backing")
     claim_folder(results, "backing", movable=True)
-    assert (results.home / "backing-outdated-1" / "effect.csv").read_text("utf-8") == "mine"
+    assert (results.home / "backing-outdated-1" / "notes.txt").read_text("utf-8") == "mine"
     assert not results.is_stored("backing") and key_of_runs(results, "backing")["probe"] == "0" * 16
 
 

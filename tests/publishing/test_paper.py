@@ -55,7 +55,7 @@ from ceasefire.publishing.paper.plan import (
 )
 from ceasefire.publishing.paper.questions import answers_file, store_answers
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
-from ceasefire.publishing.paper.table_numbers import main_drivers, other_numbers
+from ceasefire.publishing.paper.table_numbers import other_numbers, stored_drivers
 from ceasefire.publishing.paper.working_paper import (
     MAIN,
     NAME_PATTERNS,
@@ -69,6 +69,7 @@ from environment.errors import BadInput, CeasefireError
 from environment.frameworks import framework as frameworks
 from experiments import sweep
 from experiments.designs.study import NESTED, load_study, override
+from experiments.storage.finishing import mark_finished
 from experiments.storage.folder import store_file
 from tests.publishing.findings_code import not_printed
 from tests.support.small_sweep import run_here
@@ -136,7 +137,7 @@ def simulate_studies(folder, names):
             arms = NESTED if "--split" in PaperResults(plan, folder).command(name) else None
             study = override(load_study(source), "test", arms=arms)
             sweep.run_sweep(study, folder / name, runs=RUNS, progress=False)
-            store_file(folder / name, "effect.csv", b"")  # marks the sweep as finished
+            mark_finished(folder / name)
             store_answers(PaperResults(plan, folder), name, workers=1)
 
 
@@ -385,9 +386,10 @@ def test_the_paper_does_not_show_article_5(built):
 def test_sensitivity_uses_the_relative_effect_only_if_its_indices_are_precise(tmp_path, width, word):
     table = pd.read_csv(io.StringIO(OTHER_RESULTS["drivers"]))
     table["total_high"] = table["total_low"] + width
-    table.to_csv(tmp_path / "sensitivity.csv", index=False)
-    (tmp_path / "study.toml").write_text("runs = 16\n", encoding="utf-8")
-    found = main_drivers(tmp_path)
+    (folder := tmp_path / "drivers").mkdir()
+    table.to_csv(folder / "sensitivity.csv", index=False)
+    (folder / "study.toml").write_text("runs = 16\n", encoding="utf-8")
+    found = stored_drivers(PaperResults(load_plan(), tmp_path))
     assert word in found.what
     assert found.signal == pytest.approx(0.6 if word == "effect" else 50 / 60)
     assert found.rows["parameter"].iloc[0] == ("a.one" if word == "effect" else "b.two")
@@ -731,7 +733,9 @@ def test_an_archived_study_without_runs_or_answers_is_completed(tmp_path, monkey
     monkeypatch.setattr("ceasefire.commands.paper.run_part", resume)
     results, step = PaperResults(load_plan(), tmp_path), "all-assumptions"
     small_sweep(results, step)
-    table = results.file(step).read_bytes()
+    table = results.table(step).read()
+    results.file(step).write_bytes(table)  # as in an archive
+    (results.folder(step) / "ledger").unlink()
     for name in ("runs", "baselines"):
         shutil.rmtree(results.folder(step) / name)
     assert step in unmade(results)
@@ -774,7 +778,7 @@ def test_runs_at_fixed_parameters_and_runs_of_another_study_are_refused(name, fo
     monkeypatch.setattr(sweep, "run_rounds", run_here)
     study = override(load_study(SOURCES / "fatigue.toml"), "test", days=5, fixed_parameters=name == "fatigue")
     sweep.run_sweep(study, tmp_path / name, runs=2, progress=False)
-    store_file(tmp_path / name, "effect.csv", b"")
+    mark_finished(tmp_path / name)
     with pytest.raises(BadInput, match=found):
         read_studies(PaperResults(load_plan(), tmp_path, 2), [name])
 
@@ -925,9 +929,8 @@ def test_damaged_and_unfinished_studies_are_refused(main_study, tmp_path):
     (forged / "study.toml").write_text(texts.replace('title = "', 'title = "Not '), "utf-8")
     with pytest.raises(CeasefireError, match=r"study\.toml is damaged"):
         open_study(forged, ["effect"])
-    kept = [line for line in (part / "ledger").read_bytes().splitlines(True) if b"effect.csv" not in line]
+    kept = [line for line in (part / "ledger").read_bytes().splitlines(True) if b"(finished)" not in line]
     (part / "ledger").write_bytes(b"".join(kept))
-    (part / "effect.csv").unlink()
     with pytest.raises(CeasefireError, match=r"incomplete.*--resume"):
         open_study(part, ["effect"])
 

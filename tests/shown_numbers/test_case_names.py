@@ -55,8 +55,8 @@ def test_a_sweep_treats_names_that_read_as_numbers_like_any_others(tmp_path):
             )
         printed("effects", str(runs), "--all", "--out", str(export))
         assert set(results.tidy("survival")["draft"].dropna()) == set(own_names)
-        for chart in (runs / "figures").glob("*.svg"):
-            assert all(name in chart.read_text("utf-8") for name in own_names), chart.name
+        [chart] = results.figure_files(["svg"]).values()
+        assert all(name in chart.decode() for name in own_names)
         row_counts = {file.name: len(pd.read_csv(file)) for file in export.glob("*.csv")}
         outputs.append((row_counts, sorted(file.name for file in (runs / "figures").iterdir())))
     assert outputs[0] == outputs[1]

@@ -18,7 +18,6 @@ from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.effects.mechanisms import MeasuredEffect
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.vocabulary import Measure
-from analysis.sensitivity.drivers_chart import _bars
 from analysis.talks.agreement import MEANS, SHARES, talks_rows
 from experiments.settings.scenario import resolve
 from tests.shown_numbers.reading import memo_parts
@@ -153,12 +152,3 @@ def test_the_bars_of_five_ranked_assumptions_hold_simultaneously():
     estimates = SimpleNamespace(facts=None, changes=[{"reliability": 0.8}] * 5, moves=[move] * 5)
     case = AssumptionRanking(estimates, conditions=[])._assumption_case(0)
     assert case.interval == pytest.approx((0.0742, 0.1258), abs=0.0005)
-
-
-def test_each_sobol_index_is_drawn_beside_its_parameter():
-    indices = pd.DataFrame({"total": [0.7, 0.2], "total_low": [0.6, 0.1], "total_high": [0.8, 0.3]})
-    axes = Figure().subplots()
-    _bars(axes, indices, colours={"total": "blue"}, names=["reliability", "delay"], title="")
-    labels = {label.get_position()[1]: label.get_text() for label in axes.get_yticklabels()}
-    widths = {labels[round(bar.get_center()[1])]: bar.get_width() for bar in axes.patches}
-    assert widths == {"reliability": 0.7, "delay": 0.2}

@@ -6,11 +6,12 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.effects.deterrence import effect_rows
+from analysis.effects.deterrence import effect_file, effect_rows
 from analysis.effects.study_tables import headline_rows
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.formats.point_columns import joined
+from analysis.formats.table_files import csv_text
 
 
 def estimate_effects(*given: Any, **named: Any) -> pd.DataFrame:
@@ -31,3 +32,8 @@ def estimates_of(panel, outcome="violence"):
             frames.append(pd.DataFrame(runs).assign(arm=arm, point=point, baseline=point))
     runs = pd.concat(frames).assign(framework="f", status="done")
     return OutcomeEstimates(EstimateTable(runs, ()), outcome)
+
+
+def effect_csv(table: pd.DataFrame) -> str:
+    """Return the leading columns of a table of effects as CSV."""
+    return csv_text(effect_file(table))

@@ -39,7 +39,7 @@ STUDY = parse_study(
 
 
 def sweep(folder: Path, **options: Any) -> Path:
-    """Run the small study into a folder, effects included."""
+    """Run the small study into a folder, with its answer."""
     settings: dict[str, Any] = {
         "simulate": simulate, "resolve": resolve, "seed": SEED, "progress": False, "workers": 2, **options,
     }  # fmt: skip
@@ -62,14 +62,13 @@ def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
 
 
 def _conclude(folder: Path) -> None:
-    """Write the tables, and a file in place of the figure, which would take longer to draw than all runs."""
-    from analysis.conclusions.grid import write_outputs
+    """Store the answer, with a few bytes in place of the chart, which would take longer to draw than all runs."""
+    from analysis.documents.stored_answer.answer_files import store_answer
+    from analysis.results import Results
+    from analysis.storage.results_folder import open_unchecked
 
-    with (
-        patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}),
-        patch("analysis.answers.charts.estimates_chart.draw_estimates", return_value={}),
-    ):
-        write_outputs(folder)
+    with patch.object(Results, "figure_files", return_value={"estimates.png": b"a chart"}):
+        store_answer(folder, Results.from_folder(open_unchecked(folder)))
 
 
 def main() -> None:

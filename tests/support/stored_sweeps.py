@@ -91,17 +91,13 @@ def sweep_little(folder: Path) -> None:
 
 
 def sweep_grid(folder: Path) -> None:
-    """Sweep two parameters; the folder has the runs and their effects alone."""
-    from analysis.effects.deterrence import effect_csv
+    """Sweep two parameters; the folder is finished, but has only the runs."""
     from experiments.designs.study import parse_study
-    from experiments.storage.folder import store_file
-    from experiments.storage.store import load
+    from experiments.storage.finishing import mark_finished
     from experiments.sweep import run_sweep
-    from tests.support.effect_tables import estimate_effects
 
     run_sweep(parse_study(GRID, "test"), folder, workers=1, seed=3, simulate="compiled", progress=False)
-    effects = estimate_effects(load(folder), list(GRID["parameters"]), GRID["outcomes"])
-    store_file(folder, "effect.csv", effect_csv(effects).encode())
+    mark_finished(folder)
 
 
 def compare_plan(folder: Path) -> None:
@@ -124,7 +120,7 @@ def digests(folder: Path) -> dict[str, str]:
 
 def stored(folder: Path) -> dict[str, str]:
     """Return the digests of the files that are reproduced byte for byte: all shards and the tables of estimates."""
-    paths = [*folder.glob("runs/*"), *folder.glob("baselines/*"), folder / "effect.csv"]
+    paths = [*folder.glob("runs/*"), *folder.glob("baselines/*"), folder / "answer.csv"]
     return {
         path.relative_to(folder).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
         for path in sorted(paths)

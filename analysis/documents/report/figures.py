@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from pathlib import Path
 
 from analysis.answers.charts.estimates_chart import NAME
 from analysis.answers.range_results import main_ranking
@@ -18,6 +17,7 @@ from analysis.figures.spread import draw_spread
 from analysis.figures.survival import draw_incidence
 from analysis.figures.sweep import draw_study
 from analysis.formats.distinct_labels import distinct_labels
+from analysis.sensitivity.sampled_results import SampledResults
 from analysis.survival.curves import ending_curves
 from analysis.talks.experiment import talks_experiment, zone_figure
 from analysis.wording.labels import outcome_name, total_warning
@@ -28,7 +28,7 @@ from analysis.wording.phrases import MONTE_CARLO
 def drawings(data: ReportContext) -> list[Drawing]:
     """Draw and return all figures of a report, with the main figure first."""
     if data.stored.sampled:
-        return list(_stored(data))
+        return [_sample(data, data.sample)] if data.sample else []
     if data.talks is not None:
         figures = [_talks(data)]
     else:
@@ -36,15 +36,9 @@ def drawings(data: ReportContext) -> list[Drawing]:
     return [figure for figure in figures if figure.files]
 
 
-def _stored(data: ReportContext) -> Iterator[Drawing]:
-    """Yield the figures stored in a sampled study's results folder, skipping any that fail their checksum."""
-    figures: dict[str, dict[str, bytes]] = {}
-    for name in sorted(data.stored.entries):
-        if name.startswith("figures/") and data.stored.has_intact(name):
-            figures.setdefault(Path(name).stem, {})[Path(name).name] = data.stored.read(name)
-    for stem, files in figures.items():
-        if f"{stem}.svg" in files:
-            yield Drawing(stem, data.caption(), files)
+def _sample(data: ReportContext, sample: SampledResults) -> Drawing:
+    """Return the chart of a sampled study's answer."""
+    return Drawing(sample.file_stem, data.caption(), sample.figure_files())
 
 
 def _estimates(data: ReportContext) -> Iterator[Drawing]:

@@ -63,8 +63,6 @@ class Column:
         The decimals and the unit to print.
     interval
         The columns with the interval's lower and upper ends, if there are any.
-    stored
-        Whether the values come from a CSV file of the sweep, rather than one written by the report.
     optional
         Whether to omit the column if all its values are missing.
     runs
@@ -87,7 +85,6 @@ class Column:
     digits: int = 2
     unit: str = ""
     interval: Sequence[str] = ()
-    stored: bool = False
     optional: bool = False
     runs: str = "runs"
     percent: bool = False
@@ -103,10 +100,9 @@ def columns_of(table: str, **usual: Any) -> list[Column]:
 
 
 def talks_columns(table: str) -> list[Column]:
-    """Return the columns of a table about talks, whose values come from ``talks.csv``."""
+    """Return the columns of a table about talks, with their intervals."""
     return [
-        replace(column, interval=(f"{column.key}_low", f"{column.key}_high"))
-        for column in columns_of(table, stored=True)
+        replace(column, interval=(f"{column.key}_low", f"{column.key}_high")) for column in columns_of(table)
     ]
 
 
@@ -235,7 +231,7 @@ class Naming:
         columns: Sequence[Column],
         table: str,
         *,
-        file: str = "effect.csv",
+        file: str = "",
         prefix: str = "",
         violator: str = "",
         single_runs: bool = True,
@@ -249,7 +245,7 @@ class Naming:
         table
             The name of the report table that shows the numbers.
         file
-            The sweep's CSV file that contains the columns marked as `Column.stored`.
+            The CSV file that contains the numbers, unless it is that of the report table.
         prefix
             A prefix for the quantity in each number's name.
         violator
@@ -264,7 +260,7 @@ class Naming:
 
         def numbers_of(row: Row) -> Iterator[NamedEstimate]:
             point, where = int(row["point"]), places(row)
-            source = {"framework": str(row["framework"])} if file == "effect.csv" else {}
+            source = {"framework": str(row["framework"])} if not (file or table in DECLARED["talks"]) else {}
             source |= where | ({"outcome": str(row["outcome"])} if "outcome" in row else {})
             replay = replays(point, violator) if replays else self.replay
             words = {
@@ -287,9 +283,7 @@ class Naming:
                 yield self.number(
                     parts,
                     row[column.key],
-                    Selector(
-                        file if column.stored else f"{OWN}{table}.csv", tuple(source.items()), column.key
-                    ),
+                    Selector(file or f"{OWN}{table}.csv", tuple(source.items()), column.key),
                     low=low,
                     high=high,
                     digits=column.digits,

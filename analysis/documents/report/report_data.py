@@ -20,6 +20,7 @@ from analysis.estimation.estimates import CONFIDENCE
 from analysis.formats.named_numbers import NamedEstimate, Selector
 from analysis.formats.point_columns import with_cells
 from analysis.results import Results
+from analysis.sensitivity.sampled_results import SampledResults
 from analysis.storage.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
@@ -64,6 +65,12 @@ class ReportContext:
         if self.baseline_runs is not None:
             ukraine_alone = ukraine_alone_frame(self.baseline_runs, self.study, self.stored.groups)
         return Results.from_runs(self.study, self.runs, ukraine_alone, self.stored)
+
+    @cached_property
+    def sample(self) -> SampledResults | None:
+        """The results of a sampled study; None for any other study, and until all of its runs are stored."""
+        is_whole_sample = self.stored.sampled and not self.stored.missing
+        return SampledResults.from_folder(self.stored) if is_whole_sample else None
 
     @cached_property
     def baseline_runs(self) -> pd.DataFrame | None:
@@ -137,7 +144,7 @@ class ReportContext:
         """The closed-form results, or None unless the study used fixed parameters and its scenarios are unchanged."""
         if self.calibrated or self.commands.design is None or self.talks is not None or self.stored.sampled:
             return None
-        return closed_forms(self.study, self.commands.design.scenarios, self.stored.folder)
+        return closed_forms(self.study, self.commands.design.scenarios)
 
     @cached_property
     def pairs(self) -> tuple[int, int]:

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from analysis.answers.range_results import ranges_table
 from analysis.answers.words.totals import outcome_note
 from analysis.documents.report.measured_numbers import (
     BEFORE,
@@ -28,6 +29,7 @@ from analysis.documents.report.measured_numbers import (
 )
 from analysis.documents.report.report_data import ReportContext, groups_of, typical_points
 from analysis.effects.deterrence import as_improvements, has_parts, missing_interval_note
+from analysis.effects.robustness import alternatives_table
 from analysis.effects.spread import notable_runs
 from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
@@ -47,27 +49,27 @@ from analysis.formats.released_keys import (
     UKRAINE_ALONE_COLUMN,
     UKRAINE_ALONE_SUFFIX,
 )
+from analysis.formats.table_files import csv_text
 from analysis.formats.tables import MOST_ROWS, Cell, Table, text_table
 from analysis.survival.curves import CAUSES, TITLES, ending_shares
 from analysis.wording.labels import describe_value, improvement_sign, outcome_name
+from analysis.wording.phrases import capital
 from analysis.wording.setting_words import setting_label
 from environment.support.formatting import BRACKETS, PARENTHESES, between, fixed
 from experiments.designs.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.settings.scenario import UKRAINE_ACTS
-from experiments.storage.layout import LIKELY, RUNS_TABLE, UKRAINE_ACTS_RUNS, is_shard
+from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS, is_shard
 
 ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "survived"}
 NOTE = (
     "Major attacks, violence and the risk of direct war are counted until the cease-fire ends. With monitoring only "
     "nobody responds, so the risk of direct war is 0. Violence of 100% is open war along the whole line."
 )
-OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv", "answer.csv", RUNS_TABLE)
-"""CSV files that `csv_tables` skips, because they have a dedicated table, or list only settings or single runs."""
 LABELS = ("parameter", "value")
 """Columns that are always treated as row labels, even if their values are numeric."""
 DIGITS = 3
-"""The default number of decimals for values read from a CSV file."""
+"""The default number of decimals in the tables of further analyses."""
 MOST_FAILURES = 20
 
 
@@ -82,7 +84,7 @@ def measured_tables(data: ReportContext) -> list[Table]:
     if data.stored.sampled:
         return csv_tables(data)
     if data.talks is not None:
-        return [*talks_tables(data, data.talks), *effect_tables(data), *csv_tables(data)]
+        return [*talks_tables(data, data.talks), *effect_tables(data)]
     return [*headline_tables(data), *effect_tables(data), *csv_tables(data)]
 
 
@@ -139,7 +141,6 @@ def measured_table(
     frame: pd.DataFrame,
     columns: Sequence[Column],
     *,
-    file: str = "effect.csv",
     prefix: str = "",
     violator: str = "",
     single_runs: bool = True,
@@ -152,14 +153,14 @@ def measured_table(
     ----------
     frame
         Rows with `point`, `framework`, each parameter and the columns; `outcome` and `runs` where it has them.
-    file, prefix, violator, single_runs
+    prefix, violator, single_runs
         Passed to `analysis.documents.report.measured_numbers.Naming.measured`.
     intervals, about
         Passed to `number_table`.
     """
     shown, first = filled(frame, columns), frame.head(MOST_ROWS)
     numbers = data.naming.measured(
-        first, shown, about["name"], file=file, prefix=prefix, violator=violator, single_runs=single_runs
+        first, shown, about["name"], prefix=prefix, violator=violator, single_runs=single_runs
     )
     frame = joined(frame)
     keys = [key for key in ("framework", "parameter", "value", "outcome", "runs") if key in frame]
@@ -381,7 +382,7 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
         if data.talks is None and improvement_sign(outcome) < 0:
             rows, change = as_improvements(rows), "rise"
             turned = "Sign reversed, so that an increase is positive: "
-            columns = [replace(each, stored=False, what=turned + each.what) for each in columns]
+            columns = [replace(each, what=turned + each.what) for each in columns]
         yield measured_table(
             data,
             rows,
@@ -445,7 +446,6 @@ def talks_tables(data: ReportContext, talks: pd.DataFrame) -> Iterator[Table]:
             data,
             talks,
             talks_columns(name),
-            file="talks.csv",
             name=name,
             title=about["title"],
             caption=caption,
@@ -523,14 +523,16 @@ def failures_table(data: ReportContext) -> Table | None:
 
 
 def csv_tables(data: ReportContext) -> list[Table]:
-    """Return a table for each additional CSV file in the results folder that matches its checksum."""
-    tables = []
-    for name in sorted(data.stored.entries):
-        elsewhere = name in OTHER_TABLES and not (name == "effect.csv" and data.stored.sampled)
-        if "/" in name or not name.endswith(".csv") or elsewhere or not data.stored.has_intact(name):
-            continue
-        tables.append(csv_table(data, name, data.stored.read(name).decode()))
-    return tables
+    """Return the tables of the further analyses that suit a study: of its sample, its ranges or its alternatives."""
+    frames: dict[str, pd.DataFrame] = {}
+    if data.stored.sampled:
+        frames = data.sample.tables() if data.sample else {}
+    elif data.has_estimates:
+        if len(ranges := ranges_table(data.results.wording)):
+            frames["ranges"] = ranges.drop(columns=["point", "clear"])
+        if (alternatives := alternatives_table(data.study, data.results.core_runs)) is not None:
+            frames["alternatives"] = alternatives
+    return [csv_table(data, f"{name}.csv", csv_text(frames[name])) for name in sorted(frames)]
 
 
 def csv_table(data: ReportContext, name: str, text: str) -> Table:
@@ -566,7 +568,7 @@ def csv_table(data: ReportContext, name: str, text: str) -> Table:
         return data.number(
             (f"{stem}-{column}", *filter(None, place)),
             float(cell),
-            Selector(name, tuple((label, row[label]) for label in labels), column),
+            Selector(OWN + name, tuple((label, row[label]) for label in labels), column),
             low=low,
             high=high,
             digits=0 if float(cell).is_integer() and "." not in cell else DIGITS,
@@ -586,6 +588,6 @@ def csv_table(data: ReportContext, name: str, text: str) -> Table:
         pd.DataFrame(rows, columns=every),
         measured=len(values),
         name=stem,
-        title=f"From {name}",
-        caption=data.caption(f"Read from {name} in the results folder."),
+        title=capital(stem.replace("-", " ")),
+        caption=data.caption(),
     )

@@ -6,11 +6,9 @@ from collections.abc import Collection, Iterable
 
 from environment.support.formatting import listed
 from experiments.storage.layout import (
-    ANSWER_FILES,
     ANSWER_NUMBERS,
     LEDGER,
     RUNS_TABLE,
-    is_derived,
 )
 
 DESCRIPTIONS = {ANSWER_NUMBERS: "the numbers of this answer", RUNS_TABLE: "one row for each run"}
@@ -18,7 +16,6 @@ ABOUT_RUNS = (
     "Group the runs by `case`: they include any cases that the answer leaves out, such as Russia's other incentives "
     "to attack. The answer uses the columns that end in `_adjusted`, which subtract noise that averages zero."
 )
-CHART_COPIES = (".svg", ".pdf")
 
 
 def main_files(names: Collection[str]) -> list[str]:
@@ -27,21 +24,15 @@ def main_files(names: Collection[str]) -> list[str]:
     return [f"[{name}]({name}) ({DESCRIPTIONS[name]})" for name in present]
 
 
-def file_key(paths: Collection[str], chart: str) -> str:
-    """Return a list in Markdown of the files to read and to keep. `chart` shows the answer."""
-    names = sorted(name for name in paths if not name.endswith(CHART_COPIES))
-    needed = [name for name in names if name == "points.csv" or not is_derived(name)]
-    further = [name for name in names if name not in (*needed, *ANSWER_FILES, RUNS_TABLE, chart)]
-
-    to_read = main_files(names)
+def file_key(records: Collection[str], tables: Collection[str], chart: str) -> str:
+    """Return a list in Markdown of the files to read, and of the runs and `records` to keep."""
+    to_read = main_files(tables)
     if chart:
         to_read.append(f"`{chart}` (its chart)")
-    to_keep = sorted({LEDGER, *map(_top_level, needed)})
+    to_keep = sorted({LEDGER, *map(_top_level, records)})
     lines = [f"- **To read:** {listed(to_read)}."]
-    if RUNS_TABLE in names:
+    if RUNS_TABLE in tables:
         lines.append(f"  {ABOUT_RUNS}")
-    if further:
-        lines.append(f"  More detail is in {_code_list(further)}.")
     lines.append(
         f"- **To keep:** {_code_list(to_keep)}. Ceasefire needs them to reopen, check and extend the runs."
     )

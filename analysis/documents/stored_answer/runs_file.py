@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from pathlib import Path
 
 from analysis.answers.changes import ChangeResults
@@ -24,15 +23,11 @@ type WithRuns = Results | ChangeResults
 
 
 def runs_behind(folder: Path, result: Result) -> WithRuns | None:
-    """Return all the runs that the folder of a result has now; None for talks and for the steps of an explanation.
-
-    The result itself may have been opened before the last runs were stored.
-    """
+    """Return the runs of a result's folder; None for talks and for the steps of an explanation."""
     stored = open_unchecked(folder)
     if stored.study.kind != "ceasefire" or is_explanation(stored.study):
         return None
-    whole = Results.from_folder(stored)
-    return replace(result, results=whole) if isinstance(result, ChangeResults) else whole
+    return result if isinstance(result, Results | ChangeResults) else Results.from_folder(stored)
 
 
 def has_too_many_runs(results: WithRuns | None) -> bool:

@@ -18,6 +18,7 @@ from ceasefire.publishing.paper.plan import (
     VARIED_ASSUMPTIONS,
     PaperResults,
 )
+from ceasefire.publishing.paper.step_tables import computed_tables
 from environment.errors import BadInput
 from environment.support.user_files import replacing
 from experiments.storage.checksums import DIGEST, read_ledger
@@ -118,16 +119,16 @@ def check_archive(file: Path) -> None:
 
 
 def _archived(results: PaperResults) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and contents of each file for the replication archive. Sensitivity studies omit their runs."""
+    """Yield the name and contents of each file for the replication archive. A sampled study has tables instead."""
     for name in results.stored():
         folder = results.folder(name)
-        if (folder / LEDGER).is_file():
-            runs = (
-                ()
-                if name in (DRIVERS, CONTRIBUTION_DRIVERS, *VARIED_ASSUMPTIONS)
-                else tuple(f"{each}/" for each in (*SHARD_FOLDERS, FAILURES))
-            )
+        is_sampled = name in (DRIVERS, CONTRIBUTION_DRIVERS, *VARIED_ASSUMPTIONS)
+        if (folder / LEDGER).is_file() and not is_sampled:
+            runs = tuple(f"{each}/" for each in (*SHARD_FOLDERS, FAILURES))
             kept = [LEDGER, *(e for e in sorted(read_ledger(folder)) if "/" not in e or e.startswith(runs))]
         else:
-            kept = sorted(path.name for path in contents(folder) if path.suffix in (".csv", ".json", ".toml"))
-        yield from ((f"{name}/{entry}", (folder / entry).read_bytes()) for entry in kept)
+            kept = [path.name for path in contents(folder) if path.suffix in (".csv", ".json", ".toml")]
+        files = {entry: (folder / entry).read_bytes() for entry in kept}
+        if is_sampled and not results.file(name).is_file():
+            files |= computed_tables(folder)
+        yield from ((f"{name}/{entry}", files[entry]) for entry in sorted(files))

@@ -96,6 +96,10 @@ class CommittedEstimates(PaperResults):
         )
         return self.home / f"{name}.csv" if is_named_after_step else super().file(name)
 
+    def is_stored(self, name: str) -> bool:
+        """Return whether a step's main table exists."""
+        return name in self.plan.steps and self.file(name).is_file()
+
     def open(self, name: str) -> CommittedStudy:
         """Return the estimates of a sweep."""
         return CommittedStudy.from_table(self.file(name).read_bytes(), self.provenance(name))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import tomllib
 from collections.abc import Iterator, Mapping
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
@@ -106,7 +107,7 @@ def paper_tables(
         if name in studies:
             places = [[cell(value) for value in row.values()] for row in studies[name].study.rows()]
         elif results.is_stored(name):
-            places = [row["value"].split(JOIN) for row in _rows(results.folder(TALKS) / "talks.csv")]
+            places = [row["value"].split(JOIN) for row in _rows(results.table(TALKS))]
         else:
             continue
         keys = [key.split(".") for key in about["columns"].values()]
@@ -216,7 +217,7 @@ def _with_range(found: NamedEstimate | None) -> str:
     return "{percent} {percent_range}".format_map(texts_of(found)).rstrip() if found else "–"
 
 
-def _rows(file: Path) -> list[dict[Any, Any]]:
+def _rows(file: Path | BytesIO) -> list[dict[Any, Any]]:
     return pd.read_csv(file, dtype={"value": str}).fillna({"violator": ""}).to_dict("records")
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from hashlib import sha256
+from io import BytesIO
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -14,6 +15,7 @@ from analysis.effects.deterrence import PARTS
 from analysis.estimation.estimate_table import CHANGES
 from analysis.results import Results
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, look_up, open_study
+from ceasefire.publishing.paper.step_tables import computed_tables
 from environment.engine.sources import ROOT
 from environment.errors import BadInput
 from environment.support.platforms import shell_join, shell_quote
@@ -29,9 +31,9 @@ from experiments.designs.study import (
     override,
     with_other_incentives,
 )
-from experiments.storage.checksums import read_ledger
+from experiments.storage.checksums import read_ledger, runs_digest
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import is_shard
+from experiments.storage.integrity import is_finished
 
 SOURCES = ROOT / "paper"
 PLAN_FILE = "paper.toml"
@@ -135,13 +137,10 @@ class PaperInput(_Strict):
         The value of ``--runs`` for the full paper.
     seconds
         The measured processor time at that size.
-    file
-        The file whose presence shows that the results are stored.
     """
 
     runs: Annotated[int, Field(ge=2)]
     seconds: Annotated[float, Field(gt=0)]
-    file: str = "effect.csv"
 
 
 class Sweep(PaperInput):
@@ -194,8 +193,12 @@ def with_wording_of(current: Study, stored: Study) -> Study:
 
 
 class OtherResults(PaperInput):
-    """Results that the paper reads as tables. `command` produces them, and `needed` makes them mandatory."""
+    """Results that the paper reads as tables. `command` produces them, and `needed` makes them mandatory.
 
+    The main table is `file`. Unless the command writes it, it is computed from the runs.
+    """
+
+    file: str
     command: str
     needed: bool = False
 
@@ -264,9 +267,7 @@ def load_plan(sources: Path = SOURCES) -> PaperPlan:
 
 def digest_of_runs(folder: Path) -> str:
     """Return one SHA-256 checksum for all runs in a results folder. It does not depend on the number of workers."""
-    entries = sorted(read_ledger(folder).items())
-    lines = [f"{name} {entry['sha256']}\n" for name, entry in entries if is_shard(name)]
-    return sha256("".join(lines).encode()).hexdigest()
+    return runs_digest(read_ledger(folder))
 
 
 @dataclass(frozen=True)
@@ -293,8 +294,15 @@ class PaperResults:
         return self.home / name
 
     def file(self, name: str) -> Path:
-        """Return the path of the table whose presence shows that a study's results are stored."""
-        return self.folder(name) / self._input(name).file
+        """Return the path of the main table of other results. It need not exist; see `table`."""
+        return self.folder(name) / self.plan.other_results[name].file
+
+    def table(self, name: str, file: str = "") -> BytesIO:
+        """Return the main table of other results, or else their `file`, as stored or as computed from the runs."""
+        path = self.folder(name) / file if file else self.file(name)
+        if path.is_file():
+            return BytesIO(path.read_bytes())
+        return BytesIO(computed_tables(self.folder(name))[path.name])
 
     def study(self, name: str) -> Study:
         """Return a sweep's study as it is to be simulated."""
@@ -316,7 +324,7 @@ class PaperResults:
         """Return the SHA-256 checksum of a sweep's runs, or of the main table of other results."""
         if name in self.plan.studies:
             return digest_of_runs(self.folder(name))
-        return sha256(self.file(name).read_bytes()).hexdigest()
+        return sha256(self.table(name).read()).hexdigest()
 
     def runs_of(self, name: str) -> int:
         """Return the number of runs that a study needs at this size of paper."""
@@ -334,7 +342,9 @@ class PaperResults:
 
     def is_stored(self, name: str) -> bool:
         """Return whether a study's results exist on disk."""
-        return name in self._inputs and self.file(name).is_file()
+        if name in self.plan.other_results and self.file(name).is_file():
+            return True
+        return name in self._inputs and is_finished(self.folder(name))
 
     def stored(self) -> list[str]:
         """Return the names of all the paper's sweeps, and of the other results that exist on disk."""

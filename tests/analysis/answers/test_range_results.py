@@ -76,7 +76,7 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     assert not unranked.effects and unranked.answer().sentences[0] in text
     said = json.loads(printed(*words, "--runs", "400", "--resume", "--format", "json"))["ranges"][0]
     assert said["setting"] == "truce.unmeant" and said["clear"] and said["change"] < -0.3
-    assert pd.read_csv(folder / "ranges.csv")["change"][0] == pytest.approx(said["change"])
+    assert (pd.read_csv(folder / "answer.csv")["estimate"] - 100 * said["change"]).abs().min() < 1e-4
     results = ceasefire.Results(folder)
     stored = results.runs.query("arm == 'full'").set_index("replication")["violence"]
     for k in (5, 6, 399):

@@ -84,7 +84,7 @@ def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
     words = shlex.split(texts[-1].removeprefix("To reproduce: ceasefire"))
     again = printed(*words, "--out", "out", "--resume", "--workers", "1", cwd=tmp_path)
     assert texts[1] in " ".join(again.split()) and not (folder / "quarantine").exists()
-    assert "changed/figures/change.png" in again and (folder / "changed/figures/change.png").is_file()
+    assert "figures/estimates.png" in again and [*folder.rglob("*.png")] == [folder / "figures/estimates.png"]
 
 
 @pytest.mark.usefixtures("unrendered")

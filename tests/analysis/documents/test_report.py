@@ -28,7 +28,7 @@ from analysis.formats.named_numbers import Selector, read_numbers, round_signifi
 from analysis.formats.point_columns import joined
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
-from analysis.storage.results_folder import ResultsFolder, open_unchecked
+from analysis.storage.results_folder import open_unchecked
 from ceasefire.publishing.trace import trace
 from environment.engine.compiler.kernel import ROOT
 from experiments.designs.study import load_study, override
@@ -259,7 +259,7 @@ def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder,
     answer, (table,) = Results(folder).answer(), main_tables(data)
     assert content(data, [], []).lead == answer.paragraph and table.body == answer.rows
     assert [note for note in answer.notes if note not in table.note] == []
-    figure = "figures/estimates.svg"
+    figure = "figures/estimates.png"
     assert (folder / "report" / figure).read_bytes() == (folder / figure).read_bytes()
     page = (folder / "report" / "report.html").read_text("utf-8")
     assert re.findall(r' id="((?:table|figure)-[^"]*)"', page)[:2] == ["table-estimates", "figure-estimates"]
@@ -366,7 +366,7 @@ def test_a_users_framework_title_appears_in_text_tables_and_figures(tmp_path):
     assert rb"Watch; wait \& see" in built.files["tables/effect.tex"]
     assert b"mine,framework,mine," in built.files["tables/effect.csv"]
     assert b"Watch; wait &amp; see" in built.files["figures/effect.svg"]
-    assert b"Watch; wait &amp; see" in (tmp_path / "out" / "figures" / "estimates.svg").read_bytes()
+    assert b"Watch; wait &amp; see" in built.files["figures/estimates.svg"]
     assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
 
 
@@ -561,20 +561,6 @@ def test_a_report_warns_of_failed_runs_and_changed_scenarios(tmp_path):
     replays = {row[1].text: row[-1].text for row in runs.rows}
     assert "--framework multi-tier" in replays["median violence"]
     assert replays["most violence with monitoring only"] == "-", "the study does not say how to run that arm"
-
-
-def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeypatch):
-    monkeypatch.setattr(ResultsFolder, "sampled", True)  # as if the points had been drawn
-    built = write_report(copy)
-    assert [table.name for table in built.content.tables] == ["effect", "design"]
-    (figure,) = built.content.figures
-    assert figure.files["estimates.svg"] == (copy / "figures" / "estimates.svg").read_bytes()
-    name = "little.effect-effect.multi-tier.reliability.0.41.violence"
-    traced = trace(copy / "report", built.numbers[name])
-    assert traced.equal and traced.in_file and len(traced.shards) == 10
-    assert "read from the stored file" in traced.function
-    assert not any("single run" in what for what, _ in built.content.again)  # none can be named
-    assert ceasefire("verify", str(copy)).exit_code == 0
 
 
 def test_each_design_point_has_its_own_horizon(folder):

@@ -11,11 +11,11 @@ import pandas as pd
 import pytest
 
 from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines
-from analysis.effects.deterrence import COLUMNS, effect_csv, mean_difference
+from analysis.effects.deterrence import COLUMNS, mean_difference
 from analysis.estimation.paired_runs import relative_fall
 from analysis.figures.sweep import Line, draw
 from environment.errors import BadInput
-from tests.support.effect_tables import estimate_effects
+from tests.support.effect_tables import effect_csv, estimate_effects
 
 ARMS = ("observe-only", "opportunities", "reviews", "full")
 

@@ -9,7 +9,7 @@ import pandas as pd
 import pytest
 
 from analysis.documents.printed_sweep import effect_table, headline_lines
-from analysis.effects.deterrence import as_improvements, effect_csv
+from analysis.effects.deterrence import as_improvements
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import rate
 from analysis.estimation.quantities import HEADLINE
@@ -24,7 +24,7 @@ from experiments.settings.violators import LOSS, describe_violator, violator_at
 from experiments.sweep import design_of
 from tests.analysis.effects.test_effects import SWEEP, runs_frame
 from tests.support.command_line import printed, table_in
-from tests.support.effect_tables import estimate_effects, headline_table
+from tests.support.effect_tables import effect_csv, estimate_effects, headline_table
 
 ARMS = ("observe-only", "full", "observe-only-strongly", "full-strongly")
 

@@ -5,7 +5,6 @@ import pytest
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
-from analysis.conclusions.grid import Draft
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Verdict
 from analysis.figures.case_chart import plot_cases
@@ -94,11 +93,3 @@ def test_a_map_hatches_a_missing_interval_but_not_a_small_change():
     low = np.array([[np.nan, -0.004, -0.004]])
     high = np.array([[np.nan, 0.006, 0.03]])
     assert undecided(low, high).tolist() == [[True, False, True]]
-
-
-@pytest.mark.slow
-def test_the_effect_chart_says_what_it_shows_and_names_no_question(stored_sweep, monkeypatch):
-    monkeypatch.setattr("analysis.figures.sweep.draw", lambda table, caption, **_: {"effect": caption})
-    monkeypatch.setattr("analysis.results.Results.main_figure", lambda _: {})
-    caption = Draft(stored_sweep).files["figures/effect"]
-    assert caption.startswith("Effects are on violence, including renewed war") and "?" not in caption

@@ -38,12 +38,12 @@ def charts_without_caveat(folder) -> list[str]:
 @pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")
 @pytest.mark.parametrize("kind", long_except(STUDIES, "grid"))
-def test_every_chart_of_a_sweep_has_the_caveat(kind, tmp_path):
-    ceasefire.sweep(STUDIES[kind], runs=4, days=30, workers=1, progress=False, out=tmp_path)
-    assert charts_without_caveat(tmp_path) == []
-    for chart in tmp_path.rglob("*.svg"):
-        if chart.stem in ("effect", "map", "alternatives", "over-sample", "drivers", "screening"):
-            assert "monitoring" in chart.read_text("utf-8"), chart.name
+def test_a_sweep_stores_one_chart_which_has_the_caveat(kind, tmp_path):
+    results = ceasefire.sweep(STUDIES[kind], runs=4, days=30, workers=1, progress=False, out=tmp_path)
+    assert [path.name for path in (tmp_path / "figures").iterdir()] == ["estimates.png"]
+    assert {path.name for path in tmp_path.glob("*.csv")} <= {"answer.csv", "runs.csv", "points.csv"}
+    [chart] = results.figure_files(["svg"]).values()
+    assert b"forecast" in chart
 
 
 @pytest.mark.long

@@ -121,9 +121,9 @@ def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path
     said = json.loads(
         printed("sweep", str(study), "--workers", "1", "--out", str(folder), "--format", "json")
     )
-    results, stored = Results(folder), pd.read_csv(folder / "uncertainty.csv")
-    assert not inspect_folder(folder).faults and (folder / "figures" / "uncertainty.svg").is_file()
-    pd.testing.assert_frame_equal(results.uncertainty.table, stored, check_dtype=False, atol=1e-6)
+    results = Results(folder)
+    stored = results.uncertainty.table
+    assert not inspect_folder(folder).faults and (folder / "figures" / "estimates.png").is_file()
     assert [row["mean"] for row in said["uncertainty"]] == pytest.approx([*stored["mean"]], abs=1e-6)
     assert "20 parameter sets, 80 runs per arm" in repr(results)
     assert {*results.estimates["basis"]} == {"all assumptions"}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 
 import numpy as np
 import pandas as pd
@@ -15,12 +14,13 @@ from analysis.effects.robustness import (
     OPEN,
     REVERSED,
     STANDS,
+    alternatives_table,
     compare_alternatives,
     describe_findings,
     named_pair,
 )
-from analysis.figures.alternatives import draw_alternatives
-from ceasefire.commands.sweep_results import ALTERNATIVES, alternatives_text
+from analysis.results import Results
+from ceasefire.commands.sweep_results import alternatives_text
 from experiments.designs.design import build_design
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve, without_response
@@ -102,18 +102,9 @@ def test_the_sentences_name_the_assumptions_under_which_a_finding_fails(table):
     assert "less than five percentage points" in idle and "; they clearly differ under other (+0.10)" in idle
 
 
-def test_a_stored_table_without_intervals_says_that_the_runs_are_too_few(table, tmp_path):
+def test_a_table_without_intervals_says_that_the_runs_are_too_few(table):
     compared = compare_alternatives(table, "violence").assign(change_low=np.nan, change_high=np.nan)
-    compared.to_csv(tmp_path / ALTERNATIVES, index=False)
-    assert alternatives_text(tmp_path, "violence").count("too few runs for an interval") == 2
-
-
-@pytest.mark.slow
-def test_the_picture_is_the_same_every_time(table):
-    first, second = (
-        draw_alternatives(compare_alternatives(table, "violence"), "400 pairs.") for _ in range(2)
-    )
-    assert first == second and {Path(name).suffix for name in first} >= {".svg", ".png"}
+    assert alternatives_text(compared, "violence").count("too few runs for an interval") == 2
 
 
 @pytest.mark.slow
@@ -134,6 +125,7 @@ def test_a_sweep_of_alternatives_verifies_and_matches_its_effects(tmp_path):
     text = printed("sweep", str(tmp_path / "study.toml"), "--out", str(folder), "--all")
     assert "against 'plain'" in text and "violator by reason" in text
     printed("verify", str(folder))
-    rows = pd.read_csv(folder / "alternatives.csv")
-    effects = pd.read_csv(folder / "effect.csv").query("outcome == 'violence'")
+    results = Results(folder)
+    rows = alternatives_table(results.study, results.core_runs)
+    effects = results.effects().query("outcome == 'violence'")
     assert np.allclose(rows["effect"], effects["effect"])

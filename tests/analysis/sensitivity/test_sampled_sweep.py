@@ -13,12 +13,14 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.conclusions.sample import Concluded, _regions, write_sampled_outputs
+from analysis.conclusions.sample import Concluded, _regions
+from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import clustered_fall, spread
 from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
+from analysis.storage.results_folder import open_unchecked
 from analysis.wording.phrases import CANNOT_TELL
 from analysis.wording.setting_words import setting_name
 from ceasefire.commands.sweep_sampled import band_line, print_sampled
@@ -42,7 +44,9 @@ def study_of(sample: dict[str, Any], **more: Any) -> Study:
 def sweep(study: Study, folder: Path, **options: Any) -> Concluded:
     options = {"workers": 2, "simulate": interacting, "resolve": resolve, "progress": False} | options
     with locked_sweep(study, folder, **options):
-        return write_sampled_outputs(folder)
+        results = SampledResults.from_folder(open_unchecked(folder))
+        store_answer(folder, results)
+    return results.concluded
 
 
 def digests(folder: Path) -> dict[str, str]:
@@ -60,17 +64,17 @@ def driven(tmp_path_factory):
 
 
 @pytest.mark.slow
-def test_sobol_indices_rank_the_known_driver_first_and_are_stored(driven, capsys):
+def test_sobol_indices_rank_the_known_driver_first(driven, capsys):
     folder, concluded = driven
-    table = pd.read_csv(folder / "sensitivity.csv")
+    table = concluded.tables["sensitivity"]
     effect = table[table["outcome"] == "effect"].set_index("parameter")
     assert effect.loc["reliability", "rank"] == 1
     assert effect.loc["reliability", "first"] == pytest.approx(1, abs=0.15)
     assert abs(effect.loc["cohesion.fatigue", "total"]) < 0.02
     war = table[table["outcome"] == "added_war_risk"].set_index("parameter")
     assert war.loc["war.intensity", "total"] == pytest.approx(1, abs=0.25)  # nothing else moves it
-    assert (folder / "figures" / "drivers.svg").is_file() and (folder / "interactions.csv").is_file()
-    print_sampled(SampledResults(folder, concluded))
+    assert len(concluded.tables["interactions"])
+    print_sampled(SampledResults(folder))
     said = capsys.readouterr().out
     assert "What drives the deterrence effect" in said and "1 [1, 1]" in said
     assert concluded.over.loc[0, "draws"] == 32
@@ -102,7 +106,7 @@ def test_results_are_byte_identical_for_any_number_of_workers_and_after_damage(t
 @pytest.mark.usefixtures("unrendered")
 def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     concluded = sweep(study_of({"method": "morris", "size": 8, "keys": KEYS}), tmp_path / "m")
-    table = pd.read_csv(tmp_path / "m" / "sensitivity.csv")
+    table = concluded.tables["sensitivity"]
     fall = table[table["outcome"] == "fall"].set_index("parameter")
     assert fall.loc["reliability", "strength"] == pytest.approx(8, rel=0.1)  # 10 x 0.8
     assert fall.loc["cohesion.fatigue", "strength_low"] == 0
@@ -110,9 +114,9 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     (found,) = outputs(load(tmp_path / "m"), points, concluded.study.grid(), list(KEYS), "violence")
     assert not found.war.any(), "no run of this toy ends in a direct war"
     assert any("Screening" in line and "unadjusted for the number of" in line for line in concluded.lines)
-    assert (tmp_path / "m" / "figures" / "screening.png").is_file()
+    assert (tmp_path / "m" / "figures" / "estimates.png").is_file()
     with warnings.catch_warnings(action="error"):
-        assert {*SampledResults(tmp_path / "m", concluded).sensitivity["at"]} == {""}
+        assert {*SampledResults(tmp_path / "m").sensitivity["at"]} == {""}
     for change, words in (
         ({}, "depends most on partners' reliability"),
         ({"rank_high": 2}, f"depends on partners' reliability, but {CANNOT_TELL}"),
@@ -120,7 +124,7 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
         ({"rows": 3}, "too few to show"),
         ({"rank": None}, "does not vary"),
     ):
-        results = SampledResults(tmp_path / "m", concluded)
+        results = SampledResults(tmp_path / "m")
         results.sensitivity = results.sensitivity.assign(**change)
         assert words in results.answer().paragraph
 
@@ -136,7 +140,7 @@ def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path):
         and "Monte Carlo noise accounts for" in said
     )
     assert "and is confirmed by" in said and "not confirmed" not in said
-    rows = pd.read_csv(tmp_path / "l" / "regions.csv")
+    rows = concluded.tables["regions"]
     found = rows[rows["question"] == "effect below 0.50"].set_index("parameter").loc["reliability"]
     assert found["high"] == pytest.approx(0.7, abs=0.06) and found["confirmed"] and found["density"] > 0.9
 
@@ -152,8 +156,8 @@ def attributed(tmp_path_factory):
 
 @pytest.mark.slow
 def test_reversals_find_where_better_attribution_raises_violence(attributed):
-    folder, concluded = attributed
-    row = pd.read_csv(folder / "reversals.csv").iloc[0]
+    _, concluded = attributed
+    row = concluded.tables["reversals"].iloc[0]
     assert row["weakens"] and f"{setting_name('war.intensity')} is above 2" in row["where"].replace(
         " 19", " 2"
     )
@@ -163,8 +167,11 @@ def test_reversals_find_where_better_attribution_raises_violence(attributed):
     assert row["visible"] == pytest.approx((1.96 + 0.842) / 1.980 * reach, rel=0.002)
     assert row["typical_low"] <= row["typical"] <= row["typical_high"]
     assert row["level"] == pytest.approx(10 * (1 - 0.4) + 2, rel=0.03)
-    table = pd.read_csv(folder / "effect.csv")
-    assert set(table["parameter"]) == {"verification.success"} and table["value"].tolist() == [0.4, 0.9]
+    table = concluded.tables["effect"]
+    assert set(table["parameter"]) == {"verification.success"} and table["value"].astype(float).tolist() == [
+        0.4,
+        0.9,
+    ]
     assert concluded.over["draws"].tolist() == [120, 120]
 
 
@@ -173,10 +180,8 @@ def test_no_reversal_is_reported_where_attribution_always_helps(attributed):
     folder, concluded = attributed
     points, grid = pd.DataFrame(read_points(folder)), concluded.study.grid()
     found = outputs(load(folder), points, grid, list(KEYS), "violence")
-    lines, tables, _ = _regions(
-        [each.select((each.values["war.intensity"] < 1.9).to_numpy()) for each in found]
-    )
-    assert not tables["reversals.csv"]["weakens"].any()
+    lines, tables = _regions([each.select((each.values["war.intensity"] < 1.9).to_numpy()) for each in found])
+    assert not tables["reversals"]["weakens"].any()
     assert any("No significant increase" in line for line in lines)
     assert not any("No significant increase" in line for line in _regions(found).lines)
     assert "Holm" in "".join(lines)

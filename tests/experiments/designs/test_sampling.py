@@ -8,9 +8,9 @@ import warnings
 from typing import Any
 
 import numpy as np
-import pandas as pd
 import pytest
 
+from analysis.sensitivity.sampled_results import SampledResults
 from ceasefire.commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
@@ -221,7 +221,8 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
         in " ".join(said.split())
     )
     assert "intervals count draws as clusters" in said
-    effect, over = pd.read_csv(out / "effect.csv"), pd.read_csv(out / "over-sample.csv")
+    tables = SampledResults(out).tables()
+    effect, over = tables["effect"], tables["over-sample"]
     assert len(over) == 12 and set(over["draws"]) <= {0, 1, 2, 3, 4, 5, 6} and set(effect["runs"]) == {24}
     assert set(effect["parameter"]) == {"us.initial_stance;reliability.coalition"}
     assert inspect_folder(out).complete

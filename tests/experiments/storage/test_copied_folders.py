@@ -12,7 +12,6 @@ from typing import Any
 
 import pytest
 
-from analysis.conclusions.sample import write_sampled_outputs as conclude_sampled
 from analysis.results import Results
 from analysis.storage.atomic_folder import refuse_others
 from analysis.storage.results_folder import open_results
@@ -21,6 +20,7 @@ from environment.support.platforms import shell_split
 from experiments.designs.study import parse_study
 from experiments.running.shards import run_shard, successful_runs
 from experiments.storage.copied_files import is_system_file
+from experiments.storage.finishing import mark_finished
 from experiments.storage.folder import check_folder, store_file
 from experiments.storage.integrity import inspect_folder
 from experiments.sweep import run_sweep
@@ -230,24 +230,22 @@ def test_report_and_trace_use_the_runs_when_a_table_was_saved_again(tmp_path):
         save_in_a_spreadsheet(folder / name)
     assert "are not used: effect.csv, likely.json" in printed("report", str(folder))
     traced = printed("trace", "tiny.effect.0.5", "--report", str(folder))
-    assert traced.endswith(": equal\n") and "the file agrees" not in traced
+    assert traced.endswith(": equal\n") and "report/tables/effect.csv" in traced
 
 
 @pytest.mark.slow
-def test_a_changed_table_of_a_sampled_sweep_is_not_reported_or_confirmed(tmp_path):
+def test_a_sampled_sweep_is_reported_and_traced_from_its_runs(tmp_path):
     sample = {"method": "latin-hypercube", "size": 4, "keys": {"reliability": [0.0, 0.8]}}
     study = parse_study({"name": "toy", "runs": 3, "outcomes": ["violence"], "sample": sample}, "test")
     folder = run_sweep(study, tmp_path / "out", simulate=interacting, resolve=resolve)
-    conclude_sampled(folder)
+    mark_finished(folder)
     printed("report", str(folder))
     numbers = json.loads((folder / "report" / "numbers.json").read_bytes())
     number = next(name for name in numbers if "over-sample" in name)
-    for table in folder.glob("*.csv"):
-        save_in_a_spreadsheet(table)
-    traced = ceasefire("trace", number, "--report", str(folder))
-    assert traced.exit_code == 1 and "over-sample.csv: the file does not match" in traced.output
-    printed("report", str(folder))
-    assert number not in json.loads((folder / "report" / "numbers.json").read_bytes())
+    traced = json.loads(printed("trace", number, "--report", str(folder), "--format", "json"))
+    assert traced["equal"] and traced["cell_equal"] and len(traced["shards"]) > 4
+    assert (folder / "report" / "figures" / "sample.svg").is_file()
+    printed("verify", str(folder))
 
 
 @pytest.mark.slow
@@ -285,7 +283,7 @@ def test_the_advice_repairs_a_folder_of_this_version(tmp_path):
     folder = real_sweep(tmp_path)
     before = digests(folder / "runs")
     last_shard(folder).write_bytes(b"damaged")
-    save_in_a_spreadsheet(folder / "effect.csv")
+    save_in_a_spreadsheet(folder / "answer.csv")
     follow(ceasefire("effects", str(folder)).output, folder)
     printed("verify", str(folder))
     assert digests(folder / "runs") == before

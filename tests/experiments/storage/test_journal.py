@@ -22,6 +22,7 @@ from experiments.running import shards as many
 from experiments.running.warmup import warm
 from experiments.settings.scenario import resolve
 from experiments.storage import journal
+from experiments.storage.finishing import mark_finished
 from experiments.talks import run_cache
 from tests.support.processes import ROOT, await_that, group_members, start
 
@@ -114,7 +115,7 @@ def test_ceasefires_without_a_response_are_simulated_once_for_all_reliabilities(
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("name", "file", "code", "again"),
-    [("term", "effect.csv", 0, False), ("term", "effect.csv", -9, True), ("term", "effect.csv", 1, True),
+    [("term", "", 0, False), ("term", "", -9, True), ("term", "", 1, True),
      ("signs", "signs.csv", 1, False), ("signs", "signs.csv", 143, True)],
 )  # fmt: skip
 def test_a_step_that_was_stopped_between_its_files_is_done_again(
@@ -122,7 +123,14 @@ def test_a_step_that_was_stopped_between_its_files_is_done_again(
 ):
     results = PaperResults(load_plan(), tmp_path)
     (tmp_path / name).mkdir()
-    monkeypatch.setattr(paper, "run_part", lambda *_: (tmp_path / name / file).touch() or code)
+
+    def run_part(*_):
+        (tmp_path / name / (file or "ledger")).touch()
+        if not file:
+            mark_finished(tmp_path / name)
+        return code
+
+    monkeypatch.setattr(paper, "run_part", run_part)
     with nullcontext() if code in (0, 1) else pytest.raises(RunFailed):
         paper.make_results(results, name, None)
     assert results.is_stored(name) and (name in paper.unmade(results)) == again

@@ -169,7 +169,7 @@ def test_runs_and_tables_are_the_same_with_and_without_copying_for_any_number_of
         return ceasefire.sweep({"reliability": [0.9]}, runs=runs, days=20, progress=False, **options).folder
 
     expected = checksums(folder(out="afresh", workers=1))
-    assert "effect.csv" in expected and checksums(folder(out="shared", workers=3)) == expected
+    assert "answer.csv" in expected and checksums(folder(out="shared", workers=3)) == expected
     folder(runs=10, workers=1)
     for workers in (1, 2, 3):
         copy = folder(workers=workers)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 import shutil
 import sys
 from collections.abc import Callable, Iterator
@@ -18,9 +19,11 @@ from analysis.storage.stopping_rule import PrecisionRule
 from ceasefire.commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
 from experiments.designs.study import override
-from experiments.storage.checksums import _check, ledger_line
+from experiments.storage.checksums import FINISHED, _check, ledger_line
+from experiments.storage.finishing import replace_answer
 from experiments.storage.folder import store_file
 from experiments.storage.integrity import inspect_folder
+from experiments.storage.layout import PRESENTED
 from experiments.storage.lock import FolderLock
 from experiments.storage.store import load
 from experiments.versioning.identity import SEMANTICS
@@ -100,7 +103,7 @@ DAMAGE: dict[str, tuple[Callable[[Path], Any], str, list[int]]] = {
     "a damaged trace": (lambda f: flip(next(f.glob("failures/*"))), "failures/", []),
     "a damaged study": (lambda f: flip(f / "study.toml"), "study.toml is damaged", []),
     "a damaged provenance": (lambda f: flip(f / "provenance.json"), "provenance.json is damaged", []),
-    "a damaged effect": (lambda f: flip(f / "effect.csv"), "effect.csv has changed", []),
+    "a damaged answer": (lambda f: flip(f / "answer.csv"), "answer.csv has changed", []),
 }
 
 
@@ -131,7 +134,7 @@ def test_resume_removes_a_truncated_last_line_of_the_ledger(copy, whole):
     truncate(copy / "ledger", 30)
     report = inspect_folder(copy)
     assert [(fault.file, fault.what) for fault in report.faults] == [("ledger", "its last line is cut short")]
-    assert report.unchecked == [last]  # a figure without a checksum looks like a further file
+    assert last == FINISHED and not report.finished
     assert_resumed(copy, whole)
 
 
@@ -386,19 +389,21 @@ def harms(whole: Path, kind: str) -> Iterator[tuple[str, bytes | None]]:
 @pytest.mark.parametrize("kind", ["flip line", "end line", "delete line", "flip file", "delete file"])
 def test_any_damage_is_detected_and_repaired(whole, tmp_path, kind, monkeypatch):
     """The tables follow from the runs, which are compared, so they are copied; the tests above compute them."""
-    tables = [name for name in digests(whole) if name.endswith((".csv", ".svg"))]
+    tables = [name for name in digests(whole) if name in PRESENTED]
     monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
     monkeypatch.setattr(
         "tests.support.small_sweep._conclude",
-        lambda folder: [store_file(folder, name, (whole / name).read_bytes()) for name in tables],
+        lambda folder: replace_answer(folder, {name: (whole / name).read_bytes() for name in tables}),
     )
     for number, (name, data) in enumerate(harms(whole, kind)):
         folder = shutil.copytree(whole, tmp_path / str(number))
         (folder / name).unlink()
         if data is not None:
             (folder / name).write_bytes(data)
-        if kind == "delete line" and b'"figures/' in lines(whole)[number]:  # it now looks like a further file
-            assert inspect_folder(folder).unchecked == [json.loads(lines(whole)[number])["name"]]
+        if kind == "delete line" and re.search(rb'"(figures/|runs\.csv)', lines(whole)[number]):
+            assert inspect_folder(folder).unchecked == [
+                json.loads(lines(whole)[number])["name"]
+            ]  # a user's file
         else:
             with pytest.raises(DamagedResults):
                 verify_command(str(folder))
@@ -441,9 +446,8 @@ def test_shards_outside_the_design_are_reported_and_quarantined(copy, whole):
     assert_resumed(copy, whole, workers=1)
 
 
-def test_a_sweep_without_its_effects_is_not_complete(copy):
-    (copy / "effect.csv").unlink()
-    forget(copy, "effect.csv")
+def test_a_sweep_without_its_mark_is_not_complete(copy):
+    forget(copy, FINISHED)
     report = inspect_folder(copy)
     assert (report.faults, report.shards, report.complete) == ([], 10, False)
 
@@ -570,7 +574,7 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
         copy = Path(shutil.copytree(whole, tmp_path / f"copy{keep}"))
         lines = (copy / "ledger").read_text("utf-8").splitlines(keepends=True)
         (copy / "ledger").write_text("".join(lines[: 2 + keep]), "utf-8")
-        (copy / "effect.csv").unlink()
+        (copy / "answer.csv").unlink()
         assert not inspect_folder(copy).complete
         sweep(copy, study=study, stop=PrecisionRule(study), simulate=noisy_share, resume=True)
         assert stored(copy) == stored(whole)

@@ -12,15 +12,17 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-import pandas as pd
 import pyarrow.parquet as pq
 import pytest
 
-from analysis.conclusions.grid import write_outputs
 from analysis.documents.printed_sweep import effect_table
+from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.formats.named_numbers import Selector
-from analysis.formats.point_columns import varied
+from analysis.formats.point_columns import varied, with_cells
+from analysis.results import Results
+from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stopping_rule import PrecisionRule
+from analysis.storage.stored_tables import stored_runs
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.designs.study import NESTED, Study, parse_study
 from experiments.storage.checksums import read_ledger
@@ -65,8 +67,8 @@ def test_a_results_folder_has_the_documented_files(folder):
 @pytest.mark.usefixtures("unrendered")
 def test_runs_and_effects_are_the_same_bytes_for_any_number_of_workers(folder, tmp_path):
     one, three = (sweep(tmp_path / str(workers), workers=workers) for workers in (1, 3))
-    write_outputs(one)
-    write_outputs(three)
+    for each in (one, three):
+        store_answer(each, Results.from_folder(open_unchecked(each)), figures=False)
     assert stored(one) == stored(three) and digests(one / "runs") == digests(folder / "runs")
 
 
@@ -239,15 +241,15 @@ def test_an_outcome_named_like_a_column_is_refused(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("unrendered")
-def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
-    study, table, failed = write_outputs(copy)
-    assert failed == (load(copy)["status"] == "failed").sum() > 0 and len(table) == 4 * len(study.outcomes)
-    rows = pd.read_csv(copy / "effect.csv")
+def test_the_effects_have_a_row_for_each_point_and_outcome(copy):
+    results = Results.from_folder(open_unchecked(copy))
+    rows = results.effects()
+    assert results.failed == (load(copy)["status"] == "failed").sum() > 0
+    assert len(rows) == 4 * len(results.study.outcomes)
     assert set(rows["parameter"]) == {"reliability;stance"}
     assert list(rows["value"][:4]) == ["0;firm", "0;loose", "0.5;firm", "0.5;loose"]
     assert rows["effect"][0] == rows["low"][0] == rows["high"][0] == 0
-    assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "estimates.svg").is_file()
+    assert rows["effect"][2] == pytest.approx(0.25)
 
 
 @pytest.mark.slow
@@ -256,13 +258,13 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
     stances = ["firm;late", "loose"]
     study = parse_study({"parameters": {"reliability": [0.5], "stance": stances}}, "test")
     folder = sweep(tmp_path / "out", study, runs=20)
-    _, table, _ = write_outputs(folder)
-    stored = pd.read_csv(folder / "effect.csv", dtype=str).head(2)
+    results = Results.from_folder(open_unchecked(folder))
+    table, stored = with_cells(results.all_effects), results.effects().astype(str).head(2)
     assert list(stored["value"]) == ["0.5;firm;late", "0.5;loose"]
     for rows in (table.head(2), stored):
         assert varied(rows).to_dict("list") == {"reliability": ["0.5", "0.5"], "stance": stances}
     assert "firm;late" in effect_table(table).split()
-    assert "firm;late" in (folder / "figures" / "estimates.svg").read_text("utf-8")
+    assert "firm;late" in results.figure_files(["svg"]).popitem()[1].decode()
     source = Selector("effect.csv", (("reliability", "0.5"), ("stance", stances[0])), "value")
     assert source.find(stored[["parameter", "value"]].to_dict("records")) == "0.5;firm;late"
 
@@ -272,7 +274,7 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
 def test_frameworks_are_compared_side_by_side(tmp_path):
     study = compare_study(["multi-tier", "article-5"], {"reliability": 0.5})
     folder = sweep(tmp_path / "out", study, runs=20)
-    _, table, _ = write_outputs(folder)
+    table = Results.from_folder(open_unchecked(folder)).effects()
     assert list(table["framework"][:2]) == list(table["value"][:2]) == ["multi-tier", "article-5"]
     assert set(table["parameter"]) == {"framework"}
 
@@ -283,7 +285,7 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
     with pytest.raises(
         RunFailed, match=r"all 56 runs failed.*\n?.*ArithmeticError: luck never came\n  ceasefire"
     ):
-        write_outputs(folder)
+        stored_runs(folder, None)
     study = STUDY.model_copy(update={"precision": 0.1})
     assert PrecisionRule(study)(load(folder)) == set(), "more runs would not help"
 
