@@ -75,7 +75,7 @@ def print_tables(results: Results) -> None:
     """Print the tables that ``--all`` adds, including the parts of the effect and the closed-form threshold."""
     from analysis.closed_forms import closed_forms
 
-    study, table, failed, folder = results.study, results.all_effects, results.failed, results.folder
+    study, table, failed = results.study, results.all_effects, results.failed
     theory = closed_forms(study, design_of(study).scenarios)
     closed_form = theory.sentence if study.fixed_parameters else ""  # it holds at fixed parameters only
     foot = foot_lines(study.seed or 0, replications_text(study, table), failed, closed_form)

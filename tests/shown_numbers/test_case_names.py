@@ -2,6 +2,7 @@
 
 import io
 import random
+import re
 
 import pandas as pd
 import pytest
@@ -12,7 +13,7 @@ from analysis.figures.sweep import numeric_names
 from analysis.formats.table_files import cell, csv_text, read_table, with_copies
 from experiments.designs.study import parse_study
 from tests.shown_numbers.invented_runs import invented_model
-from tests.support.command_line import printed
+from tests.support.command_line import ROOT, printed
 
 NUMBERS = ("1.1", "1.10", "007", "1e3", "-5")
 OTHERS = ("NA", "None", "nan", "true", "", "-5%", "=a", "'quoted'", "a, b")
@@ -42,6 +43,23 @@ def test_named_cases_get_no_numeric_axis_and_no_slope(names):
     values = pd.DataFrame(study.rows())
     assert numeric_names(values.map(cell), study) == ["reliability"]
     assert values.apply(numeric_values).notna().all().to_dict() == {"draft": False, "reliability": True}
+
+
+@pytest.mark.slow
+def test_every_documented_way_to_read_a_table_keeps_cases_that_pandas_calls_missing(tmp_path):
+    names = ["None", "NA", "N/A", "null", "NULL", "nan", "NaN", "<NA>"]
+    ceasefire.sweep(drafts(names), runs=4, days=10, out=tmp_path, workers=1, figures=False, progress=False)
+    pages = [ROOT / "README.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "examples").glob("*.py")]
+    calls = [
+        found for page in pages for found in re.findall(r"read_csv\([^,)]*(.*?)\)", page.read_text("utf-8"))
+    ]
+    assert calls
+    for options in calls:
+        for file, column in (("runs.csv", "case"), ("runs.csv", "draft"), ("answer.csv", "draft")):
+            table = eval(f"pd.read_csv(path{options})", {"pd": pd, "path": tmp_path / file})
+            assert {*names} <= {*table[column]}, (file, column)
+            assert table.iloc[:, -1].dtype != object
+    assert {*names} <= {*ceasefire.load(tmp_path).tidy("survival")["draft"]}
 
 
 @pytest.mark.long
