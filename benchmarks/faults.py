@@ -6,9 +6,9 @@
 Each fault of `faults.json` is planted in a scratch copy of the checkout, and quick tests run until one fails. The
 test that noticed it last time runs first. Needs `os.fork`.
 
-The faults marked "drawn" are operator mutations sampled with seed 42; the others were written to give misleading results. A
-failing test counts only if it passes after a harmless edit in the same place. The count is a lower bound: tests get 30
-s of processor time per fault, and lines in compiled code or other processes are not traced.
+The faults marked "drawn" are operator mutations sampled with seed 42; the others were written to give misleading
+results. A failing test counts only if it passes after a harmless edit in the same place. The count is a lower bound:
+tests get 30 s of processor time per fault, and lines in compiled code or other processes are not traced.
 
 ``pytest -n 0 -p benchmarks.reach --reach FILE`` records which tests execute each line, so that only those need to run.
 ``--check`` plants nothing: it confirms that each detected fault's code still exists, and that its test is still quick.
