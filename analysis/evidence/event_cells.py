@@ -1,16 +1,17 @@
-"""Parse the dates, counts and names that people and programs write in table cells."""
+"""Parse the text, dates, counts and names that people and programs write in table cells."""
 
 from __future__ import annotations
 
 import math
 import re
-from collections.abc import Sequence
-from datetime import date
+from collections.abc import Iterable, Sequence
+from itertools import islice
 from typing import Any
 from unicodedata import normalize
 
 import numpy as np
 import pandas as pd
+from charset_normalizer import from_bytes
 from numpy.typing import NDArray
 
 from environment.errors import BadInput
@@ -36,48 +37,76 @@ TIME = (
     r"|[+-]\d\d:\d\d$|(?:\+|\s-)[01]\d[034][05]$"
 )
 """Pattern for a time of day and its zone, which are removed so that the date stays as written."""
-SERIALS = {r"[34]\d{4}(?:\.\d+)?": ("1899-12-30", 86400.0), r"1\d{12}": ("1970-01-01", 0.001)}
-"""Patterns for numeric dates (Excel, pandas JSON), each with its epoch and the seconds per unit."""
+SERIALS = {r"[34]\d{4}(?:\.\d+)?": ("1899-12-30", "D"), r"1\d{12}": ("1970-01-01", "ms")}
+"""Patterns for numeric dates (Excel, pandas JSON), each with its epoch and unit."""
+DAY_AND_MONTH = r"^\D*(?P<first>\d\d?)(?P<mark>[-/.])\s*(?P<second>\d\d?)[-/.]\s*\d\d"
+"""Pattern for a date that starts with its day and month as numbers, in either order."""
+ENCODINGS = ["cp1251", "cp1252"]
+"""The encodings that Windows uses for Cyrillic and Western text. With more candidates, short files are misread."""
+SAMPLED_LINES = 1000
 GROUPED = re.compile(r"([1-9]\d{0,2}([ '.,])(?:\d{2,3}\2)*\d{3})(?:(?!\2)[.,](\d+))?")
 PLAIN = re.compile(r"[+-]?\d+(?:([.,])\d*)?(?:[eE][+-]?\d+)?")
 AMBIGUOUS = re.compile(r"[1-9]\d{0,2}([.,])\d{3}")
 """A number such as 3.000, whose mark may separate either decimals or thousands."""
 
 
-def parse_dates(texts: Sequence[str], start: date) -> NDArray[Any]:
-    """Parse texts as dates; a text that is not a date gives NaT.
+def encoding_of(lines: Iterable[bytes]) -> str:
+    """Return the encoding of a table's lines: one of `ENCODINGS` if that fits and they are not valid UTF-8."""
+    telling = (line for number, line in enumerate(lines) if number == 0 or not line.isascii())
+    sample = b"".join(islice(telling, SAMPLED_LINES))
+    if sample.decode(errors="ignore").encode() == sample:
+        return "utf-8"
+    match = from_bytes(sample, cp_isolation=ENCODINGS).best()
+    return match.encoding if match else "utf-8"
+
+
+def parse_dates(texts: Sequence[str]) -> NDArray[Any]:
+    """Parse texts as dates; a text that is not a date with a year gives NaT.
 
     Raises
     ------
     BadInput
-        If every date can be read with the day or the month first.
+        If the dates leave the order of day and month in doubt.
     """
-    codes, different = pd.factorize(pd.Series(texts, dtype="str").str.replace(TIME, "", regex=True))
-    plain = pd.Series(different).str.normalize("NFKC").str.replace(TIME, "", regex=True).str.strip()
-    yearless = plain.str.fullmatch(r"\d\d?\.\d\d?\.?(?:[^\d.].*)?") & ~plain.str.contains(r"\d{4}")
-    plain = plain.mask(yearless, plain.str.replace(r"^(\d+\.\d+).*", rf"\1.{start.year}", regex=True))
-    numbers = plain.str.extract(r"^(\d\d?)([-/.])(\d\d?)[-/.]\d\d").dropna()
-    first, second = (numbers[place].astype(int) > 12 for place in (0, 2))
-    if len(numbers) and first.any() == second.any() and not (numbers[1] == ".").all():
-        allowed = "dates like 2021-07-05, because the order of day and month is ambiguous in this file"
-        raise BadInput("date", plain[numbers.index[0]], allowed)
-    year_first, days = plain.str.match(r"\d{4}"), pd.Series(pd.NaT, plain.index, dtype="datetime64[s]")
-    for rows, day_first in ((year_first, False), (~year_first, not second.any())):
-        dated = plain[rows & plain.str.contains(r"\d.*[^\d:].*\d|^\d{8}$")]  # not a lone number
-        parsed = pd.to_datetime(dated, format="mixed", dayfirst=day_first, errors="coerce", utc=True)
-        days.update(parsed.dt.tz_localize(None).dt.as_unit("s"))
-    days[plain.str.fullmatch(r"\w+\W+\w+\W+0\d{3}")] = np.datetime64(
-        "0001-01-01"
-    )  # pandas reads 0025 as 2025
+    cells = pd.Series(texts, dtype="str").str.normalize("NFKC")
+    codes, different = pd.factorize(cells.str.replace(TIME, "", regex=True).str.strip())
+    plain = pd.Series(different)
+    year_first = plain.str.match(r"\d{4}")
+    days = _dates(plain, day_first=False)
+    if _is_day_first(plain[~year_first & days.notna()]):
+        days = days.where(year_first, _dates(plain, day_first=True))
+    days[plain.str.fullmatch(r"\w+\W+\w+\W+0\d{3}")] = np.datetime64("0001")  # pandas reads 0025 as 2025
     for form, (origin, unit) in SERIALS.items():
-        serial = plain.str.fullmatch(form)
-        days[serial] = np.datetime64(origin) + (plain[serial].to_numpy(float) * unit).astype("timedelta64[s]")
-    for years in (-1, 1):  # a date without a year gets the year that puts it nearest to the start
-        other = days.where(yearless) + pd.DateOffset(years=years)
-        days = days.mask(
-            yearless & ((other - pd.Timestamp(start)).abs() < (days - pd.Timestamp(start)).abs()), other
-        )
+        serials = plain[plain.str.fullmatch(form)].astype(float)
+        days[serials.index] = pd.to_datetime(serials // 1, unit=unit, origin=origin).dt.floor("D")
     return days.to_numpy()[codes]
+
+
+def _dates(texts: pd.Series[str], day_first: bool) -> pd.Series[Any]:
+    """Parse dates with a preferred order of day and month. A date that only the other order fits is read in that."""
+    dated = texts.where(texts.str.contains(r"\d.*[^\d:].*\d|^\d{8}$"))  # not a lone number
+    days = pd.to_datetime(dated, format="mixed", dayfirst=day_first, errors="coerce", utc=True)
+    return days.dt.tz_localize(None).dt.as_unit("s").where(days.dt.year > 1)  # year 1 stands for none
+
+
+def _is_day_first(dates: pd.Series[str]) -> bool:
+    """Return whether valid dates have the day before the month, which is the custom if they have points."""
+    parts = dates.str.extract(DAY_AND_MONTH).dropna().astype({"first": int, "second": int})
+    day_first, month_first = (dates[parts.index[parts[place] > 12]] for place in ("first", "second"))
+    allowed = "dates like 2021-07-05, because the order of day and month is ambiguous in this file"
+    if len(day_first) and len(month_first):
+        rare, usual = sorted((day_first, month_first), key=len)
+        raise BadInput("date", rare.iloc[0], f"{allowed}, which also has {usual.iloc[0]!r}")
+    deciding = month_first if len(month_first) else day_first
+    if deciding.empty:
+        if (parts["mark"] != ".").any():
+            raise BadInput("date", dates[parts.index[0]], allowed)
+        return True
+    # A mistyped date must not turn days of one month, such as 01/06 to 12/06, into the 6th of every month.
+    day = parts["second" if len(month_first) else "first"].drop(deciding.index)
+    if len(day) > len(deciding) + 1 and day.nunique() == 1:
+        raise BadInput("date", deciding.iloc[0], f"{allowed}; is this one mistyped?")
+    return month_first.empty
 
 
 def parse_counts(texts: Sequence[str], notes: list[str] | None = None) -> list[float]:

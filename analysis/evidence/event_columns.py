@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -12,8 +12,6 @@ import pandas as pd
 from pandas.api.types import union_categoricals
 
 from environment.errors import BadInput
-
-type Decode = Callable[[list[str]], list[str]]
 
 CHUNK = 20_000
 """Number of rows read at a time, before unused columns are dropped."""
@@ -61,7 +59,7 @@ def plain_name(name: Any) -> str:
     return re.sub(r"[\W_]+", "", str(name).casefold())
 
 
-def read_frames(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list) -> pd.DataFrame:
+def read_frames(parts: Iterable[pd.DataFrame], where: str) -> pd.DataFrame:
     """Join data frames into one table of known columns; an index of dates counts as a column."""
 
     def with_known_columns(part: pd.DataFrame) -> pd.DataFrame:
@@ -74,7 +72,7 @@ def read_frames(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list
             return select_columns(part, columns)
         raise no_dates_error(", ".join(map(str, part.columns)), where)
 
-    return join_parts(map(with_known_columns, parts), where, decode)
+    return join_parts(map(with_known_columns, parts), where)
 
 
 def select_columns(part: pd.DataFrame, columns: Mapping[str, int]) -> pd.DataFrame:
@@ -82,7 +80,7 @@ def select_columns(part: pd.DataFrame, columns: Mapping[str, int]) -> pd.DataFra
     return pd.DataFrame({name: part.iloc[:, place].array for name, place in columns.items()})
 
 
-def join_parts(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list) -> pd.DataFrame:
+def join_parts(parts: Iterable[pd.DataFrame], where: str) -> pd.DataFrame:
     """Join the parts of a table as categorical text, dropping unknown columns that contain prose."""
     pieces: dict[str, list[Any]] = {}
     rows = 0
@@ -100,8 +98,7 @@ def join_parts(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list)
         raise BadInput("file", "no rows", "a table with a row for each event or day", where=where)
     table: dict[str, Any] = {"id": pd.concat(pieces.pop("id"), ignore_index=True)} if "id" in pieces else {}
     for name in list(pieces):
-        whole = union_categoricals(pieces.pop(name))
-        table[name] = _categories(decode(whole.categories.tolist()), whole.codes)
+        table[name] = union_categoricals(pieces.pop(name))
     return pd.DataFrame(table, copy=False)
 
 

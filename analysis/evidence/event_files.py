@@ -17,10 +17,10 @@ from typing import IO, Any, cast
 import pandas as pd
 from pyarrow import ArrowException, parquet
 
+from analysis.evidence.event_cells import encoding_of
 from analysis.evidence.event_columns import (
     CHUNK,
     TOP,
-    Decode,
     find_header,
     join_parts,
     no_dates_error,
@@ -39,10 +39,6 @@ SAMPLE = 1 << 16
 SPARE = 8
 """Number of empty fields that a CSV row may have after the last column."""
 ENDINGS = (".csv", ".tsv", ".txt", ".json", ".jsonl", ".parquet", ".dta", ".xlsx")
-BYTES = "latin-1"
-"""An encoding that preserves every byte, used until the file's real encoding has been detected."""
-CYRILLIC = "[\xa5\xa8\xaa\xaf\xb2-\xb4\xb8\xba\xbf-\xff]+"
-"""Pattern for Cyrillic Windows-1251 letters in text that was decoded as Latin-1."""
 STATA = re.compile(rb"<stata_dta>|[\x66-\x73][\x01\x02]\x01")
 JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\[\]])')
 
@@ -70,6 +66,11 @@ def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
             raise BadInput("file", path.name, "a file, not a folder or device", where=where)
         with path.open("rb") as file:
             return _read(file, where)
+    except UnicodeDecodeError:
+        allowed = (
+            "text in one encoding (this file mixes encodings, or has an unknown one); save it as CSV in UTF-8"
+        )
+        raise BadInput("file", path.name, allowed, where=where) from None
     except (
         OSError,
         EOFError,
@@ -109,19 +110,18 @@ def _read(file: IO[bytes], where: str) -> pd.DataFrame:
             (part.to_pandas() for part in parquet.ParquetFile(file).iter_batches(CHUNK)), where
         )
     if STATA.match(head):
-        unicode = re.search(rb"<release>1(1[89]|2)", head[:40])  # pandas reads earlier ones as `BYTES`
-        return read_stata(file, where, list if unicode else _decoded)
-    mark, encoding = next((pair for pair in MARKS if head.startswith(pair[0])), (b"", BYTES))
+        return read_stata(file, where)
+    mark, encoding = next((pair for pair in MARKS if head.startswith(pair[0])), (b"", "ascii"))
     sample = head[len(mark) :].decode(encoding, "replace")
     if sample[:200].count("\0") > 1 or sample.startswith("%PDF"):
         allowed = "CSV, Excel, JSON, Parquet or Stata; save it as CSV in UTF-8, or pass a data frame"
         raise BadInput("file", "an unsupported format", allowed, where=where)
+    encoding = encoding if mark else encoding_of(file)
     file.seek(len(mark))
-    decode = list if mark else _decoded
-    with io.TextIOWrapper(file, encoding, errors="replace", newline="") as text:
+    with io.TextIOWrapper(file, encoding, newline="") as text:
         if JSON.match(sample):
-            return read_json(decode([text.read()])[0], where)
-        return _read_csv(text, sample, decode, where)
+            return read_json(text.read(), where)
+        return _read_csv(text, head[len(mark) :].decode(encoding, "replace"), where)
 
 
 def _read_zip(packed: zipfile.ZipFile, where: str) -> pd.DataFrame:
@@ -140,16 +140,16 @@ def _read_zip(packed: zipfile.ZipFile, where: str) -> pd.DataFrame:
     return table
 
 
-def _read_csv(text: IO[str], sample: str, decode: Decode, where: str) -> pd.DataFrame:
+def _read_csv(text: IO[str], sample: str, where: str) -> pd.DataFrame:
     def top(separator: str) -> list[list[str]]:
         rows = csv.reader(io.StringIO(sample, newline=""), delimiter=separator, skipinitialspace=True)
-        return [decode(row) for row in itertools.islice(rows, TOP)]
+        return list(itertools.islice(rows, TOP))
 
     separator = max(",;\t|", key=lambda separator: len(find_header(top(separator))[0]))
     rows = top(separator)
     columns, first = find_header(rows)
     if not columns:
-        raise no_dates_error(decode([sample.strip().partition("\n")[0]])[0], where)
+        raise no_dates_error(sample.strip().partition("\n")[0], where)
     width = len(rows[max(first - 1, 0)])
     following = next((row for row in rows[first:] if any(row)), [])
     if (
@@ -164,7 +164,7 @@ def _read_csv(text: IO[str], sample: str, decode: Decode, where: str) -> pd.Data
     def checked(part: pd.DataFrame) -> pd.DataFrame:
         beyond = (part.iloc[:, width:].to_numpy("S1") != b"").sum(axis=1)
         if beyond.any():
-            cells = decode(part.iloc[beyond.argmax(), sorted(columns.values())].tolist())
+            cells = part.iloc[beyond.argmax(), sorted(columns.values())].tolist()
             allowed = f"{width} fields, as in the header; put quotes around text that contains the separator"
             raise BadInput(
                 "row", f"{width + beyond.max()} fields: {', '.join(cells)}, ...", allowed, where=where
@@ -181,19 +181,4 @@ def _read_csv(text: IO[str], sample: str, decode: Decode, where: str) -> pd.Data
         chunksize=CHUNK,
         low_memory=False,
     ) as parts:
-        return join_parts(map(checked, parts), where, decode)
-
-
-def _decoded(texts: list[str]) -> list[str]:
-    """Re-decode Latin-1 strings as UTF-8 if valid, otherwise as Windows-1251 if they look Cyrillic, or as 1252."""
-    decoded, legacy = list(texts), []
-    for place, text in enumerate(texts):
-        try:
-            decoded[place] = text if text.isascii() else text.encode(BYTES).decode()
-        except UnicodeDecodeError:
-            legacy.append(place)
-    words = [len(word) for place in legacy for word in re.findall(CYRILLIC, texts[place])]
-    page = "cp1251" if 2 * sum(letters for letters in words if letters > 2) > sum(words) else "cp1252"
-    for place in legacy:
-        decoded[place] = texts[place].encode(BYTES).decode(page, "replace")
-    return decoded
+        return join_parts(map(checked, parts), where)

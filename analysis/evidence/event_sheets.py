@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import itertools
 from collections.abc import Iterator, Mapping
-from datetime import date
 from typing import IO, Any
 
 import numpy as np
@@ -15,15 +14,13 @@ from analysis.evidence.event_columns import CHUNK, TOP, find_header, join_parts,
 from environment.errors import BadInput
 from environment.support.formatting import listed
 
-LEAP_YEAR = date(2000, 7, 1)
-"""Supplies the year for dates that have none, when the days of two sheets are compared."""
-
 
 def read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
     """Read the first visible sheet with dates, together with the visible sheets that continue it.
 
     A sheet continues the table if it has the same columns and repeats no event ID or, without IDs, no day.
     If the workbook has several sheets with content, ``attrs["notes"]`` says what happened to each.
+    ``attrs["hides_errors"]`` is set, because Calamine returns error cells such as #REF! as empty text.
     """
     from python_calamine import CalamineWorkbook, SheetTypeEnum, SheetVisibleEnum
 
@@ -46,6 +43,7 @@ def read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
         raise no_dates_error(f"sheets {_with_reasons(left_out)}" if left_out else "empty sheets", where)
     chosen, rejected = _choose(tables)
     whole = join_parts((tables[name] for name in chosen), where) if chosen[1:] else tables[chosen[0]]
+    whole.attrs["hides_errors"] = True
     left_out |= rejected
     if left_out or chosen[1:]:
         note = f"read the {'sheets' if chosen[1:] else 'sheet'} {listed([repr(name) for name in chosen])}"
@@ -102,7 +100,7 @@ def _days(tables: Mapping[str, pd.DataFrame]) -> dict[str, set[Any]]:
         if name not in days:
             cells = [text for other in alike for text in texts[other]]
             try:
-                parsed = parse_dates(cells, LEAP_YEAR).astype("datetime64[D]")
+                parsed = parse_dates(cells).astype("datetime64[D]")
                 known = {text: day for text, day in zip(cells, parsed, strict=True) if not np.isnat(day)}
             except BadInput:  # ambiguous dates are reported later, if the sheet is chosen
                 known = {text: text for text in cells}

@@ -11,8 +11,8 @@ from typing import IO, Any
 
 import pandas as pd
 
-from analysis.evidence.event_cells import parse_counts
-from analysis.evidence.event_columns import OTHER, Decode, cell_text, known_columns, plain_name, read_frames
+from analysis.evidence.event_cells import encoding_of, parse_counts
+from analysis.evidence.event_columns import OTHER, cell_text, known_columns, plain_name, read_frames
 from environment.support.formatting import listed
 
 NUMERIC = {"id", "stamp", "precision", "violence", "latitude", "longitude"}
@@ -31,9 +31,11 @@ MISSING_CODE = re.compile(r"-\d+|9+[6-9]|77+|88+")
 MISSING_KEYS = {f".{letter}": key for key, letter in enumerate(ascii_lowercase, 2_147_483_622)}
 """The keys under which Stata stores the labels of the missing values ``.a`` to ``.z``."""
 MOST_EXAMPLES = 3
+UNICODE = re.compile(rb"<stata_dta><header><release>1(1[89]|2)")
+"""The start of a file in UTF-8. Earlier formats state no encoding, and pandas reads them as Latin-1."""
 
 
-def read_stata(file: IO[bytes], where: str, decode: Decode) -> pd.DataFrame:
+def read_stata(file: IO[bytes], where: str) -> pd.DataFrame:
     """Read a Stata file as columns of text.
 
     A count whose label shows that it is not a count is replaced by the label, so that it is refused later.
@@ -45,6 +47,8 @@ def read_stata(file: IO[bytes], where: str, decode: Decode) -> pd.DataFrame:
         label_sets = reader.value_labels()
         # pandas has no public way to find a variable's label set, and its own conversion rejects repeated labels.
         set_names = reader._lbllist
+    if not UNICODE.match(content):
+        _decode(frame, label_sets)
     notes = []
     for role, place in known_columns(list(frame.columns)).items():
         name, labels = frame.columns[place], label_sets.get(set_names[place])
@@ -56,9 +60,8 @@ def read_stata(file: IO[bytes], where: str, decode: Decode) -> pd.DataFrame:
         if role in NUMERIC:
             texts = {code: _code_text(code, label, role) for code, label in used.items()}
         elif (role == "number" or role.startswith(OTHER)) and not is_category:
-            readable = dict(zip(used, decode([*used.values()]), strict=True))
-            texts = {code: label for code, label in used.items() if not _is_count(code, readable[code])}
-            if by_code := [f"{code:g} = {readable[code]!r}" for code in sorted(used.keys() - texts.keys())]:
+            texts = {code: label for code, label in used.items() if not _is_count(code, label)}
+            if by_code := [f"{code:g} = {used[code]!r}" for code in sorted(used.keys() - texts.keys())]:
                 examples = listed(by_code[:MOST_EXAMPLES])
                 notes.append(f"read the labelled values of {name!r} by their codes ({examples})")
         else:
@@ -67,9 +70,27 @@ def read_stata(file: IO[bytes], where: str, decode: Decode) -> pd.DataFrame:
         frame[name] = frame[name].map(cells).astype(object)
         if role == "number" and labels.keys() & set(MISSING_KEYS.values()):
             frame[name] = frame[name].fillna(_missing_labels(content, name, labels))
-    table = read_frames([frame], where, decode)
+    table = read_frames([frame], where)
     table.attrs["notes"] = notes
     return table
+
+
+def _decode(frame: pd.DataFrame, label_sets: Mapping[str, dict[Any, str]]) -> None:
+    """Decode again, in place, the cells and labels that were read as Latin-1."""
+    names = [name for name in frame.columns if pd.api.types.is_string_dtype(frame[name])]
+    texts = {name: frame[name].unique() for name in names}
+    columns = [*texts.items(), *((name, labels.values()) for name, labels in label_sets.items())]
+    encoding = encoding_of(f"{name},{text}\n".encode("latin-1") for name, cells in columns for text in cells)
+
+    def decoded(text: str) -> str:
+        return text.encode("latin-1").decode(
+            encoding, "replace"
+        )  # Stata cuts long texts, even within a letter
+
+    for name in names:
+        frame[name] = frame[name].map(decoded)
+    for labels in label_sets.values():
+        labels.update({code: decoded(label) for code, label in labels.items()})
 
 
 def _is_encoded(labels: Mapping[float, str]) -> bool:

@@ -316,12 +316,6 @@ def test_counts_of_zero_and_one_are_worded_grammatically():
     assert "none in the 14 days before" in text and " 1 day " in text
 
 
-def test_dates_without_a_year_get_the_year_nearest_the_start(tmp_path):
-    text = "date;count\n" + "".join(f'"{day}, 21:14";5\n' for day in ("20.12", "31.12", "02.01"))
-    found = read(text, tmp_path, start=date(2022, 1, 1))
-    assert (found.first, found.last) == (date(2021, 12, 20), date(2022, 1, 2))
-
-
 TWO = pd.concat([EXPORT.assign(country="Ostrel", event_id_cnty=range(len(EXPORT))), EXPORT])
 
 

@@ -1,0 +1,133 @@
+"""Over random tables, no way of saving or mistyping one changes its other rows. All data are invented."""
+
+from __future__ import annotations
+
+import io
+import random
+from datetime import date
+
+import pandas as pd
+import pytest
+
+from analysis.evidence.event_files import read_events_file
+from analysis.evidence.events import interpret_events
+from environment.errors import BadInput
+
+PLACES = {
+    "cp1251": ["Нові Млини", "Старий Орлунь", "Верхняя Теска", "Кам'яний Брід", "Варнія"],
+    "cp1252": ["Vårnia", "Orlun Süd", "Téska", "Kam’ianyi Brid", "Côte d'Orlun"],
+}
+DAY_FIRST = ["%d.%m.%Y", "%d.%m.%y %H:%M", "%d/%m/%Y", "%a %d-%m-%Y", "%d. %m. %Y"]
+MONTH_FIRST = ["%m/%d/%Y", "%a %m/%d/%y %I:%M %p", "%m.%d.%Y"]
+YEAR_FIRST = ["%Y-%m-%d", "%Y%m%d", "%Y/%m/%d", "%Y-%m-%dT23:30:00-04:00"]
+NUMBERS = {
+    "spreadsheet": lambda days: (days - pd.Timestamp("1899-12-30")).dt.days + 0.75,
+    "milliseconds": lambda days: days.dt.as_unit("ms").astype("int64"),
+}
+SPELLINGS = [*DAY_FIRST, *MONTH_FIRST, *YEAR_FIRST, "%d %B %Y", "%d-%b-%y", *NUMBERS]
+
+
+def table(dice):
+    first = pd.Timestamp("2014-01-01") + pd.Timedelta(days=dice.randrange(5000))
+    days = pd.date_range(first, periods=dice.randint(30, 90))
+    return pd.DataFrame({"date": days, "count": [dice.randint(1, 900) for _ in days]})
+
+
+def by_day(days, counts):
+    return {pd.Timestamp(day): count for day, count in zip(days, counts, strict=True)}
+
+
+def observed(events):
+    return by_day(events.table["day"], events.table["number"])
+
+
+@pytest.fixture
+def read(tmp_path):
+    def read(content):
+        (tmp_path / "events").write_bytes(content if isinstance(content, bytes) else content.encode())
+        return interpret_events(read_events_file(tmp_path / "events"), date(2021, 7, 1))
+
+    return read
+
+
+@pytest.mark.quick_cases(2)
+@pytest.mark.parametrize("seed", range(2 * len(SPELLINGS)))
+def test_dates_and_names_read_back_in_any_spelling_and_encoding(seed, read):
+    dice = random.Random(seed)
+    rows, page, spelling = table(dice), dice.choice([*PLACES]), SPELLINGS[seed % len(SPELLINGS)]
+    rows["place"] = dice.choices(dice.sample(PLACES[page], dice.randint(2, 5)), k=len(rows))
+    dates = NUMBERS[spelling](rows["date"]) if spelling in NUMBERS else rows["date"].dt.strftime(spelling)
+    text = rows.assign(date=dates).to_csv(index=False, sep=dice.choice(",;\t"), lineterminator="\r\n")
+    for encoding in (page, dice.choice(["utf-8", "utf-8-sig", "utf-16"])):
+        events = read(text.encode(encoding))
+        assert observed(events) == by_day(rows["date"], rows["count"])
+        assert events.regions == rows.groupby("place")["count"].sum().to_dict()
+
+
+@pytest.mark.quick_cases(2)
+@pytest.mark.parametrize("seed", range(36))
+def test_a_mistyped_date_changes_no_other_date(seed, read):
+    dice = random.Random(seed)
+    spellings = [*DAY_FIRST, *MONTH_FIRST, *YEAR_FIRST]
+    rows, spelling = table(dice), spellings[seed % len(spellings)]
+    wrong = dice.randrange(len(rows))
+    day = rows["date"][wrong]
+    typo = day.strftime(spelling.replace("%m", str(dice.randint(13, 31))))
+    dates = rows["date"].dt.strftime(spelling).mask(rows.index == wrong, typo)
+    text = rows.assign(date=dates).to_csv(index=False)
+    try:
+        events = read(text)
+    except BadInput as error:
+        assert day.day <= 12, "only a date that fits the other order is a reason to refuse the file"
+        assert error.received in typo
+    else:
+        others = rows.drop(wrong)
+        assert observed(events) == by_day(others["date"], others["count"])
+        assert repr(typo) in events.notes[0]
+
+
+@pytest.mark.parametrize("spelling", ["{day:02}.{month:02}.2021", "{month}/{day}/2021"])
+def test_a_mistyped_date_does_not_decide_the_order_of_day_and_month(spelling, read):
+    dates = [spelling.format(day=day, month=16 if day == 5 else 6) for day in range(1, 13)]
+    with pytest.raises(BadInput, match=f"got '{dates[4]}'.*mistyped"):
+        read(pd.DataFrame({"date": dates, "count": 3}).to_csv(index=False))
+
+
+@pytest.mark.parametrize("spelling", ["%d.%m", "%d.%m., %H:%M", "%m/%d", "%d %B"])
+def test_dates_without_a_year_are_refused(spelling, read):
+    with pytest.raises(BadInput, match="dates with a year"):
+        read(table(random.Random(1)).to_csv(index=False, date_format=spelling))
+
+
+def test_a_file_in_two_encodings_is_refused(read):
+    rows = "".join(f"2021-07-01,{place}\n" for place in PLACES["cp1251"])
+    with pytest.raises(BadInput, match="mixes encodings"):
+        read(f"date,place\n{rows}".encode() + rows.encode("cp1251"))
+
+
+def workbook(rows, errors=(), column=0):
+    file = io.BytesIO()
+    with pd.ExcelWriter(file, engine="xlsxwriter") as writer:
+        rows.to_excel(writer, index=False)
+        for row, error in dict(errors).items():
+            writer.sheets["Sheet1"].write_formula(row + 1, column, f"={error}", None, error)
+    return file.getvalue()
+
+
+@pytest.mark.quick_cases(1)
+@pytest.mark.parametrize("error", ["#REF!", "#DIV/0!", "#VALUE!", "#NAME?", "#N/A"])
+@pytest.mark.parametrize(("heading", "column"), [("count", 1), ("breaches", 1), ("count", 0)])
+def test_error_cells_of_a_workbook_are_not_quiet_days(heading, column, error, read):
+    dice = random.Random(error)
+    rows = table(dice).rename(columns={"count": heading})
+    broken = dice.sample(range(1, len(rows) - 1), 1 if column else 3)  # two unreadable dates are tolerated
+    with pytest.raises(BadInput, match="error such as #REF!"):
+        read(workbook(rows, dict.fromkeys(broken, error), column))
+
+
+def test_undated_totals_of_a_workbook_are_left_out(read):
+    rows = table(random.Random(1))
+    totals = pd.DataFrame({"count": 99}, [6.5, 13.5, 20.5, 1000])
+    events = read(workbook(pd.concat([rows, totals]).sort_index()))
+    assert observed(events) == by_day(rows["date"], rows["count"])
+    assert events.notes == ["left out 4 rows without a date"]
