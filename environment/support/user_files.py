@@ -9,7 +9,8 @@ from __future__ import annotations
 
 import os
 import shutil
-import uuid
+import threading
+import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
@@ -220,7 +221,7 @@ def replacing(target: Path, staging: Path | None = None) -> Iterator[BinaryIO]:
     staging
         The folder of the unfinished file, on the same file system; by default, that of `target`.
     """
-    aside = (staging or target.parent) / f".unfinished.{uuid.uuid4().hex}.part"
+    aside = (staging or target.parent) / f".{os.getpid()}-{threading.get_ident()}.{time.time_ns():032x}.part"
     try:
         with aside.open("xb") as file:
             yield file
