@@ -34,6 +34,7 @@ from analysis.estimation.reported import (
     Estimate,
     is_same,
 )
+from analysis.estimation.valuation_error import with_valuation_error
 from experiments.versioning.identity import SHORT
 
 NOISY_DIVISOR = 0.1
@@ -52,8 +53,13 @@ def absolute_difference(
 
     If the sum is over several `cases`, an event that the sample missed can occur in each of them.
     """
-    change = _linearised(quantity, added, subtracted)
-    estimate = with_interval(change, quantity, added, subtracted, scale=cases, comparisons=comparisons)
+
+    def change(arms: Sequence[Arm]) -> Paired:
+        return _linearised(quantity, arms[: len(added)], arms[len(added) :])
+
+    arms = [*added, *subtracted]
+    estimate = with_interval(change(arms), quantity, added, subtracted, scale=cases, comparisons=comparisons)
+    estimate = with_valuation_error(estimate, change, arms, confidence=1 - (1 - CONFIDENCE) / comparisons)
     most = len(added) * quantity.bounds[1]
     rarest = few_runs(quantity, _without_shared(added, subtracted))
     return replace(estimate.limited(-most, most), few_runs=rarest)

@@ -26,6 +26,7 @@ from analysis.estimation.estimates import (
 from analysis.estimation.even_spread import error_factor
 from analysis.estimation.quantities import BY_PREFERENCE, COMMITMENTS_KEPT, HEADLINE, QUANTITIES
 from analysis.estimation.quantity_types import Quantity
+from analysis.estimation.valuation_error import with_valuation_error
 
 
 def estimate(quantity: Quantity, arm: Arm) -> Estimate:
@@ -36,7 +37,10 @@ def estimate(quantity: Quantity, arm: Arm) -> Estimate:
     clustered_level = _clustered_level(quantity, arm, numerators, denominators)
     ratio = Paired.ratio(numerators, denominators)
     factor = error_factor(ratio.influence, arm.even_sets)
-    return clustered_level.with_error_times(factor)
+    level = clustered_level.with_error_times(factor)
+    return with_valuation_error(
+        level, lambda arms: Paired.ratio(*quantity.sums(arms[0])), [arm], quantity.bounds
+    )
 
 
 def _clustered_level(quantity: Quantity, arm: Arm, numerators: Floats, denominators: Floats) -> Estimate:

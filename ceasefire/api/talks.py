@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from experiments.designs.study import Study
     from experiments.settings.scenario import Scenario
 
-NEGOTIATION_SECONDS = 0.2
+NEGOTIATION_SECONDS = 0.35
 """The processor time of a default run of talks on a 2 GHz core."""
 CEASEFIRE_SECONDS = 0.009
 """The same for one cease-fire that values a package."""

@@ -219,7 +219,7 @@ OUTCOMES = (
 """The numeric outcomes of talks. Those that describe an agreement are NaN if none was reached."""
 
 
-def outcome_types() -> dict[str, type]:
+def course_outcome_types() -> dict[str, type]:
     """Return the type (`float` or `str`) of every outcome of a run of talks."""
     terms = (f"agreed_{issue.name}" for issue in issues())
     texts = ("talks_ending", "first_truce_ending", "ending", "broken_off_by", *terms)

@@ -19,9 +19,9 @@ from environment.talks.model import AGREED, EXHAUSTION
 from environment.talks.packages import code_of
 from experiments import compiled as engine
 from experiments.talks.course import Course, unfold
-from experiments.talks.engine import TRUCES, course, simulate, simulate_mesa, worth_of
+from experiments.talks.engine import TRUCES, course, outcome_types, simulate, simulate_mesa, worth_of
 from experiments.talks.memory import Memory
-from experiments.talks.outcomes import OUTCOMES, course_outcomes, outcome_types
+from experiments.talks.outcomes import OUTCOMES, course_outcome_types, course_outcomes
 from experiments.talks.run_cache import with_own_set
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.terms import ceasefire
@@ -158,8 +158,10 @@ def both(setting: Setting, seed: int, replication: int) -> Course:
     mesa, compiled = (course(setting, seed, replication, how) for how in ("mesa", "compiled"))
     assert list(lines(mesa.rows)) == list(lines(compiled.rows)) and mesa.rows == compiled.rows
     outcomes = course_outcomes(setting, worth_of(setting), compiled)
-    unlogged = (how(setting, seed, replication) for how in (simulate, simulate_mesa))
-    for other in (course_outcomes(setting, worth_of(setting), mesa), *unlogged):
+    stored, stored_by_mesa = (how(setting, seed, replication) for how in (simulate, simulate_mesa))
+    np.testing.assert_equal(list(stored.items()), list(stored_by_mesa.items()))
+    assert stored.keys() == outcome_types().keys()
+    for other in (course_outcomes(setting, worth_of(setting), mesa), {key: stored[key] for key in outcomes}):
         np.testing.assert_equal(list(other.items()), list(outcomes.items()))
     audit(compiled, outcomes)
     return compiled
@@ -524,7 +526,7 @@ def audit(found: Course, outcomes: dict[str, Outcome]) -> None:
     assert all(isinstance(outcomes[name], int | float) for name in OUTCOMES)
     assert {
         name: str if isinstance(value, str) else float for name, value in outcomes.items()
-    } == outcome_types()
+    } == course_outcome_types()
     for name in ("zone", "zone_exists", "admitted", "accepts_russia"):
         assert 0.0 <= outcomes[name] <= 1.0
     share = outcomes["accepts_ukraine_with_response"]
