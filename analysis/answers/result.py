@@ -159,8 +159,9 @@ class Result(ABC):
 
         Examples
         --------
-        >>> import ceasefire
-        >>> ceasefire.compare(runs=8, days=30, workers=1).memo("plan.docx").name
+        >>> import ceasefire, pathlib, tempfile
+        >>> folder = pathlib.Path(tempfile.mkdtemp())
+        >>> ceasefire.compare(runs=8, days=30, workers=1).memo(folder / "plan.docx").name
         'plan.docx'
         """
         from analysis.answers.exports.memo import memo_path

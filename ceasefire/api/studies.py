@@ -129,7 +129,9 @@ class Study(study_model.Study):
 
         Examples
         --------
-        >>> path = ceasefire.Study(parameters={"reliability": [0.2, 0.8]}, runs=100).save("mine.toml")
+        >>> import tempfile
+        >>> study = ceasefire.Study(parameters={"reliability": [0.2, 0.8]}, runs=100)
+        >>> path = study.save(f"{tempfile.mkdtemp()}/mine.toml")
         >>> ceasefire.Study.load(path).runs
         100
         """

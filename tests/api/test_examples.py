@@ -52,3 +52,4 @@ def test_the_examples_give_their_output(name, tmp_path, monkeypatch):
         runner.run(method, out=report.append)
     pyplot.close("all")
     assert runner.tries and not runner.failures, "".join(report)
+    assert {path.name for path in tmp_path.iterdir()} <= {"results"}, "it would leave a file in a clone"
