@@ -1,8 +1,7 @@
-"""A Sphinx extension that adds navigation, the API's pages and redirects to plain Markdown pages."""
+"""A Sphinx extension that adds navigation and the API's pages to plain Markdown pages."""
 
 from __future__ import annotations
 
-import posixpath
 import re
 from collections.abc import Iterable
 from functools import cache
@@ -21,22 +20,12 @@ NOT_SEARCHED = re.compile(r"CHANGELOG|CONTRIBUTING|DESIGN|\w+/README")
 """Matches the pages on the project's history and upkeep, which would crowd the results of a user's search."""
 EARLIER_PREDICTION = re.compile(r"docs/prediction-\d+")
 """Matches the dated pages that the current prediction links to. They are in neither the navigation nor the search."""
-MOVED = {
-    "docs/gallery/choose.html": "docs/tutorials/first-comparison.html#choose-a-framework",
-    "docs/gallery/states.html": "docs/findings-further.html#what-does-the-united-states-change",
-    "docs/gallery/table.html": "docs/tutorials/sweep-for-a-paper.html#export-a-table",
-    "docs/gallery/two-factors.html": "docs/tutorials/sweep-for-a-paper.html",
-    "docs/reference/mechanisms.html": "docs/gallery/why.html#which-effect-is-explained",
-    "docs/reference/studies.html": "docs/reference/generated/studies.html",
-    "docs/site.html": "CONTRIBUTING.html#the-documentation-site",
-}
-"""The addresses of earlier releases, with the pages that replace them."""
-REDIRECT = """<!doctype html>
+ROOT_PAGE = """<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
-<meta http-equiv="refresh" content="0; url={target}">
+<meta http-equiv="refresh" content="0; url=docs/index.html">
 <title>Ceasefire</title>
-<a href="{target}">Ceasefire documentation</a>
+<a href="docs/index.html">Ceasefire documentation</a>
 </html>
 """
 
@@ -49,19 +38,22 @@ def subpages() -> dict[str, list[Subpage]]:
 
 
 def write_api_pages(_: Sphinx) -> None:
-    """Replace the pages of the public functions and classes."""
-    for old in (REFERENCE / FOLDER).glob(f"*{SITE_ONLY}"):
-        old.unlink()
+    """Write the pages of the public functions and classes among the sources, where Sphinx looks for them."""
+    remove_api_pages()  # those of an interrupted build
     for page in subpages()[API]:
         (REFERENCE / page.link).write_text(page.text(), "utf-8")
 
 
-def write_redirects(app: Sphinx) -> None:
-    """Write the pages that lead from the site's root, and from former addresses, to current pages."""
-    for old, new in {"index.html": "docs/index.html", **MOVED}.items():
-        path, target = app.outdir / old, posixpath.relpath(f"/{new}", posixpath.dirname(f"/{old}"))
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(REDIRECT.format(target=target), "utf-8")
+def remove_api_pages(*_: object) -> None:
+    """Remove the pages that `write_api_pages` wrote."""
+    for page in (REFERENCE / FOLDER).glob(f"*{SITE_ONLY}"):
+        page.unlink()
+
+
+def write_root_page(app: Sphinx) -> None:
+    """Write the page that leads from the site's root to its home page."""
+    app.outdir.mkdir(parents=True, exist_ok=True)
+    (app.outdir / "index.html").write_text(ROOT_PAGE, "utf-8")
 
 
 def with_navigation(text: str, links: Iterable[tuple[str, str]]) -> str:
@@ -94,6 +86,7 @@ def expand_page(app: Sphinx, name: str, source: list[str]) -> None:
 def setup(app: Sphinx) -> ExtensionMetadata:
     """Register the extension."""
     app.connect("builder-inited", write_api_pages)
-    app.connect("builder-inited", write_redirects)
+    app.connect("builder-inited", write_root_page)
+    app.connect("build-finished", remove_api_pages)
     app.connect("source-read", expand_page)
     return {"parallel_read_safe": True}

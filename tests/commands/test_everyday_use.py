@@ -22,8 +22,17 @@ from experiments.running import plan, progress
 from experiments.running.workers import processors
 from experiments.storage.folder import make_subfolders, write_atomically
 from experiments.storage.lock import FolderLock
-from tests.released.inventory import GRID
 from tests.support.command_line import ceasefire, python
+
+GRID = """
+name = "tiny"
+title = "Tiny"
+question = "Does it run?"
+runs = 6
+days = 20.0
+[parameters]
+reliability = [0.0, 1.0]
+"""
 
 
 def script(folder, text, *options, **variables):

@@ -13,10 +13,21 @@ from ceasefire.commands.predict import PAGE_FILE
 from ceasefire.page import export
 from experiments.storage.export_folder import export_to, one_message
 from experiments.storage.export_record import RECORD
-from tests.released.inventory import SIGNS, SMALLER
 from tests.support import command_line
 from tests.support.tiers import long_except
 
+SIGNS = """
+[tiny]
+framework = "multi-tier"
+from = { reliability = 0.1, scenario.days = 10 }
+to = { reliability = 0.9, scenario.days = 10 }
+outcome = "violence"
+expected = "none"
+"""
+SMALL_SOLUTION = (
+    "--set opportunities.value_points=1 --set readiness.initial=1.0 --set readiness.wear=0.0 "
+    "--set cohesion.fatigue_highest=0.0 --set us.changes_per_year=0.0"
+)
 EXPORTS = {
     "effects": "effects runs --out {}",
     "effects about a quantity": "effects runs --quantity cost --out {}",
@@ -28,7 +39,7 @@ EXPORTS = {
     "validate": "validate --runs 4 --draws 0 --workers 1 --out {}",
     "validate directions": "validate --signs signs.toml --runs 2 --workers 1 --out {}",
     "validate events": "validate --events events.csv --from 2025-06-15 --runs 20 --draws 0 --workers 1 --out {}",
-    "solve": f"solve --framework plan --framework ad-hoc --runs 2 {SMALLER['solve']} --out {{}}",
+    "solve": f"solve --framework plan --framework ad-hoc --runs 2 {SMALL_SOLUTION} --out {{}}",
     "learn": "learn --generations 0 --runs 4 --set days=10 --workers 1 --out {}",
     "design": "design --budget 2 --draws 0 --tiers 1 --objectives exploitability,war --workers 1 --out {}",
     "calibrate": "calibrate --sets 60 --unseen 20 --draws 50 --workers 1 --out {}",

@@ -5,8 +5,6 @@ from __future__ import annotations
 import importlib
 import re
 import shutil
-from types import SimpleNamespace
-from urllib.parse import urldefrag, urljoin
 
 import pytest
 
@@ -202,19 +200,6 @@ def test_relative_links_and_anchors_exist(name: str) -> None:
         assert target.exists(), link
         if anchor and target.suffix == ".md":
             assert anchor in anchors(target.resolve().relative_to(ROOT).as_posix()), link
-
-
-@pytest.mark.slow
-def test_a_former_address_leads_to_a_current_page(tmp_path) -> None:
-    pytest.importorskip("sphinx")
-    from docs._site.extension import MOVED, write_redirects
-
-    write_redirects(SimpleNamespace(outdir=tmp_path))
-    for old in ("index.html", *MOVED):
-        (target,) = re.findall(r'url=([^"]+)', (tmp_path / old).read_text("utf-8"))
-        page, anchor = urldefrag(urljoin(old, target).replace(".html", ".md"))
-        assert anchor in {"", *anchors(page)}
-        assert not (ROOT / old).with_suffix(".md").exists()
 
 
 @pytest.mark.parametrize("name", ["ODD.md", "CONTRIBUTING.md", "DESIGN.md"])

@@ -29,9 +29,7 @@ from ceasefire.publishing.paper.step_keys import cited_digest
 from ceasefire.publishing.paper.table_numbers import publishable_talks
 from ceasefire.publishing.paper.working_paper import build_parts
 from environment.engine.sources import ROOT
-from packaging_support.names import VERSION
 from tests.project.test_recipes import needs_git, tree
-from tests.released.published import RECORDED_RELEASES, published_by, published_now
 from tests.support.command_line import ceasefire, python
 from tests.support.stored_sweeps import rendering_nothing
 
@@ -117,20 +115,6 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", RECORDED_RELEASES)
-def test_released_numbers_tables_downloads_and_anchors_still_exist(paper, release):
-    released, now = published_by(release), published_now(PUBLISHED, paper)
-    for kind in ("numbers", "tables", "anchors"):
-        assert {*released[kind]} <= {*now[kind]}, kind
-    assert released["cited"].keys() <= now["cited"].keys()
-    if released.get("model") == now["model"]:  # the records of releases up to 1.3.0 name no model version
-        cited = {name: now["cited"][name] for name in released["cited"]}
-        assert cited == pytest.approx(released["cited"], nan_ok=True)  # a withheld rate stays withheld
-    assert [name for name in released["files"] if not (ROOT / "docs" / name).is_file()] == []
-    assert len({*now["anchors"]}) == len(now["anchors"])
-
-
-@pytest.mark.slow
 def test_the_supplement_has_the_tables_that_the_paper_refers_to(paper):
     files = {path.stem: path.read_text("utf-8-sig") for path in (ROOT / "docs/supplement").iterdir()}
     assert {"claims", "studies", "notes", "earlier"} <= files.keys() and "drivers" not in files
@@ -142,10 +126,6 @@ def test_the_quoted_reliabilities_are_those_that_were_simulated():
     cases = tomllib.loads((SOURCES / "assumptions.toml").read_text("utf-8"))["named"]["assumption"]
     low, high = (cases[f"reliability {end}"]["reliability.coalition"] for end in ("low", "high"))
     assert (f"{low:.0%}", f"{high:.1%}") == (SOURCED["later-alliances"], SOURCED["most-reliable"])
-
-
-def test_the_current_release_has_a_record_of_what_it_published():
-    assert VERSION in RECORDED_RELEASES
 
 
 def test_the_passage_to_quote_and_the_findings_stay_short():

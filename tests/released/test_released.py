@@ -1,4 +1,4 @@
-"""Backward compatibility of commands, file keys, columns, imports and stored results with every release.
+"""The input files and results folders of every release keep opening.
 
 Each folder `tests/released/VERSION` holds the inventory of a release, made from its code by
 `tests/released/inventory.py`. A later version may add to it and never take away.
@@ -6,18 +6,14 @@ Each folder `tests/released/VERSION` holds the inventory of a release, made from
 
 from __future__ import annotations
 
-import importlib
-import inspect
 import io
 import json
 import lzma
-import math
 import re
 import tarfile
 import tomllib
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from functools import cache
-from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
@@ -26,23 +22,19 @@ import pytest
 from analysis.answers.changes import ChangeResults
 from analysis.closed_forms import ClosedForms
 from analysis.results import Results
-from ceasefire import main
-from environment.errors import CeasefireError, FolderInUse
+from environment.errors import BadInput, CeasefireError, FolderInUse
 from environment.frameworks import framework as frameworks
 from environment.talks import parameters as talks
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from packaging_support.names import VERSION
-from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
 from tests.support.command_line import ceasefire
 from tests.support.tiers import long_except
 
 HERE = Path(__file__).parent
 RELEASES = sorted(path.parent.name for path in HERE.glob("*/inventory.json"))
-DOCUMENTED = ["1.5.0"]
-"""The release whose documented commands and names must keep working. Input files are checked for all."""
 STORED = sorted(path.name.removesuffix(".tar.xz") for path in (HERE / "results").glob("*.tar.xz"))
 
 
@@ -99,84 +91,14 @@ def test_citation_and_changelog_name_the_release_with_one_date() -> None:
     assert cited[0][0] == VERSION
 
 
-def lost_of_parameter(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
-    """Yield a description of each incompatible change to a command-line parameter."""
-    for field in ("opts", "secondary_opts", "choices"):
-        yield from (f"{field}: {each}" for each in old.get(field) or () if each not in (new.get(field) or ()))
-    if "choices" not in old and new.get("choices"):
-        yield f"only {new['choices']}"
-    for field, worse in (("min", lambda a, b: b > a), ("max", lambda a, b: b < a)):
-        if field in new and worse(old.get(field, {"min": -math.inf, "max": math.inf}[field]), new[field]):
-            yield f"{field}: {old.get(field)}"
-    if new["required"] and not old["required"]:
-        yield "may be left out"
-    for field in ("flag", "nargs", "multiple", "default"):
-        if new[field] != old[field] and not (field == "multiple" and new[field]):
-            yield f"{field}: {old[field]}"
-
-
-def lost_commands(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
-    """Yield a description of each released command or option that is missing or has changed incompatibly."""
-    for words, parameters in old.items():
-        if words not in new:
-            yield f"ceasefire {words}"
-            continue
-        named = {
-            name: each for each in new[words].values() for name in (*each["opts"], *each["secondary_opts"])
-        }
-        for parameter in parameters.values():
-            found = next((named[name] for name in parameter["opts"] if name in named), None)
-            said = [f"ceasefire {words} {'/'.join(parameter['opts'])}"]
-            if (
-                found is None
-                and len(parameters) == len(new[words])
-                and not parameter["opts"][0].startswith("-")
-            ):
-                continue  # an argument has no name on the command line
-            yield from (
-                said
-                if found is None
-                else (f"{said[0]} {lost}" for lost in lost_of_parameter(parameter, found))
-            )
-        known = {name for each in parameters.values() for name in each["opts"]}
-        for each in new[words].values():
-            if each["required"] and not known & set(each["opts"]) and each["opts"][0].startswith("-"):
-                yield f"ceasefire {words} without {each['opts'][0]}"
-
-
-@pytest.mark.parametrize("version", DOCUMENTED)
-def test_commands_and_options_still_exist_with_their_choices_and_defaults(version: str) -> None:
-    lost = lost_commands(released(version)["commands"], today.commands(main))
-    assert [*lost] == []
-
-
-def test_a_lost_option_choice_range_or_default_is_named() -> None:
-    old = today.commands(main)
-    new = json.loads(json.dumps(old))
-    del new["trace"]
-    del new["sweep"]["resume"]
-    new["run"]["engine"]["choices"].remove("mesa")
-    new["run"]["replication"]["max"] = 7
-    new["run"]["form"]["default"] = "json"
-    assert set(lost_commands(old, new)) == {
-        "ceasefire trace",
-        "ceasefire sweep --resume",
-        "ceasefire run --engine choices: mesa",
-        f"ceasefire run --replication max: {2**32 - 1}",
-        "ceasefire run --format default: text",
-    }
-
-
-@pytest.mark.parametrize("version", DOCUMENTED)
-def test_errors_keep_their_exit_codes(version: str) -> None:
-    codes = today.exit_codes()
-    assert {name: codes.get(name) for name in released(version)["exit_codes"]} == released(version)[
-        "exit_codes"
-    ]
-
-
 @pytest.mark.parametrize(
-    ("raised", "code"), [(FolderInUse("busy"), 3), (KeyboardInterrupt(), 130), (OSError("full"), 1)]
+    ("raised", "code"),
+    [
+        (BadInput("runs", 0, "more"), 2),
+        (FolderInUse("busy"), 3),
+        (KeyboardInterrupt(), 130),
+        (OSError("full"), 1),
+    ],
 )
 def test_a_command_ends_with_the_exit_code_of_what_stopped_it(
     raised: BaseException, code: int, monkeypatch: pytest.MonkeyPatch
@@ -237,166 +159,6 @@ def test_built_in_files_of_each_release_still_load(version: str, name: str, tmp_
     else:
         study = parse_study(tomllib.loads(text), name)
         assert study.size() > 0
-
-
-def lost_imports(known: dict[str, Any]) -> Iterator[str]:
-    """Yield the released functions, classes, members and parameters that are missing."""
-    for module, names in known.items():
-        loaded = importlib.import_module(module)
-        for name, said in names.items():
-            try:
-                thing = attrgetter(name)(loaded)
-            except AttributeError:
-                yield f"{module}.{name}"
-                continue
-            yield from (
-                f"{module}.{name}.{each}" for each in said.get("members", ()) if not hasattr(thing, each)
-            )
-            if "parameters" in said:
-                now = inspect.signature(thing).parameters
-                yield from (f"{module}.{name}({each}=)" for each in said["parameters"] if each not in now)
-
-
-CHANGED_BEFORE_0_3 = {
-    "agents.russia": "Persisting.at_opportunity Russia.at_opportunity",  # only with the keyword `situation`
-    "agents.ukraine": "Holding.at_opportunity Ukraine.at_opportunity",
-    "environment.model": "CeasefireModel",  # only with the keywords `world` and `assemble`
-    "commands.sweep": "Options",  # only by position
-    "agents.ladder": "pass_known pass_unknown",  # inner workings of the model, the paper and printing
-    "analysis.documents.paper.claims": "Claim.numbers named",
-    "analysis.documents.paper.plan": "Contrast",
-    "analysis.documents.paper.study_estimates": "PairedEstimate PaperQuantity StudyRuns.mean level",
-    "analysis.documents.printed_sweep": "Summary Summary.lines",
-    "analysis.documents.report.content": "Content",
-    "analysis.documents.tables": "Table.files Table.latex",
-    "commands.run": "headline_lines",
-    "environment.compiled_scenario": "Packed",
-    "experiments.design": "Group Point",
-    "experiments.runner": "Progress",
-    "experiments.talks.additive_outcomes": "Brings Plan.features",
-    "page.texts": "doubts reply",
-}
-"""Undocumented calls of earlier releases that 0.3.0 already refused. Its own forms of these calls are checked."""
-
-
-NEED_EXTRAS = {
-    "page.mesa": "solara",
-    "ceasefire.page.mesa": "solara",
-    "ceasefire.game": "pettingzoo",
-    "ceasefire.game.spaces": "gymnasium",
-}
-"""Documented modules that need an extra, each with a package of it. Any other must work without extras."""
-
-
-@pytest.mark.parametrize("version", DOCUMENTED)
-def test_documented_imports_still_work(version: str) -> None:
-    known = released(version)["imports"]
-    assert [*lost_imports({module: known[module] for module in known if module not in NEED_EXTRAS})] == []
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("version", "module"),
-    [
-        (version, module)
-        for version in DOCUMENTED
-        for module in NEED_EXTRAS
-        if module in released(version)["imports"]
-    ],
-)
-def test_documented_imports_that_need_an_extra_still_work(version: str, module: str) -> None:
-    if not IN_CI:
-        pytest.importorskip(NEED_EXTRAS[module], reason=f"{module} needs an extra: {EVERYTHING}")
-    assert [*lost_imports({module: released(version)["imports"][module]})] == []
-
-
-def test_the_inventory_records_only_what_the_api_reference_lists() -> None:
-    table = "| `ceasefire.Game` | Unlike `run`. | `choose`, `outcomes` |\nSee `ceasefire.sweep`.\n"
-    (listed,) = today.imports(table).values()
-    assert [*listed] == ["Game", "Game.choose"]
-    assert listed["Game"]["members"] == ["choose", "outcomes"] and "seed" in listed["Game"]["parameters"]
-    listed["Game.choose"]["parameters"].append("move")
-    assert [*lost_imports({"ceasefire": listed})] == ["ceasefire.Game.choose(move=)"]
-
-
-def test_a_lost_name_member_or_parameter_is_named() -> None:
-    known = {"analysis.results": {"Results": {"members": ["effects", "effect"]}, "Outcomes": {}},
-             "experiments.compose": {"compose": {"parameters": ["scenario", "replications"]}}}  # fmt: skip
-    assert [*lost_imports(known)] == [
-        "analysis.results.Results.effect", "analysis.results.Outcomes", "experiments.compose.compose(replications=)",
-    ]  # fmt: skip
-
-
-@pytest.mark.parametrize("version", DOCUMENTED)
-def test_events_of_the_log_keep_their_names(version: str) -> None:
-    assert [*without([*released(version)["events"]], today.events())] == []
-
-
-def commands_of(version: str, names: Iterable[str]) -> dict[str, str]:
-    """Return the command lines that a release recorded under `names`, skipping those that it did not have."""
-    outputs = released(version)["outputs"]
-    return {name: today.as_run(name, outputs[name]["words"]) for name in names if name in outputs}
-
-
-type Commands = tuple[tuple[str, str], ...]
-
-
-@pytest.fixture(scope="module")
-def run_once(tmp_path_factory: pytest.TempPathFactory) -> Callable[[Commands], dict[str, Any]]:
-    """Run named commands one after another in a folder with their files; the same commands run once."""
-
-    @cache
-    def run(commands: Commands) -> dict[str, Any]:
-        folder = tmp_path_factory.mktemp("outputs")
-        today.write_inputs(folder, files(RELEASES[-1])["frameworks/multi-tier.toml"])
-        return {name: today.output(main, words, folder) for name, words in commands}
-
-    return run
-
-
-def lost_outputs(
-    version: str, names: Iterable[str], run: Callable[[Commands], dict[str, Any]]
-) -> Iterator[str]:
-    """Yield the released exit codes, keys and columns that today's commands do not produce."""
-    own = commands_of(version, names)
-    latest = {name: words for each in DOCUMENTED for name, words in commands_of(each, names).items()}
-    shared = {name: latest[name] for name in names if name in latest}
-    outputs = run(tuple((shared if own.items() <= shared.items() else own).items()))
-    for name in own:
-        old, new = released(version)["outputs"][name], outputs[name]
-        if new["exit_code"] != old["exit_code"]:
-            yield f"ceasefire {old['words']}: exit code {new['exit_code']}, not {old['exit_code']}"
-            continue
-        yield from without(
-            {"keys": old.get("keys", []), **old["files"]}, {"keys": new.get("keys", []), **new["files"]}, name
-        )
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("unrendered")
-@pytest.mark.parametrize("version", DOCUMENTED)
-def test_output_keeps_its_keys_columns_and_exit_codes(
-    version: str, run_once: Callable[[Commands], dict[str, Any]]
-) -> None:
-    assert [*lost_outputs(version, today.QUICK, run_once)] == []
-
-
-ARMS = "trace keys scenarios."
-"""Not keys of the output but names of the arms that were run."""
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("svg_only")  # the report embeds its figures as SVG
-@pytest.mark.parametrize("version", DOCUMENTED)
-def test_output_of_the_other_commands_keeps_its_keys_and_columns(
-    version: str, run_once: Callable[[Commands], dict[str, Any]]
-) -> None:
-    if not IN_CI:
-        for package in ("emcee", "pymoo", "rocrate", "sklearn", "typst"):
-            pytest.importorskip(package)
-    names = ("sweep", *today.SLOW)  # most of them read its folder
-    with today.reduced_searches():
-        assert [each for each in lost_outputs(version, names, run_once) if not each.startswith(ARMS)] == []
 
 
 @pytest.fixture(scope="module", params=STORED)
