@@ -32,19 +32,15 @@ JOIN = ";"
 
 def csv_text(frame: pd.DataFrame) -> str:
     """Return a data frame as CSV text, with `DIGITS` significant digits, empty cells for NaN and formulas escaped."""
-    lines = [",".join(_csv_cell(str(name)) for name in frame.columns)]
-    columns = [_csv_cells(column) for _, column in frame.items()]
-    lines += map(",".join, zip(*columns, strict=True))
-    return "\n".join(lines) + "\n"
+    headings = [spreadsheet_text(str(name)) for name in frame.columns]
+    cells = frame.apply(_csv_column)
+    return cells.to_csv(header=headings, index=False, float_format=f"%.{DIGITS}g", lineterminator="\n")
 
 
-def _csv_cells(column: pd.Series) -> list[str]:
-    """Format a column. Each distinct value is formatted once, unless the column mixes types, as in 1 and True."""
-    if column.dtype == object:
-        return [*map(_csv_cell, column)]
-    codes, values = pd.factorize(column, use_na_sentinel=False)
-    cells = [*map(_csv_cell, values)]
-    return [cells[code] for code in codes.tolist()]
+def _csv_column(column: pd.Series) -> pd.Series:
+    if column.dtype.kind in "iuf":
+        return column + 0  # no -0
+    return column.map(lambda value: spreadsheet_text(value) if isinstance(value, str) else _text(value))
 
 
 def signed_csv(frame: pd.DataFrame) -> bytes:
@@ -53,27 +49,22 @@ def signed_csv(frame: pd.DataFrame) -> bytes:
     return text.encode("ascii" if text.isascii() else "utf-8-sig")
 
 
-def _csv_cell(value: object) -> str:
-    text = cell(spreadsheet_text(value))
-    return _quoted(text) if "," in text and not text.startswith('"') else text
-
-
 def cell(value: object) -> str:
     """Format one value as it appears in a table, and as it identifies a design point there; empty for NaN.
 
     A list such as ``GBR,FRA`` is quoted, so that it reads as one value. The commas of a label are left alone.
     """
+    text = _text(value)
+    return '"' + text.replace('"', '""') + '"' if NEEDS_QUOTES.search(text) else text
+
+
+def _text(value: object) -> str:
     if isinstance(value, bool | np.bool_):
         return "true" if value else "false"
     if isinstance(value, float | np.floating):
         number = float(value)
         return "" if math.isnan(number) else format(number + 0.0, f".{DIGITS}g")  # + 0.0: no -0
-    text = str(value)
-    return _quoted(text) if NEEDS_QUOTES.search(text) else text
-
-
-def _quoted(text: str) -> str:
-    return '"' + text.replace('"', '""') + '"'
+    return str(value)
 
 
 def spreadsheet_text(value: Any) -> Any:

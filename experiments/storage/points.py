@@ -6,7 +6,6 @@ Analyses read the stored points instead of sampling them again, so their results
 from __future__ import annotations
 
 import csv
-import io
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -31,14 +30,13 @@ def points_csv(study: Study) -> str:
 
     A parameter that the study sets itself has no column, because its draws are not used.
     """
+    import pandas as pd  # slow to import, and only sampled studies need it here
+
     assert study.sample is not None
     drawn, points = draw(study.sample, study.model_version()), study.sampled_points()
-    sink = io.StringIO()
-    writer = csv.writer(sink, lineterminator="\n")
-    writer.writerow([*HEAD, *points[0]])
-    for number, (point, row, moved) in enumerate(zip(points, drawn.rows, drawn.moved, strict=True)):
-        writer.writerow([number, row, moved, *map(_text, point.values())])
-    return sink.getvalue()
+    columns = {"point": range(len(points)), "row": drawn.rows, "moved": drawn.moved}
+    values = {key: [_text(point[key]) for point in points] for key in points[0]}
+    return pd.DataFrame(columns | values).to_csv(index=False, lineterminator="\n")
 
 
 def drawn_again(folder: Path, study: Study) -> str:

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from dataclasses import asdict
 from typing import Any
 
+import pandas as pd
 import tomli_w
 
 from ceasefire.solvers.design.design_text import NOTE, beaten, sentence
@@ -56,11 +55,7 @@ def changes_csv(result: SearchResult) -> str:
 
 
 def _csv(heads: list[str], rows: list[list[Any]]) -> str:
-    sink = io.StringIO()
-    writer = csv.writer(sink, lineterminator="\n")
-    writer.writerow(heads)
-    writer.writerows(rows)
-    return sink.getvalue()
+    return pd.DataFrame(rows, columns=heads).to_csv(index=False, lineterminator="\n")
 
 
 def summary(result: SearchResult, evaluated: str) -> dict[str, Any]:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import csv
-import io
 from collections.abc import Iterator
+
+import pandas as pd
 
 from agents.reasoning.policy import COMING, THERE
 from ceasefire.solvers.exact.chain import CaseState, Review, UnitState
@@ -100,8 +100,4 @@ def _calls(calls: tuple[tuple[int, int, int], ...]) -> str:
 
 
 def _table(header: tuple[str, ...], rows: Iterator[tuple[object, ...]]) -> str:
-    text = io.StringIO()
-    writer = csv.writer(text, lineterminator="\n")
-    writer.writerow(header)
-    writer.writerows(rows)
-    return text.getvalue()
+    return pd.DataFrame(rows, columns=header, dtype=object).to_csv(index=False, lineterminator="\n")
