@@ -222,7 +222,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
 
     return Starlette(
         routes=[
-            Route("/api/{name}", api, methods=["POST"]),
+            Route("/api/{name}", api, methods=["POST"], max_body_size=BODY_BYTES),
             Route("/", index),
             Route("/index.html", index),
             Route("/ceasefire.html", _download),
@@ -271,12 +271,7 @@ def _findings(request: Request) -> Response:
 
 
 async def _body(request: Request) -> dict[str, Any]:
-    body = b""
-    async for part in request.stream():
-        body += part
-        if len(body) > BODY_BYTES:
-            raise RequestRefused(413, "The request is too large.")
-    data = json.loads(body or b"{}")
+    data = json.loads(await request.body() or b"{}")
     if not isinstance(data, dict):
         raise RequestRefused(400, "The request is malformed.")
     return data
