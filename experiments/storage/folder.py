@@ -36,8 +36,8 @@ from experiments.storage.layout import (
 )
 from experiments.storage.lock import (
     LEASE,
+    check_lease,
     describe_holder,
-    foreign_lease_error,
     is_locked,
     lease_is_ours,
 )
@@ -118,8 +118,7 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
         return
     if not folder.is_dir():
         raise BadInput("--out", str(folder), allowed + " (this is a file)")
-    if not lease_is_ours(folder):
-        raise foreign_lease_error(folder)
+    check_lease(folder)
     if not ours and is_locked(folder):
         raise FolderInUse(describe_holder(folder))
     if {path.name for path in contents(folder)} <= {LEASE}:

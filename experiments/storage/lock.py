@@ -6,7 +6,6 @@ The operating system releases the lock if its holder dies. The text in the lock 
 from __future__ import annotations
 
 import errno
-import json
 import os
 import socket
 import stat
@@ -22,7 +21,7 @@ from environment.errors import BadInput, CeasefireError, FolderInUse
 from environment.support.platforms import can_remove_open_files
 
 LEASE = "lease"
-MARK = b"ceasefire lease"
+MARK = "ceasefire lease"
 PATIENCE = 0.5  # seconds: checking whether a folder is locked takes the lock for an instant
 WITHOUT_LOCKS = {errno.ENOSYS, errno.ENOLCK, errno.ENOTSUP, errno.EOPNOTSUPP}
 NO_LOCKS = (
@@ -50,21 +49,16 @@ class FolderLock:
 
     def __enter__(self) -> Self:
         self._folder.mkdir(parents=True, exist_ok=True)
-        if not lease_is_ours(self._folder):
-            raise foreign_lease_error(self._folder)
+        check_lease(self._folder)
         try:
             self._lock.acquire()
         except Timeout:
             raise FolderInUse(describe_holder(self._folder)) from None
-        except PermissionError:
-            raise
         except OSError as error:
-            with suppress(OSError):
-                if not self._path.stat().st_size:
-                    self._path.unlink()
-            if error.errno in WITHOUT_LOCKS:
-                raise CeasefireError(NO_LOCKS.format(self._folder, error.strerror)) from None
-            raise
+            if error.errno not in WITHOUT_LOCKS:
+                raise
+            self._path.unlink(missing_ok=True)
+            raise CeasefireError(NO_LOCKS.format(self._folder, error.strerror)) from None
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -76,32 +70,31 @@ class FolderLock:
 def _sign(lease: int) -> None:
     """Write this process's identity into the lock file, after the first byte, which Windows makes unreadable."""
     since = datetime.now(UTC).isoformat(timespec="seconds")
-    holder = {"what": MARK.decode(), "pid": os.getpid(), "host": socket.gethostname(), "since": since}
-    os.write(lease, b" " + json.dumps(holder).encode() + b"\n")
+    os.write(lease, f" {MARK} of process {os.getpid()} on {socket.gethostname()} since {since}".encode())
 
 
-def _text(path: Path) -> bytes:
-    with path.open("rb") as file:
+def _text(folder: Path) -> str:
+    with (folder / LEASE).open("rb") as file:
         file.seek(1)
-        return file.read(1000)
+        return file.read(1000).decode(errors="replace")
 
 
 def lease_is_ours(folder: Path) -> bool:
     """Return whether the folder's lock file is absent or genuine, rather than a link or an unrelated file."""
-    path = folder / LEASE
     try:
-        status = path.lstat()
-        return stat.S_ISREG(status.st_mode) and (not status.st_size or MARK in _text(path))
+        status = (folder / LEASE).lstat()
+        return stat.S_ISREG(status.st_mode) and (not status.st_size or MARK in _text(folder))
     except FileNotFoundError:
         return True
     except OSError:
         return False
 
 
-def foreign_lease_error(folder: Path) -> BadInput:
-    """Return the error for a folder in which an unrelated file has the lock file's name."""
-    allowed = f"a folder without an unrelated file named {LEASE!r} (nothing was written)"
-    return BadInput("--out", str(folder), allowed)
+def check_lease(folder: Path) -> None:
+    """Raise `BadInput` if an unrelated file in a folder has the lock file's name."""
+    if not lease_is_ours(folder):
+        allowed = f"a folder without an unrelated file named {LEASE!r} (nothing was written)"
+        raise BadInput("--out", str(folder), allowed)
 
 
 def is_locked(folder: Path) -> bool:
@@ -118,11 +111,8 @@ def is_locked(folder: Path) -> bool:
 def describe_holder(folder: Path) -> str:
     """Return an error message that names the process holding a folder's write lock."""
     holder = "another process"
-    for _ in range(20):  # the holder locks first, then writes its identity
-        try:
-            content = json.loads(_text(folder / LEASE))
-            holder = f"process {content['pid']} on {content['host']} since {content['since']}"
-            break
-        except (OSError, ValueError, KeyError, TypeError):
-            time.sleep(0.05)
+    with suppress(OSError):
+        if not _text(folder):  # the holder locks first, then writes its identity
+            time.sleep(PATIENCE)
+        holder = _text(folder).partition(f"{MARK} of ")[2] or holder
     return f"{folder} is being written by {holder}: wait for it, stop it, or choose another folder (--out)"

@@ -188,7 +188,7 @@ def test_exactly_one_of_eight_racing_processes_gets_the_lock(tmp_path, env, tria
 def test_the_lock_of_a_dead_process_is_taken_over(tmp_path, env):
     ((first, _),) = race(tmp_path, env, 1)
     kill_group(first)
-    assert json.loads((tmp_path / "lease").read_bytes())["pid"] == first.pid
+    assert f"process {first.pid} on " in (tmp_path / "lease").read_text("utf-8")
     ((second, answer),) = race(tmp_path, env, 1)
     second.communicate(timeout=60)
     assert (second.returncode, answer) == (0, "held\n")
