@@ -42,10 +42,8 @@ if _IS_CHECKOUT:
     _use_checkout()
 
 from packaging_support.names import VERSION, install, load_module, submodule  # noqa: E402
-from packaging_support.upgrades import check_loaded_libraries  # noqa: E402
 
 __version__ = VERSION
-check_loaded_libraries()
 install()
 
 if TYPE_CHECKING:
