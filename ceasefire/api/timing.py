@@ -3,10 +3,16 @@
 from __future__ import annotations
 
 import pickle
+import sys
 import time
+from collections.abc import Sequence
+from pathlib import Path
 
 from environment.frameworks.names import PLAN
-from experiments.designs.design import Shard
+from environment.support.formatting import counted, format_duration
+from environment.support.platforms import processors
+from experiments.designs.design import Design, Shard
+from experiments.storage.layout import run_file
 
 PROBED, PROBE_RUNS = 6, 20
 """Number of scenarios, and of runs per scenario, that are timed to forecast a sweep's duration."""
@@ -42,3 +48,22 @@ def slowness(usual: float) -> float:
     begun = time.perf_counter()
     simulate_many(scenario, 1, range(USUAL_RUNS))
     return 1000 * (time.perf_counter() - begun) / USUAL_RUNS / usual
+
+
+def announce_duration(todo: Sequence[tuple[Design, Path]], seed: int, workers: int | None) -> None:
+    """Print how many cease-fires are to be simulated, and how long that takes."""
+    left = [
+        shard
+        for design, folder in todo
+        for shard in design.shards()
+        if not (folder / run_file(shard.name)).is_file()
+    ]
+    size, workers = sum(shard.count for shard in left), workers or processors()
+    if size:
+        words = format_duration(expected_seconds(left, size, seed) / workers)
+        print(f"Simulating {size:,} cease-fires on {format_cores(workers)}: about {words}.", file=sys.stderr)
+
+
+def format_cores(workers: int) -> str:
+    """Format a number of processor cores: ``1 core`` or ``2 cores``."""
+    return counted(workers, "core", spec="d")

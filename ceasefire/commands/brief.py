@@ -13,10 +13,10 @@ from ceasefire.api.briefings import briefing as briefing
 from ceasefire.api.briefings import briefing_studies
 from ceasefire.api.briefings import folder_of as folder_of
 from ceasefire.api.briefings import simulated as simulated
+from ceasefire.api.timing import announce_duration
 from ceasefire.commands.options import check_out
 from ceasefire.commands.output import print_json
 from ceasefire.commands.report import announce_missing_pdf
-from ceasefire.commands.workers import announce
 from environment.errors import BadInput
 from environment.frameworks.names import PLAN
 from experiments.running.warmup import warm
@@ -51,7 +51,7 @@ def brief_command(
         note = f"{len(designs)} studies, stored one by one. Stop with Ctrl-C; the same command resumes."
         print(note, file=sys.stderr)
     for design in designs:  # one by one, since their horizons differ
-        announce([(design, folder_of(design.study))], seed, workers)
+        announce_duration([(design, folder_of(design.study))], seed, workers)
     results = [briefing(study, annexes, workers) for study, annexes in jobs]
     places = [result.folder for result in results]
     if target:

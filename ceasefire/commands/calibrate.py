@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 from ceasefire.commands.options import check_installed
 from ceasefire.commands.output import Output
-from ceasefire.commands.workers import shared
+from ceasefire.commands.resuming import resumable_map
 from environment.support.formatting import for_terminal
 from experiments.storage.export_folder import ExportKind
 
@@ -30,8 +28,8 @@ def calibrate_command(
     from ceasefire.publishing.calibration.figures import report_figures
     from ceasefire.publishing.calibration.report import report_json, report_tables, report_text
 
-    with shared("calibrate", workers) as pool:
-        fit = fit_parameters(sets, unseen, draws, seed, partial(pool.map, chunksize=SETS_AT_ONCE))
+    with resumable_map("calibrate", workers, SETS_AT_ONCE) as parallel_map:
+        fit = fit_parameters(sets, unseen, draws, seed, parallel_map)
     place = f" Files in {out}." if out else ""
 
     def files() -> dict[str, str | bytes]:

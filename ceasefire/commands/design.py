@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from ceasefire.api.design import SearchInterrupted, design
 from ceasefire.commands.options import check_installed, figure_names, table_names
 from ceasefire.commands.output import Output
-from ceasefire.commands.workers import shared
+from ceasefire.commands.resuming import resumable_map
 from environment.support.formatting import for_terminal
 
 
@@ -31,7 +31,7 @@ def design_command(
     check_installed("the search for frameworks needs pymoo", "design", "pymoo")
     written = [*table_names("front", "changes"), *figure_names("figures/front"), "design.json", "best.toml"]
     output = Output(form, out, written, escaped=False)
-    with shared("design", workers) as pool:
+    with resumable_map("design", workers) as parallel_map:
         try:
             result = design(
                 budget=budget,
@@ -43,7 +43,7 @@ def design_command(
                 runs=runs,
                 scenario=scenario,
                 seed=seed,
-                workers=pool.map,
+                workers=parallel_map,
                 settings=settings,
             )
         except SearchInterrupted as stopped:

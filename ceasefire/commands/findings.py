@@ -15,11 +15,11 @@ from pathlib import Path
 from urllib.parse import quote
 
 from analysis.documents.rendering import has_typst
+from ceasefire.api.timing import announce_duration
 from ceasefire.commands.options import check_out
 from ceasefire.commands.regeneration import basis, main_steps, outdated_steps, remaining_steps, run_steps
 from ceasefire.commands.step_folders import claim_folder, key_of_runs
 from ceasefire.commands.stopping import FAILED, stoppable
-from ceasefire.commands.workers import announce
 from ceasefire.publishing.findings import (
     HEADLINE_BEGINS,
     HEADLINE_ENDS,
@@ -180,7 +180,7 @@ def _simulate(
     if everything:
         run_steps([*main.values(), *remaining_steps(folders, workers, names)], folders.plan.probe_ms, workers)
     elif main:
-        announce(
+        announce_duration(
             [(design_of(folders.study(name)), folders.folder(name)) for name in main], folders.seed, workers
         )
         for step in main.values():

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from ceasefire.api.learn import NEEDS, learn
 from ceasefire.commands.options import check_installed
 from ceasefire.commands.output import Output
-from ceasefire.commands.workers import shared
+from ceasefire.commands.resuming import resumable_map
 
 
 def learn_command(
@@ -24,14 +24,14 @@ def learn_command(
     """Search and print the result. The parameters are the options of ``ceasefire learn``."""
     check_installed(*NEEDS)
     output = Output(form, out, ("learning.csv", "policies.csv"), escaped=False)
-    with shared("learn", workers) as pool:
+    with resumable_map("learn", workers) as parallel_map:
         result = learn(
             framework,
             generations=generations,
             runs=runs,
             scenario=scenario,
             seed=seed,
-            workers=pool.map,
+            workers=parallel_map,
             settings=settings,
         )
         output.save(result.save)

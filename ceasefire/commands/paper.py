@@ -9,10 +9,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from ceasefire.api.timing import format_cores, slowness
 from ceasefire.commands.options import check_out
 from ceasefire.commands.step_folders import claim_folder
 from ceasefire.commands.stopping import FAILED, PART, stoppable
-from ceasefire.commands.workers import format_cores, format_duration, slowness
 from ceasefire.publishing.paper.archive import check_archive, check_paper_folder, write_archive, write_paper
 from ceasefire.publishing.paper.claims import ABSENT, HOLDS, UNSUPPORTED
 from ceasefire.publishing.paper.plan import SIGNS, PaperResults, load_plan
@@ -20,6 +20,7 @@ from ceasefire.publishing.paper.questions import store_answers, unanswered
 from ceasefire.publishing.paper.working_paper import Paper, build_paper
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, RunFailed
+from environment.support.formatting import format_duration
 from environment.support.platforms import shell_split
 from environment.support.user_files import check_suffix, output_file
 from experiments.running.warmup import warm

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from functools import partial
 from pathlib import Path
 
 from analysis.evidence import prediction_text
 from analysis.evidence.prediction import FILE, REGISTERED, Prediction, stored
 from ceasefire.api.prediction import BATCHES_AT_ONCE, observe_file, simulate_prediction
 from ceasefire.commands.options import check_out
-from ceasefire.commands.workers import shared
+from ceasefire.commands.resuming import resumable_map
 from environment.errors import BadInput
 from environment.support.user_files import user_path, write_files
 
@@ -59,8 +58,8 @@ def _make(folder: Path, runs: int, workers: int | None, seed: int) -> None:
         raise BadInput(
             "--out", str(folder), "a folder without a prediction, because predictions are never overwritten"
         )
-    with shared("predict", workers) as pool:
-        prediction = simulate_prediction(runs, seed, partial(pool.map, chunksize=BATCHES_AT_ONCE))
+    with resumable_map("predict", workers, BATCHES_AT_ONCE) as parallel_map:
+        prediction = simulate_prediction(runs, seed, parallel_map)
     files = {FILE.name: json.dumps(prediction) + "\n", PAGE_FILE: prediction_text.page(prediction)}
     write_files(folder, files, "--out")
     print(*(folder / name for name in files), sep="\n")

@@ -11,9 +11,9 @@ from functools import partial
 from analysis.documents.briefing import shipped as briefings
 from analysis.storage.results_folder import open_results
 from ceasefire.api.sweeps import sweep
+from ceasefire.api.timing import slowness
 from ceasefire.commands.paper import make_results, unmade
 from ceasefire.commands.step_folders import key_of_runs, record_key
-from ceasefire.commands.workers import format_duration, slowness
 from ceasefire.game.exercise import precomputed as exercise
 from ceasefire.page.article import answers
 from ceasefire.page.ask import estimates as ask_estimates
@@ -22,6 +22,7 @@ from ceasefire.publishing.paper.committed import CommittedEstimates
 from ceasefire.publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 from environment.errors import CeasefireError
 from environment.frameworks import framework as frameworks
+from environment.support.formatting import format_duration
 from experiments.running.workers import processors
 from experiments.talks import shipped as package_values
 from experiments.versioning.model_record import digest_of

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from functools import partial
 from pathlib import Path
 
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, Comparison
@@ -13,7 +12,7 @@ from ceasefire.api.events import compare_events
 from ceasefire.api.validate import ARMS_AT_ONCE, validate
 from ceasefire.commands.options import figure_names, table_names
 from ceasefire.commands.output import Output
-from ceasefire.commands.workers import shared
+from ceasefire.commands.resuming import resumable_map
 from environment.errors import BadInput, RunFailed
 
 
@@ -28,8 +27,8 @@ def patterns_command(
 ) -> None:
     """Compare the model with the patterns. The parameters are the options of ``ceasefire validate``."""
     output = Output(form, out, [*table_names("patterns", "other-ceasefires", "enforcers"), "provenance.json"])
-    with shared("validate", workers) as pool:
-        result = validate(runs=runs, draws=draws, seed=seed, workers=pool.map)
+    with resumable_map("validate", workers) as parallel_map:
+        result = validate(runs=runs, draws=draws, seed=seed, workers=parallel_map)
     rest = "the posterior intervals and the other cease-fires"
     _report(result, output, everything, rest, f"Tables: {output.folder}" if output.folder else "")
 
@@ -45,9 +44,8 @@ def signs_command(
 ) -> None:
     """Run the directional tests of a file, or the built-in ones; fail if an effect has the wrong direction."""
     output = Output(form, out, table_names(Path(FILE).stem))
-    with shared("signs", workers) as pool:
-        mapped = partial(pool.map, chunksize=ARMS_AT_ONCE)
-        result = validate("directions", file, runs=runs, seed=seed, workers=mapped)
+    with resumable_map("signs", workers, ARMS_AT_ONCE) as parallel_map:
+        result = validate("directions", file, runs=runs, seed=seed, workers=parallel_map)
     files = f"Table: {output.folder / FILE}" if output.folder else ""
     _report(result, output, everything, "every test with its outcome", files)
     wrong = result.failures.to_dict("records")
@@ -101,7 +99,7 @@ def events_command(
     output = Output(
         form, out, [*table_names("measures", "course"), *figure_names("course"), "comparison.json"]
     )
-    with shared("events", workers) as pool:
+    with resumable_map("events", workers) as parallel_map:
         comparison = compare_events(
             file,
             start,
@@ -113,7 +111,7 @@ def events_command(
             runs=runs or RUNS,
             draws=DRAWS if draws is None else draws,
             seed=seed,
-            workers=pool.map,
+            workers=parallel_map,
         )
     files = f"Figure and tables: {output.folder or 'add --out DIR'}"
     _report(comparison, output, everything, "every measure and all notes", files)

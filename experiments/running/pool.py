@@ -20,18 +20,21 @@ type Workers = int | Map | None
 
 
 @contextmanager
-def process_pool(workers: int | None) -> Iterator[ProcessPoolExecutor | None]:
-    """Yield a pool of `workers` processes, or None if one process is enough.
+def worker_map(workers: Workers, chunksize: int = 1) -> Iterator[Map]:
+    """Yield the map function that a `workers` argument stands for.
 
     An error or Ctrl-C ends the pool's processes at once, and no others.
     """
+    if callable(workers):
+        yield workers
+        return
     size = pool_size(processors() if workers is None else whole_number("workers", workers, least=1))
     if size == 1:
-        yield None
+        yield map
         return
     pool = ProcessPoolExecutor(size, mp_context=get_context("spawn"), initializer=end_with_parent)
     try:
-        yield pool
+        yield partial(_map_on, pool, chunksize)
     except BaseException:
         for process in list(pool._processes.values()):  # `kill_workers` needs Python 3.14
             process.kill()
@@ -40,22 +43,9 @@ def process_pool(workers: int | None) -> Iterator[ProcessPoolExecutor | None]:
     pool.shutdown()
 
 
-def map_on(
-    pool: ProcessPoolExecutor | None, function: Callable[[Any], Any], tasks: Sequence[Any], chunksize: int = 1
+def _map_on(
+    pool: ProcessPoolExecutor, chunksize: int, function: Callable[[Any], Any], tasks: Sequence[Any]
 ) -> Iterator[Any]:
-    """Apply a function to tasks on a pool, or in this process, and return the results in order."""
-    if pool is None or not tasks:
-        return map(function, tasks)
     # Workers start here. They ignore Ctrl-C, which reaches the whole process group, and do not rerun the script.
     with interrupts_blocked(), without_script(function.__module__ != "__main__"):
         return pool.map(function, tasks, chunksize=chunksize)
-
-
-@contextmanager
-def worker_map(workers: Workers, chunksize: int = 1) -> Iterator[Map]:
-    """Yield the map function that a `workers` argument stands for."""
-    if callable(workers):
-        yield workers
-        return
-    with process_pool(workers) as pool:
-        yield partial(map_on, pool, chunksize=chunksize)

@@ -67,8 +67,8 @@ def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path)
 @pytest.mark.slow
 def test_processes_of_commands_start_from_a_script_without_a_main_guard(tmp_path):
     text = (
-        "from ceasefire.commands.workers import shared\n"
-        "with shared('script', 2) as pool: print(*pool.map(abs, [-1, -2]))"
+        "from ceasefire.commands.resuming import resumable_map\n"
+        "with resumable_map('script', 2) as parallel_map: print(*parallel_map(abs, [-1, -2]))"
     )
     done = script(tmp_path, text)
     assert (done.stdout, done.stderr) == ("1 2\n", "")

@@ -11,7 +11,7 @@ import time
 
 import pytest
 
-from ceasefire.commands import workers
+from ceasefire.commands.resuming import resumable_map
 from ceasefire.commands.stopping import guarded, interruption_noticed, resumable
 from experiments.storage.checksums import append_entry
 from tests.support.command_line import ROOT, ceasefire
@@ -19,15 +19,21 @@ from tests.support.processes import await_that, start
 from tests.support.stored_sweeps import rendering_nothing
 
 
-def test_interrupted_command_reuses_its_results(tmp_path):
-    pool = workers.ResumableWorkers(tmp_path / "kept", None)
-    assert list(pool.map(abs, [-1, -2])) == [1, 2]
-    with (tmp_path / "kept").open("ab") as file:
+def test_interrupted_command_reuses_its_results(tmp_path, monkeypatch):
+    def size(number):
+        calls.append(number)
+        return abs(number)
+
+    calls = []
+    monkeypatch.setattr("experiments.storage.journal.unfinished", lambda: tmp_path)
+    with pytest.raises(KeyboardInterrupt, match="2 results are kept"), resumable_map("sizes", 1) as mapped:
+        assert list(mapped(size, [-1, -2])) == [1, 2]
+        raise KeyboardInterrupt
+    with next(tmp_path.iterdir()).open("ab") as file:
         file.write(pickle.dumps("torn")[:-3])
-    again = workers.ResumableWorkers(tmp_path / "kept", None)
-    calls: list[int] = []
-    vars(again)["_started"] = lambda function, tasks, size: map(function, calls.extend(tasks) or tasks)
-    assert list(again.map(abs, [-1, -2, -3])) == [1, 2, 3] and calls == [-3]
+    with resumable_map("sizes", 1) as mapped:
+        assert list(mapped(size, [-3, -1, -3, -2, -4])) == [3, 1, 3, 2, 4]
+    assert calls == [-1, -2, -3, -4] and not list(tmp_path.iterdir())
 
 
 def test_an_interrupted_sweep_counts_its_stored_runs(tmp_path):

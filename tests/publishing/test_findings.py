@@ -21,7 +21,6 @@ from ceasefire.commands import paper, regeneration
 from ceasefire.commands.findings import basis, remaining_steps, run_steps
 from ceasefire.commands.regeneration import Step
 from ceasefire.commands.step_folders import claim_folder, key_of_runs
-from ceasefire.commands.workers import format_duration
 from ceasefire.page import document
 from ceasefire.page.article import answers
 from ceasefire.publishing import findings as findings_document
@@ -43,6 +42,7 @@ from ceasefire.publishing.paper.step_keys import step_key
 from environment.engine.sources import ROOT
 from environment.errors import BadInput, RunFailed
 from environment.frameworks.framework import Framework
+from environment.support.formatting import format_duration
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve
 from experiments.storage.finishing import mark_finished

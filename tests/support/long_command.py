@@ -13,8 +13,10 @@ ROOT = Path(__file__).resolve().parents[2]
 if __name__ == "__main__":
     sys.path[:0] = [str(ROOT)]
 
-from ceasefire.commands import stopping, workers  # noqa: E402
+from ceasefire.commands import stopping  # noqa: E402
+from ceasefire.commands.resuming import resumable_map  # noqa: E402
 from ceasefire.commands.stopping import guarded, resumable, stoppable  # noqa: E402
+from experiments.storage import journal  # noqa: E402
 
 
 def slow(task: int) -> int:
@@ -35,9 +37,9 @@ def command(folder: str, kind: str) -> None:
         ):
             print("ready", flush=True)
             hashlib.pbkdf2_hmac("sha256", b"x", b"y", 2_000_000_000)
-    vars(workers)["unfinished"] = lambda: Path(folder)
-    with workers.shared("long", 2) as pool:
-        for found in pool.map(slow, range(9)):
+    vars(journal)["unfinished"] = lambda: Path(folder)
+    with resumable_map("long", 2) as parallel_map:
+        for found in parallel_map(slow, range(9)):
             print(found, flush=True)
             if found == 16:
                 print("ready", flush=True)

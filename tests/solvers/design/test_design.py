@@ -533,7 +533,7 @@ def test_an_interruption_keeps_what_was_found():
 @pytest.mark.usefixtures("unrendered", "unlabelled")
 def test_an_interrupted_command_leaves_its_files_and_ends_with_130(tmp_path, monkeypatch):
     stopping = Interrupted(25)
-    monkeypatch.setattr("ceasefire.commands.workers.unfinished", lambda: tmp_path.parent / "unfinished")
+    monkeypatch.setattr("experiments.storage.journal.unfinished", lambda: tmp_path.parent / "unfinished")
     monkeypatch.setattr(SimulatedEvaluation, "__call__", lambda self, *given: stopping(*given))
     done = invoke(*SMALL, "--draws", "2", "--out", str(tmp_path))
     assert done.exit_code == 130 and "25 frameworks had been evaluated" in done.output
