@@ -24,7 +24,6 @@ from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.residuals import adjusted_survival
 from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.figures.case_rows import Case
-from analysis.formats.tables import json_rows
 from analysis.wording import phrases
 from analysis.wording.assumptions import assuming_briefly
 from analysis.wording.labels import describe_framework
@@ -34,7 +33,6 @@ from analysis.wording.setting_words import describe_setup
 from environment.errors import CeasefireError
 from environment.support.formatting import BARE, between, counted, format_percent, format_points
 from experiments.uncertainty.parameter_sets import COLUMN
-from experiments.versioning.identity import version_provenance
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -233,22 +231,6 @@ class OutlookResults(Result):
         if self.reproduction:
             return self.reproduction
         return replace(Reproduction.of_new_runs(self.scenario.model_version), command=self._command)
-
-    def as_json(self) -> dict[str, Any]:
-        """Return what ``ceasefire outlook --format json`` prints."""
-        return {
-            "framework": self.scenario.framework.name,
-            "scenario": self.scenario.name,
-            "settings": dict(self.settings),
-            **self.news._asdict(),
-            "days": self.days,
-            "seed": self.seed,
-            "model_version": version_provenance(self.scenario.model_version)["semantics"],
-            "histories": self.histories,
-            "matches": self._odds_with_news.survival.runs,
-            "caveats": scenario_caveats(self.scenario),
-            "estimates": json_rows(self.tidy()),
-        }
 
     @property
     def _odds_with_news(self) -> Odds:

@@ -231,13 +231,13 @@ class Result(ABC):
         return text_table(answer.heads, alignment, answer.rows)
 
     def to_dict(self) -> dict[str, Any]:
-        """Return the answer and its estimates as plain values for JSON.
+        """Return the answer and its estimates as plain values, which is what commands print with ``--format json``.
 
         Returns
         -------
         dict
             The ``question``, the ``answer``, its ``notes``, and the rows of the ``tidy`` table with None for NaN.
-            The keys of ``as_json`` are added, and take precedence. If that is a list, it is under ``results``.
+            A few kinds of result add facts that are no estimates, such as the ``outcomes`` of a single run.
 
         Examples
         --------
@@ -245,15 +245,16 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).to_dict()["tidy"][0]["quantity"]
         'survival'
         """
-        command_output = self.as_json()
-        if not isinstance(command_output, Mapping):
-            command_output = {"results": command_output}
-        values: dict[str, Any] = _json_values({**self._shared_keys(), **command_output})
-        return values
+        from analysis.formats.tables import json_rows
 
-    def as_json(self) -> Any:
-        """Return what the result's command prints with ``--format json``, or else the keys of every result."""
-        return self._shared_keys()
+        answer = self.displayed()
+        words = {"question": answer.question, "answer": answer.paragraph, "notes": answer.notes}
+        if answer.story:
+            words["story"] = "\n".join(answer.story)
+        values: dict[str, Any] = _json_values(
+            {**words, "tidy": json_rows(self.tidy()), **self._further_facts()}
+        )
+        return values
 
     def figure_files(self, kinds: Sequence[str] = ("svg", "png", "pdf")) -> dict[str, bytes]:
         """Render `plot`, and return its files in these formats by name."""
@@ -273,14 +274,9 @@ class Result(ABC):
 
         return {f"{self.file_stem}.csv": csv_text(self.tidy()).encode(), **self.figure_files()}
 
-    def _shared_keys(self) -> dict[str, Any]:
-        from analysis.formats.tables import json_rows
-
-        answer = self.displayed()
-        words = {"question": answer.question, "answer": answer.paragraph, "notes": [*answer.notes]}
-        if answer.story:
-            words["story"] = "\n".join(answer.story)
-        return {**words, "tidy": json_rows(self.tidy())}
+    def _further_facts(self) -> dict[str, Any]:
+        """Return what `to_dict` adds, by key, because neither the answer nor the tidy table can hold it."""
+        return {}
 
     def _memo_answer(self) -> Answer:
         """Return the answer as a memo shows it, for readers who do not know the names of files and frameworks."""

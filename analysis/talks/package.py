@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from agents.talks.verdicts import Verdict
 from analysis.answers.answer import USUAL_LIMITS, Answer
@@ -237,29 +236,6 @@ class PackageResults(Result):
 
         table = pd.DataFrame({label: each.as_row() for label, each in self._rows().items()}).T
         return table[["estimate", "p05", "p95", "mc_error"]]
-
-    def as_json(self) -> dict[str, Any]:
-        """Return what ``ceasefire talks --package`` prints as JSON: the answer, package, verdicts and estimates.
-
-        Returns
-        -------
-        dict
-        """
-
-        def numbers(found: Estimate) -> dict[str, float | None]:
-            return {key: None if math.isnan(value) else value for key, value in found.as_row().items()}
-
-        return {
-            "answer": self.answer().paragraph,
-            "package": dict(self.package),
-            "verdicts": {
-                side: each._asdict() | {"acceptance": numbers(self.acceptance[side])}
-                for side, each in self.verdicts.items()
-            },
-            "vetoes": list(self.vetoes),
-            "survival": numbers(self.survival),
-            "war_risk": numbers(self.war_risk),
-        }
 
     def plot(self, ax: Axes | None = None) -> ChartAxes:
         """Plot the printed table: each side's chance of signing, survival and the risk of direct war.

@@ -183,6 +183,9 @@ class Run(Result):
         for name, ending, days in self._variants():
             yield EstimateRow({"run": name, "ending": ending}, "days_survived", Estimate(days))
 
+    def _further_facts(self) -> dict[str, Any]:
+        return {"parameter_set": self.parameter_set, "outcomes": self.outcomes}
+
     def summary(self) -> pd.DataFrame:
         """Return the ending of this run and of each counterfactual rerun.
 

@@ -58,7 +58,9 @@ def brief_command(
         with one_message():
             places = [result.save(target / name) for result, name in zip(results, own, strict=True)]
     if form == "json":
-        print_json([result.as_json() for result in results], escaped=False)
+        print_json(
+            [result.to_dict() | {"folder": str(result.folder.parent)} for result in results], escaped=False
+        )
         return
     for result, place in zip(results, places, strict=True):
         print(result, *([result.details()] if everything else []), sep="\n\n", end="\n\n")

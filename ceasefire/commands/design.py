@@ -58,4 +58,4 @@ def design_command(
             return f"{result.details()}\n\n{len(result.search.everyone)} frameworks evaluated, seed {seed}.{files}"
         return for_terminal(f"{result}\n\nAdd --all for the Pareto front and the proposed clauses.{files}")
 
-    output.show(result.as_json, text)
+    output.show(result.to_dict, text)

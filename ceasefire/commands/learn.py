@@ -35,4 +35,4 @@ def learn_command(
             settings=settings,
         )
         output.save(result.save)
-    output.show(result.as_json, lambda: f"{result}\n\nEstimates and policies in {out}." if out else result)
+    output.show(result.to_dict, lambda: f"{result}\n\nEstimates and policies in {out}." if out else result)

@@ -22,4 +22,4 @@ def outlook_command(out: str | None, form: str, **arguments: Any) -> None:
     place = (
         f"{NAME}.csv and {NAME}.png are in {out}." if out else "Add --out DIR to save the table and a chart."
     )
-    output.show(result.as_json, lambda: f"{result}\n\n{for_terminal(place)}")
+    output.show(result.to_dict, lambda: f"{result}\n\n{for_terminal(place)}")

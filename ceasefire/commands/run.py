@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from typing import Any
 
@@ -14,6 +13,7 @@ from analysis.wording.labels import describe_value
 from analysis.wording.limits import possible_warnings, scenario_caveats
 from ceasefire.api.single import run
 from ceasefire.commands.options import offered
+from ceasefire.commands.output import print_result
 from environment.frameworks.framework import short_title
 from environment.log import write
 from environment.narration.sentences import story
@@ -57,6 +57,9 @@ def run_command(
     resolved, rows, outcomes = result.scenario, result.rows, result.outcomes
     if log_file:
         write(rows, log_file)
+    if form == "json":
+        print_result(result)
+        return
     chances = offered(
         "compare",
         plain_framework(framework),
@@ -65,21 +68,13 @@ def run_command(
         scenario=None if scenario == "baseline" else scenario,
         engine="mesa" if custom_parties(resolved.values) else None,
     )
-    if form == "text" and not (events or everything):
+    if not (events or everything):
         print(result.story)
         print(f"\nEvent by event: add --events. Estimates over many cease-fires: {chances}")
         return
     arms = {resolved.framework.name: outcomes}
     if resolved.framework.tiers:
         arms[OBSERVE_ONLY] = result.comparison.outcomes
-    if form == "json":
-        as_json = summary(resolved, seed, replication, outcomes)
-        first = {
-            name: single_run_values(arm, float(resolved.values["scenario.days"]))
-            for name, arm in arms.items()
-        }
-        print(json.dumps(as_json | {"headline": first, "caveats": scenario_caveats(resolved)}, indent=2))
-        return
     heading = (
         f"{short_title(resolved.framework)}, scenario {resolved.name}, seed {seed}, replication {replication}"
     )
@@ -134,30 +129,3 @@ def _ended(outcomes: Mapping[str, Outcome], held: bool) -> str:
     if held:
         return "yes"
     return f"no: {str(outcomes['ending']).replace('_', ' ')} on day {float(outcomes['days_survived']):.0f}"
-
-
-def summary(
-    scenario: Scenario, seed: int, replication: int, outcomes: Mapping[str, Outcome]
-) -> dict[str, Any]:
-    """Return the identity and outcomes of a run as JSON values.
-
-    Returns
-    -------
-    dict
-        ``framework, scenario, seed, replication, parameter_set`` (null at fixed parameters), ``days_survived, ending,
-        violations`` (Russia's, by level), ``cases, tiers, deadlines`` (met, missed) and all ``outcomes``.
-    """
-    return {
-        "framework": scenario.framework.name,
-        "scenario": scenario.name,
-        "seed": seed,
-        "replication": replication,
-        "parameter_set": scenario.parameter_set,
-        "days_survived": outcomes["days_survived"],
-        "ending": outcomes["ending"],
-        "violations": {str(level): outcomes[f"violations_{level}"] for level in range(1, 6)},
-        "cases": outcomes["cases"],
-        "tiers": outcomes["tiers_called"],
-        "deadlines": {"met": outcomes["deadlines_met"], "missed": outcomes["deadlines_missed"]},
-        "outcomes": dict(outcomes),
-    }

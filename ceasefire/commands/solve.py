@@ -68,7 +68,7 @@ def solve_command(
             raise
         output.save(lambda folder: write_comparison(folder, result.solved))
     if form == "json":
-        print_json(result.as_json(), escaped=False)
+        print_json(result.to_dict(), escaped=False)
         return
     if not details:
         print(f"{result}\n\nAdd --details for the policy, its loopholes and all checks.")

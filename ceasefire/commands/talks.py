@@ -88,7 +88,7 @@ def talks_command(
     place = "" if output.folder is None else f"The figures are in {output.folder}. "
     hint = f"{place}Add --rounds to print every round, or --all to print every event."
     output.show(
-        result.as_json, lambda: result.rounds(everything) if rounds or everything else f"{result}\n\n{hint}"
+        result.to_dict, lambda: result.rounds(everything) if rounds or everything else f"{result}\n\n{hint}"
     )
 
 
@@ -102,7 +102,7 @@ def _print_package(
         result = evaluate_package(package, scenario, settings, **sample)
     output.write(result.figure_files, ExportKind("package"))
     place = f"The figure is in {output.folder}." if output.folder else "Add --out DIR to write a figure."
-    output.show(result.as_json, lambda: f"{result}\n\n{place}")
+    output.show(result.to_dict, lambda: f"{result}\n\n{place}")
 
 
 def _figure_files(result: Negotiation) -> dict[str, bytes]:

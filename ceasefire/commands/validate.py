@@ -68,7 +68,7 @@ def _report(
         return f"{answer}\n{files}" if files else answer
 
     output.save(result.save)
-    output.show(result.as_json, text)
+    output.show(result.to_dict, text)
 
 
 def events_command(

@@ -60,7 +60,7 @@ def test_the_interval_weights_parameter_sets_by_their_matches():
 def test_the_memo_gives_a_command_with_the_same_numbers_on_two_workers(odds, tmp_path):
     command = Document(odds.memo(tmp_path / "memo.docx")).paragraphs[-1].text.partition("ceasefire ")[2]
     more = ("--workers", "2", "--format", "json", "--out", str(tmp_path))
-    assert json.loads(command_line.printed(*shlex.split(command), *more)) == odds.as_json()
+    assert json.loads(command_line.printed(*shlex.split(command), *more)) == odds.to_dict()
     pd.testing.assert_frame_equal(pd.read_csv(tmp_path / "outlook.csv"), odds.tidy())
     assert "After 45 days with no major attack" in (tmp_path / "outlook.svg").read_text("utf-8")
 

@@ -73,7 +73,7 @@ def test_the_command_prints_the_result_of_the_library_and_writes_its_figure(tmp_
     result, words = evaluate_package("line=zone", runs=8), ("talks", "--package", "line=zone", "--runs", "8")
     assert str(result) in printed(*words, "--out", str(tmp_path))
     assert "sign this package" in (tmp_path / "package.svg").read_text("utf-8")
-    assert json.loads(printed(*words, "--format", "json"))["survival"]["estimate"] == result.survival.value
+    assert json.loads(printed(*words, "--format", "json")) == result.to_dict()
     assert [point.get_xdata()[0] for point in result.plot().lines] == [*result.summary()["estimate"]]
     assert ceasefire(*words, "--rounds").exit_code == ceasefire("talks", "--runs", "8").exit_code == 2
 

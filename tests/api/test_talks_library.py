@@ -32,17 +32,19 @@ def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
     for text in (short, rounds, everything):
         assert "package values are simulated. All cease-fires use calibrated parameter sets" in text
     said = json.loads(talks("--format", "json").stdout)
-    assert said == agreed.as_json() and said.items() <= agreed.to_dict().items()
+    assert said == agreed.to_dict()
 
 
 @pytest.mark.slow
 def test_a_negotiation_tabulates_and_plots(agreed):
     said = agreed.to_dict()
     assert agreed.summary().loc["with the plan"].to_dict() == said["acceptance_on_same_terms"]["plan"]
-    assert agreed.summary().loc["all", "both"] == said["zone"]["share"]
+    assert agreed.summary().loc["all", "both"] == said["outcomes"]["zone"]
     assert len(agreed.terms) == 3 and all(option in repr(agreed) for option in agreed.terms["agreed"])
     ax = Figure().subplots()
-    assert agreed.plot(ax) is ax and ax.get_title("left").startswith(f"{said['zone']['size']} of 4 packages")
+    assert agreed.plot(ax) is ax and ax.get_title("left").startswith(
+        f"{round(4 * said['outcomes']['zone'])} of 4 packages"
+    )
 
 
 @pytest.mark.slow

@@ -95,7 +95,7 @@ def test_a_comparison_and_everything_read_from_its_folder_have_the_caveat(tmp_pa
     compare = ("compare", "multi-tier", NAME, *size, "--out", folder, "--resume")
     outputs = {
         "compare": printed(*compare),
-        "compare as JSON": json.loads(printed(*compare, "--format", "json"))["caveats"][0],
+        "compare as JSON": " ".join(json.loads(printed(*compare, "--format", "json"))["notes"]),
         "effects": printed("effects", folder, "--out", str(tmp_path / "tables")),
         "a section of effects": printed("effects", folder, "--section", "precision"),
         "effects as JSON": json.loads(printed("effects", folder, "--format", "json"))["caveats"][0],
@@ -123,5 +123,5 @@ def test_a_briefing_and_a_solution_have_the_caveat(tmp_path, monkeypatch):
     page = result.files["brief.html"].decode().partition("<table")[0]
     coarse = {"opportunities.value_points": 1, "readiness.initial": 1, "readiness.wear": 0}
     solved = ceasefire.solve(NAME, runs=0, settings=coarse | {"cohesion.fatigue_highest": 0})
-    shown = (result, page, result.as_json()["caveats"][0], solved, solved.details())
+    shown = (result, page, " ".join(result.to_dict()["notes"]), solved, solved.details())
     assert [has_caveat(each) for each in shown] == [True] * 5

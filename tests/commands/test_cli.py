@@ -66,9 +66,10 @@ def test_run_writes_json_and_an_event_log(tmp_path):
     done = in_a_process("run", "--scenario", "certain", "--days", "30", "--format", "json", "--log", str(log))
     assert done.returncode == 0
     said = json.loads(done.stdout)
-    assert {"framework", "scenario", "seed", "days_survived", "ending", "cases", "tiers"} <= set(said)
-    assert said["violations"] == {"1": 0, "2": 0, "3": 0, "4": 0, "5": 1}
-    assert said["deadlines"] == {"met": 3, "missed": 0}
+    assert {*said} == {"question", "answer", "notes", "tidy", "parameter_set", "outcomes"}
+    outcomes = said["outcomes"]
+    assert [outcomes[f"violations_{level}"] for level in range(1, 6)] == [0, 0, 0, 0, 1]
+    assert (outcomes["deadlines_met"], outcomes["deadlines_missed"]) == (3, 0)
     events = [json.loads(line) for line in log.read_text("utf-8").splitlines()]
     first = {
         name: next(e for e in events if e["event"] == name)

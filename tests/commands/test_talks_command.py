@@ -94,18 +94,12 @@ def test_json_says_what_was_agreed_and_both_engines_write_the_same_log(tmp_path)
         answers[engine], logs[engine] = json.loads(done.stdout), log.read_bytes()
     assert logs["mesa"] == logs["compiled"] and answers["mesa"] == answers["compiled"]
     said = answers["mesa"]
-    for key in ("agreed", "package", "rounds", "zone", "solutions", "seed", "scenario", "truces", "outcomes"):
-        assert key in said
-    zone = said["zone"]
-    assert 0.0 <= zone["share"] <= 1.0 and zone["size"] == round(zone["share"] * zone["packages"])
-    assert zone["size"] == zone["with_response"]["size"] + zone["without_response"]["size"]
-    assert set(said["solutions"]) == {"nash", "kalai_smorodinsky", "egalitarian", "welfare"}
-    assert (said["package"] is not None) == bool(said["agreed"]) == bool(said["truces"])
-    assert said["rounds"] == said["outcomes"]["rounds"]
+    assert {"question", "answer", "notes", "tidy", "agreement", "outcomes"} <= {*said}
+    assert 0.0 <= said["outcomes"]["zone"] <= 1.0
+    assert (said["package"] is not None) == said["agreed"] == bool(said["outcomes"]["agreed"])
     table = resolve_talks(settings=dict(pair.split("=") for pair in SMALL)).space
     allowed = [package_words(code) for code in table.codes.tolist()]
-    for found in [said["package"], *(s and s["package"] for s in said["solutions"].values())]:
-        assert found is None or found in allowed
+    assert said["package"] is None or said["package"] in allowed
     events = [json.loads(line) for line in logs["mesa"].decode().splitlines()]
     assert events[0]["event"] == "talks_begin" and any(e["event"] == "talks_end" for e in events)
     assert sum(e["event"] == "ceasefire_begins" for e in events) == len(said["truces"])
@@ -115,7 +109,7 @@ def test_json_says_what_was_agreed_and_both_engines_write_the_same_log(tmp_path)
 def test_without_guarantees_there_is_nothing_with_a_response_to_agree():
     done = talks("--seed", "1", "--format", "json", "--without-guarantees")
     said = json.loads(done.stdout)
-    assert said["zone"]["with_response"]["size"] == 0 and said["zone"]["packages"] == 2
+    assert not said["outcomes"]["zone_with_response"] and said["acceptance_on_same_terms"] is None
     assert said["package"] is None or said["package"]["guarantee"] == "observe-only"
 
 

@@ -1,7 +1,6 @@
 """NumPy, pandas and pathlib values are accepted wherever the built-in value is."""
 
 import doctest
-import json
 import math
 from datetime import date, datetime, timedelta
 from pathlib import Path
@@ -173,7 +172,7 @@ def test_compare_events_takes_timestamps_rows_and_numpy_counts():
     expected = ceasefire.compare_events(
         events, "2021-04-01", "2021-04-30", str(FRAMEWORK), settings=SETTINGS, runs=2, draws=0, seed=3
     )
-    assert json.loads(json.dumps(given.as_json())) == json.loads(json.dumps(expected.as_json()))
+    assert given.to_dict() == expected.to_dict()
     with pytest.raises(BadInput, match="runs: got 0"):
         ceasefire.compare_events(events, days[90], runs=0)
 

@@ -15,7 +15,6 @@ import ceasefire
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.documents.stored_answer.single_file import answer_file
 from analysis.wording.setting_words import setting_trend
-from ceasefire.commands.sweep_results import changes_json
 from environment.errors import BadInput
 from experiments.designs.study import stored_study
 from experiments.running.plan import REUSE_KEY
@@ -116,7 +115,7 @@ def test_resuming_repairs_the_runs_and_gives_the_same_answer(capped, copied, cap
     assert ceasefire.load(copied).over_assumptions is None
     assert "--assumptions --resume" in capsys.readouterr().err
     resumed = ceasefire.compare(out=copied, resume=True, **CAP, **OPTIONS)
-    data = json.loads(json.dumps(changes_json(resumed), allow_nan=False))
+    data = json.loads(json.dumps(resumed.to_dict(), allow_nan=False))
     assert data["over_assumptions"] == capped.over_assumptions.to_dict()
     assert (copied / "answer.csv").read_bytes() == (capped.folder / "answer.csv").read_bytes()
     report = inspect_with_changes(copied)

@@ -44,7 +44,7 @@ def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(caps
     words = ["solve", "--framework", "article-5", "--runs", "0"]
     words += [f"--set={key}={value}" for key, value in (COARSE | {"reliability": 0.9}).items()]
     assert printed(*words).startswith(f"{result}\n\nAdd --details")
-    assert json.loads(printed(*words, "--format", "json"))["exploitability"] == gain
+    assert json.loads(printed(*words, "--format", "json"))["tidy"][0]["estimate"] == gain
     assert f"gains {gain:.1f} units" in result._repr_html_()
     axes = Figure().subplots()
     assert result.plot(axes) is axes and axes.lines[-1].get_xdata()[0] == gain
@@ -52,10 +52,12 @@ def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(caps
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("few_changes")
-def test_design_shows_the_numbers_of_its_json_and_the_command_prints_the_same(capsys):
+def test_design_shows_the_numbers_of_its_json_and_the_command_prints_the_same(capsys, tmp_path):
     result = ceasefire.design(tiers=[1, 2], objectives=["cost", "violence"], draws=2, **SEARCH)
     assert capsys.readouterr().out == ""
-    table, stored = result.summary().set_index("objective"), result.as_json()
+    result.save(tmp_path)
+    table = result.summary().set_index("objective")
+    stored = json.loads((tmp_path / "design.json").read_text("utf-8"))
     assert list(table.index) == ["violence", "cost"] and set(table["sets"]) == {2}
     for column, key in (("plan", "plan"), ("proposed", "best")):
         assert table[column].to_dict().items() <= stored[key]["objectives"].items()

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
@@ -25,18 +25,15 @@ from analysis.documents.briefing.measurements import (
     Selection,
     scenario_of,
 )
-from analysis.estimation.estimate_table import ATTACKS, WAR
+from analysis.estimation.estimate_table import WAR
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
-from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, PREVENTED, QUANTITIES, SPARED, YEARLY
+from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, QUANTITIES, SPARED, YEARLY
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
 from analysis.formats.released_keys import (
     CONTRIBUTION_KEY,
     GAIN_KEY,
-    MONITORING_ONLY_SUFFIX,
-    UKRAINE_ALONE_SUFFIX,
-    UKRAINE_GAIN_KEY,
 )
 from analysis.wording import phrases
 from environment.engine.compiled_scenario import RUSSIA
@@ -67,21 +64,6 @@ CASES = {
 """Maps the CASE in a ``{quantity:CASE}`` placeholder to the name of the simulated case."""
 FORMS = {"value": "v", "interval": "i"}
 """Maps the FORM in a ``{quantity:FORM}`` placeholder to the form that `Selection.mark` takes."""
-POSTERIOR_MEANS = {
-    **{
-        name + end: (name, case)
-        for end, case in (
-            ("", AGREED),
-            (UKRAINE_ALONE_SUFFIX, UKRAINE_ACTS),
-            (MONITORING_ONLY_SUFFIX, OBSERVE_ONLY),
-        )
-        for name in (HOLDS, ATTACKS, WAR)
-    },
-    **{name: (name, AGREED) for name in (COMMITMENTS_KEPT, GAIN_KEY, CONTRIBUTION_KEY, PREVENTED, SPARED)},
-    UKRAINE_GAIN_KEY: (GAIN_KEY, UKRAINE_ACTS),
-    PREVENTED + UKRAINE_ALONE_SUFFIX: (PREVENTED, UKRAINE_ACTS),
-}
-"""The keys of ``best_guesses`` in the JSON output, each with its quantity and case."""
 MOST_CHANGES = 2
 """The maximum number of changes listed under "What would change it"."""
 DECISIONS = {
@@ -92,13 +74,6 @@ DECISIONS = {
     "lead": "{lead} decides",
 }
 """A description of each procedure by which states decide to launch a response tier."""
-
-
-class PosteriorMean(NamedTuple):
-    """A posterior mean with its 90% interval over parameter sets."""
-
-    value: float
-    likely: tuple[float, float]
 
 
 @dataclass(frozen=True)
@@ -220,15 +195,6 @@ class Briefing:
         self.calibrated = not measured.study.fixed_parameters
         self.subject = "the plan" if self.framework.name == PLAN else "this framework"
         self.ruled_out = ruled_out(self.scenario)
-
-    @property
-    def guesses(self) -> dict[str, PosteriorMean]:
-        """The posterior means of the headline, by the keys of `POSTERIOR_MEANS`; empty at fixed parameters."""
-        rows = {
-            key: self.measured.row(name, self.main, case) for key, (name, case) in POSTERIOR_MEANS.items()
-        }
-        means = {key: PosteriorMean(row.value, (row.p05, row.p95)) for key, row in rows.items()}
-        return means if self.calibrated else {}
 
     @property
     def lead(self) -> list[str]:

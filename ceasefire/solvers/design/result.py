@@ -219,14 +219,7 @@ class DesignResult(Result):
         """
         return "\n".join([as_text(self.search, self.evaluation.describe()), *map(filled, self._warnings())])
 
-    def as_json(self) -> dict[str, Any]:
-        """Return the whole result as plain values.
-
-        Returns
-        -------
-        dict
-            The data that ``ceasefire design`` prints with ``--format json``.
-        """
+    def _search_record(self) -> dict[str, Any]:
         return files.summary(self.search, self.evaluation.describe())
 
     def save(self, folder: str | Path) -> None:
@@ -252,7 +245,7 @@ class DesignResult(Result):
         texts = {
             "front.csv": files.front_csv(search),
             "changes.csv": files.changes_csv(search),
-            "design.json": json.dumps(self.as_json(), indent=2, ensure_ascii=False) + "\n",
+            "design.json": json.dumps(self._search_record(), indent=2, ensure_ascii=False) + "\n",
             "best.toml": files.framework_toml(search.proposed, comment),
         }
         if search.interrupted:  # a user who pressed Ctrl-C should not wait for figures

@@ -172,7 +172,8 @@ def test_the_folder_and_its_study_file_give_the_same_answer(tmp_path, unrendered
     again = printed(
         "sweep", str(file), "--out", str(tmp_path / "second"), "--workers", "1", "--format", "json"
     )
-    assert json.loads(again)["target"]["status"] == found.summary()["status"].item() == "never met"
+    assert json.loads(again) == found.to_dict() | {"folder": str(tmp_path / "second")}
+    assert found.summary()["status"].item() == "never met"
 
 
 @pytest.mark.long

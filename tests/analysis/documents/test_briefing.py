@@ -121,7 +121,8 @@ def test_the_first_sentences_give_the_levels_the_contribution_and_the_risk():
     assert [(row[0], row[1][:3]) for row in rows] == [
         ("monitoring only", "70%"), ("Ukraine alone", "80%"), ("the plan", "90%"),
     ]  # fmt: skip
-    assert made.guesses["added"] == (0.1, (0.01, 0.19))
+    added = made.measured.row(CONTRIBUTION_KEY, made.main)
+    assert (added.value, added.p05, added.p95) == (0.1, 0.01, 0.19)
 
 
 def test_a_negative_contribution_keeps_its_sign():
@@ -137,7 +138,7 @@ def test_a_briefing_says_what_was_varied():
     assert f"{size} calibrated parameters, including Russia's incentive" in usual.sure
     assert f"{size - 1} calibrated parameters" in strong.sure
     assert "at fixed parameters" in fixed.sure and "at fixed parameters" in fixed.lead[0]
-    assert "calibrated" not in fixed.sure + str(fixed.table()) and not fixed.guesses
+    assert "calibrated" not in fixed.sure + str(fixed.table())
     assert (usual.table().heads[2], fixed.table().heads[2]) == ("calibrated incentive", "medium incentive")
 
 
@@ -168,16 +169,15 @@ def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
 def test_a_precomputed_briefing_has_the_headline_of_compare(default_comparison):
     made, table = shipped.load("multi-tier"), default_comparison.table
     expected = {
-        "holds": table.row(HOLDS, 0),
-        "holds-alone": table.row(HOLDS, 0, arm=MONITORING_ONLY),
-        "holds-ukraine-acts": table.row(HOLDS, 0, arm=UKRAINE_ALONE),
-        CONTRIBUTION_KEY: table.row(HOLDS, 0, UKRAINE_ALONE),
-        "war": table.row("war", 0),
+        (HOLDS, AGREED): table.row(HOLDS, 0),
+        (HOLDS, OBSERVE_ONLY): table.row(HOLDS, 0, arm=MONITORING_ONLY),
+        (HOLDS, UKRAINE_ACTS): table.row(HOLDS, 0, arm=UKRAINE_ALONE),
+        (CONTRIBUTION_KEY, AGREED): table.row(HOLDS, 0, UKRAINE_ALONE),
+        ("war", AGREED): table.row("war", 0),
     }
-    for key, row in expected.items():
-        assert (made.guesses[key].value, *made.guesses[key].likely) == pytest.approx(
-            (row.value, row.p05, row.p95), rel=1e-9
-        )
+    for (key, case), row in expected.items():
+        own = made.measured.row(key, made.main, case)
+        assert (own.value, own.p05, own.p95) == pytest.approx((row.value, row.p05, row.p95), rel=1e-9)
 
 
 @pytest.mark.slow

@@ -64,21 +64,22 @@ def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
     assert first.exit_code == 0, first.output
     assert "Simulating" in first.stderr
     (output,) = json.loads(first.stdout)
-    assert output["loopholes"] and "too few for an interval over parameter sets" in output["likely"]
+    same = brief(runs=20)
+    numbers, questions = same.numbers, [answer.question for answer in same.briefing.answers]
+    assert output == same.to_dict() | {"folder": str(same.folder.parent)}
+    assert same.briefing.assessment.loopholes and "too few for an interval" in same.briefing.sure
     page = (place / "out" / "brief.html").read_text("utf-8")
-    assert all(answer["question"] in page for answer in output["answers"])
+    assert all(question in page for question in questions)
     assert (
         "http" not in page.replace("http-equiv", "").replace("http://www.w3.org", "")
         and "<script" not in page
     )
     assert (place / "out" / "brief.pdf").read_bytes().startswith(b"%PDF")
-    assert set(json.loads((place / "out" / "numbers.json").read_text("utf-8"))) == set(output["numbers"])
-    assert (place / "out" / "numbers.csv").read_text("utf-8").count("\n") == len(output["numbers"]) + 1
+    assert set(json.loads((place / "out" / "numbers.json").read_text("utf-8"))) == set(numbers)
+    assert (place / "out" / "numbers.csv").read_text("utf-8").count("\n") == len(numbers) + 1
 
     names = [
-        name
-        for name in output["numbers"]
-        if name.endswith(".as-agreed") or "reach" in name or "change-war" in name
+        name for name in numbers if name.endswith(".as-agreed") or "reach" in name or "change-war" in name
     ]
     for name in (names[0], next(each for each in names if "change" in each), names[-1]):
         traced = ceasefire("trace", name)
@@ -90,25 +91,23 @@ def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
     store_file(Path(output["folder"]), ASSESSMENT, json.dumps(earlier).encode())
     short = ceasefire("brief", "--runs", "20")
     assert short.exit_code == 0 and "Simulating" not in short.stderr
-    assert (
-        f"{round(100 * output['best_guesses']['holds']['best'])}% of cease-fires last a year" in short.stdout
-    )
-    assert len(short.stdout.splitlines()) < 25 and output["answers"][0]["question"] not in short.stdout
+    *_, survival = (row["estimate"] for row in output["tidy"] if row["quantity"] == "survival")
+    assert f"{round(100 * survival)}% of cease-fires last a year" in short.stdout
+    assert len(short.stdout.splitlines()) < 25 and questions[0] not in short.stdout
     again = ceasefire("brief", "--runs", "20", "--all")
-    assert all(answer["question"] in again.stdout for answer in output["answers"])
+    assert all(question in again.stdout for question in questions)
     assert "Known before." in again.stdout and ceasefire("verify", output["folder"]).exit_code == 0
 
 
 @pytest.mark.usefixtures("in_process", "no_pdf")
 def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypatch):
     monkeypatch.chdir(place)
-    (output,) = json.loads(ceasefire("brief", "observe-only", "--runs", "20", "--format", "json").stdout)
+    numbers = {name: number.as_json() for name, number in brief("observe-only", runs=20).numbers.items()}
     made = simulate(brief_study("observe-only", {}, 20, 1)).numbers
     simulated = {name: number.as_json() for name, number in made.items()}
-    assert simulated == {name: output["numbers"][name] | {"replay": []} for name in simulated}
+    assert simulated == {name: numbers[name] | {"replay": []} for name in simulated}
     assert all(
-        ".change-" in name and ".marginally." not in name
-        for name in output["numbers"].keys() - simulated.keys()
+        ".change-" in name and ".marginally." not in name for name in numbers.keys() - simulated.keys()
     )
 
 
@@ -132,7 +131,7 @@ def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
     )
     mine, compared = (re.findall(r"[-+]?[\d.]+%?", " ".join(map(" ".join, rows))) for rows in printed)
     assert mine == compared and len(mine) >= 9
-    assert output["basis"] == theirs.basis and Path(output["folder"]) == ours.folder.parent
+    assert Path(output["folder"]) == ours.folder.parent
 
     draws = json.loads((ours.folder.parent / ASSESSMENT).read_text("utf-8"))["draws"]
     if fixed:
@@ -232,16 +231,13 @@ def test_a_full_briefing_has_annexes_whose_numbers_trace(place, monkeypatch):
     done = ceasefire("brief", "article-5", "--full", "--runs", "20", "--out", "full", "--format", "json")
     assert done.exit_code == 0, done.output
     assert "the same command resumes" in done.stderr
-    (output,) = json.loads(done.stdout)
-    assert [table["key"] for table in output["annexes"]] == [*ANNEXES]
+    full = brief("article-5", full=True, runs=20)
+    numbers = full.numbers
+    assert [table.key for table in full.annexes] == [*ANNEXES]
     page = (place / "full" / "brief.html").read_text("utf-8")
     assert "an unknown number" not in page + done.stdout
-    assert all(table["title"] in html.unescape(page) for table in output["annexes"])
-    names = [
-        name
-        for name in output["numbers"]
-        if name.startswith(("brief-article-5-term", "brief-article-5-shares"))
-    ]
+    assert all(table.title in html.unescape(page) for table in full.annexes)
+    names = [name for name in numbers if name.startswith(("brief-article-5-term", "brief-article-5-shares"))]
     for name in (names[0], names[-1]):
         traced = ceasefire("trace", name)
         assert traced.exit_code == 0 and "NOT EQUAL" not in traced.output.upper(), traced.output

@@ -32,6 +32,7 @@ from analysis.evidence.signs import (
     signs,
     simulate_outcomes,
 )
+from ceasefire.api.validate import validate
 from environment.errors import BadInput
 from experiments.settings.violators import LOSS
 from tests.support.command_line import ROOT, ceasefire
@@ -179,8 +180,9 @@ def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path
     file = tmp_path / "my signs.toml"
     file.write_text(OWN.replace("multi-tier", "own.toml"), "utf-16", newline="\r\n")
     done = ceasefire("validate", "--signs", str(file), "--runs", "4", "--workers", "1", "--format", "json")
-    row, over_sets = json.loads(done.stdout)["signs"]
-    assert over_sets["violator"] == "calibrated"
+    row, over_sets = json.loads(done.stdout)["tidy"]
+    assert "calibrated" in over_sets["incentive"] and row["quantity"] == "difference"
+    row = validate("directions", file, runs=4).table.iloc[0]
     assert (row["name"], row["change"], row["pairs"]) == ("mine", "verification.delay_hours 24 to 6", 4)
 
 
@@ -189,7 +191,7 @@ def test_the_built_in_predictions_are_the_default(monkeypatch):
     assert load_signs(str(FILE)) == signs()
     monkeypatch.setattr("ceasefire.api.validate.signs", lambda: signs()[:1])
     done = ceasefire("validate", "--signs", "--runs", "2", "--workers", "1", "--format", "json")
-    assert {row["name"] for row in json.loads(done.stdout)["signs"]} == {signs()[0].name}
+    assert len({row["prediction"] for row in json.loads(done.stdout)["tidy"]}) == 1
 
 
 @pytest.mark.quick_cases(1)

@@ -428,17 +428,17 @@ def test_the_command_answers_first_and_writes_the_figure(tmp_path):
     said = json.loads(done.stdout)
     assert said["events"]["read"] == said["events"]["violations"] == len(EXPORT)
     assert (said["events"]["first"], said["events"]["last"]) == ("2025-05-23", "2025-07-11")
-    verdicts = {each["name"]: each["verdict"] for each in said["measures"]}
+    found = compare_events(EXPORT, START, runs=80, draws=4)
+    verdicts = dict(zip(found.table["name"], found.table["verdict"], strict=True))
     assert set(verdicts) == {"a_day", "start", "later", "back", "quiet", "places", *KINDS}
     assert verdicts["a_day"] == NO and verdicts["start"] != NO
     assert said["standing"]["day"] == AFTER
     assert len(pd.read_csv(out / "course.csv")) == AFTER
-    found = compare_events(EXPORT, START, runs=80, draws=4)
-    assert found.as_json() == said
+    assert found.to_dict() == said
     lines = found.details().splitlines()
-    assert said["verdict"] == ("outside" if "outside" in verdicts.values() else INSIDE)
-    assert lines[0] == f"{said['finding']}." and ("outside" in lines[0]) == (said["verdict"] == "outside")
-    assert f"<desc>{said['finding']}. After 30 days" in html.unescape((out / "course.svg").read_text("utf-8"))
+    assert found.verdict == ("outside" if "outside" in verdicts.values() else INSIDE)
+    assert lines[0] == f"{found.finding}." and ("outside" in lines[0]) == (found.verdict == "outside")
+    assert f"<desc>{found.finding}. After 30 days" in html.unescape((out / "course.svg").read_text("utf-8"))
     assert any(
         line.startswith(f"Read {len(EXPORT)} events (ACLED), 23 May 2025 to 11 July 2025") for line in lines
     )
@@ -449,7 +449,7 @@ def test_the_library_takes_a_framework_object_and_keywords_and_plots_its_result(
     sizes = {"runs": 50, "draws": 0}
     found = compare_events(EXPORT, START, None, frameworks.load("multi-tier"), reliability=0.9, **sizes)
     named = compare_events(EXPORT, START, None, "multi-tier", settings={"reliability": 0.9}, **sizes)
-    assert found.as_json() == named.as_json() and found.model["settings"] == {"reliability": 0.9}
+    assert found.to_dict() == named.to_dict() and found.model["settings"] == {"reliability": 0.9}
     assert [row[-1] for row in found.answer().rows] == list(found.summary()["verdict"]) != []
     axes = Figure().subplots()
     assert found.plot(axes) is axes and " ".join(axes.get_title("left").split()) == found.finding

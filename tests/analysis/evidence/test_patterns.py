@@ -191,8 +191,10 @@ def test_validate_writes_its_tables(tmp_path):
     rows = [row for row in rows if row["use"] != "not a test"]
     assert {row["verdict"] for row in rows if row["ours"]} <= {"inside", "touches", "outside"}
     assert {row["verdict"] for row in rows if not row["ours"]} <= {"unknown"}  # four runs may say nothing
-    recorded = next(p for p in said["patterns"] if p["name"] == "recorded")
-    assert float(rows[0]["ours"]) == pytest.approx(recorded["ours"], rel=1e-5) and rows[0]["post_high"]
+    assert (
+        float(rows[0]["ours"]) == pytest.approx(said["tidy"][0]["estimate"], rel=1e-5)
+        and rows[0]["post_high"]
+    )
     assert json.loads((tmp_path / "provenance.json").read_text("utf-8"))["seed"] == 1
     for name in ("patterns", "other-ceasefires", "enforcers"):
         table = pd.read_csv(tmp_path / f"{name}.csv")

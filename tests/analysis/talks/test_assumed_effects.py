@@ -59,9 +59,9 @@ def test_a_package_that_cedes_land_credits_its_survival_to_the_assumed_settlemen
     result = ceasefire.evaluate_package("line=withdrawal, sequence=comprehensive", runs=8)
     [sentence] = assumed_effects([SETTLEMENT])
     assert " ".join(str(result).split()).count(sentence) == 1
-    assert result.as_json()["answer"].endswith(sentence)
+    assert result.to_dict()["answer"].endswith(sentence)
     cession = replace(result, package={**result.package, "sequence": "cease-fire"})
-    assert "By assumption" not in json.dumps(cession.as_json())
+    assert "By assumption" not in json.dumps(cession.to_dict())
 
 
 def test_the_answer_about_a_deal_ends_with_its_assumed_effects():

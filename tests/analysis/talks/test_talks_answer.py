@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 from agents.talks.bargaining import solve
-from analysis.talks.answer import answer_json, answer_sentences, concessions, terms_table
+from analysis.talks.answer import agreement_facts, answer_sentences, concessions, terms_table
 from analysis.talks.negotiation import _solution_lines, _table_share, talks_story
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.rules.draws import DAY
@@ -98,9 +98,10 @@ def test_an_agreement_in_later_talks_is_the_answer():
         meetings=[meeting(), meeting(DEAL, rounds=3), meeting(DEAL)],
         truces=[truce("collapse", 1.2), truce("survived", 9.0)],
     )
-    found = json.loads(json.dumps(answer_json(TABLE, course), allow_nan=False))
-    assert "agree after 10 rounds in 2 attempts" in found["answer"][0]
-    assert found["answer"][0].endswith("the cease-fire collapses after 1 day, and a second is agreed later.")
+    found = json.loads(json.dumps(agreement_facts(TABLE, course), allow_nan=False))
+    sentence = answer_sentences(TABLE, course)[0]
+    assert "agree after 10 rounds in 2 attempts" in sentence
+    assert sentence.endswith("the cease-fire collapses after 1 day, and a second is agreed later.")
     assert (found["agreement"]["talks"], found["agreement"]["package"]["term"]) == (2, "50")
 
 
@@ -118,7 +119,7 @@ def test_failed_talks_give_the_reason_and_no_terms(base, vetoed, reason):
     first, second, _ = answer_sentences(TABLE, course)
     assert "do not agree in 7 rounds: " in first and first.endswith(reason)
     assert (", and 0% suit both" in second) == ("deadline" not in reason)
-    assert list(terms_table(TABLE, course)) == [] and answer_json(TABLE, course)["agreement"] is None
+    assert list(terms_table(TABLE, course)) == [] and agreement_facts(TABLE, course)["agreement"] is None
 
 
 @pytest.mark.parametrize(
@@ -131,7 +132,7 @@ def test_failed_talks_give_the_reason_and_no_terms(base, vetoed, reason):
 )
 def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed(guarantees, start):
     table = space("line guarantee", (("guarantee", guarantees),))
-    found = answer_json(table, Course(meetings=[meeting(table=table)]))
+    found = agreement_facts(table, Course(meetings=[meeting(table=table)]))
     assert found["answer"][2].startswith(start) and found["acceptance_on_same_terms"] is None
 
 
@@ -139,7 +140,7 @@ def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed
 def test_the_command_prints_the_answer_before_the_rounds():
     lines = talks("--seed", "1", "--rounds").stdout.splitlines()
     found = json.loads(talks("--seed", "1", "--format", "json").stdout)
-    assert lines[:3] == found["answer"] and f"agree after {found['rounds']} round" in lines[0]
+    assert lines[0] in found["answer"] and f"agree after {found['outcomes']['rounds']} round" in lines[0]
     assert found["agreement"]["package"] == found["package"]
     assert lines[4].split() == ["issue", "gave", "way", "agreed"]
     assert lines[lines.index("", 4) + 1] == "Talks, scenario baseline, seed 1, replication 0"

@@ -455,12 +455,12 @@ def test_the_proposed_framework_names_the_whole_command_that_finds_it():
 
 
 @pytest.mark.long
-def test_the_command_prints_json():
-    said = invoke(
-        *SMALL, "--draws", "0", "--format", "json", "--tiers", "1-2", "--objectives", "war,exploitability"
-    )
+def test_the_command_prints_json(tmp_path):
+    search = ("--draws", "0", "--tiers", "1-2", "--objectives", "war,exploitability")
+    said = invoke(*SMALL, *search, "--format", "json", "--out", str(tmp_path))
     assert said.exit_code == 0, said.output
-    told_of = json.loads(said.stdout)
+    assert {row["quantity"] for row in json.loads(said.stdout)["tidy"]} == {"exploitability", "war"}
+    told_of = json.loads((tmp_path / "design.json").read_text("utf-8"))
     assert [name for name, each in told_of["objectives"].items() if each["chosen"]] == [
         "exploitability",
         "war",

@@ -511,7 +511,9 @@ def test_the_command_reports_value_policy_regret_and_assumptions(tmp_path):
         "reduced scenario",
     ):
         assert part in text
-    found = json.loads(printed(*words.split(), "--format", "json", "--out", str(tmp_path)))
+    said = json.loads(printed(*words.split(), "--format", "json", "--out", str(tmp_path)))
+    found = json.loads((tmp_path / "article-5.json").read_text("utf-8"))
+    assert said["tidy"][0]["estimate"] == found["exploitability"]
     assert {"framework", "policy"} <= set(found) and set(found["regret"]) == set(decision_rules())
     assert found["low"] <= found["exploitability"] <= found["high"]
     for name in (

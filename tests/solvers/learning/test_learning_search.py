@@ -101,7 +101,8 @@ def test_a_weak_search_is_reported_as_failed(tmp_path):
     assert "The search failed against monitoring only, Ukraine alone and the plan (learned)" in text
     assert "learned one" not in text
     assert LearningResult.load(tmp_path).failed("war-pays") == [*ARMS]
-    assert not any(row["succeeded"] for row in json.loads(printed(*words, "--format", "json"))["policies"])
+    assert not LearningResult.load(tmp_path).policies["succeeded"].any()
+    assert "learned one" not in json.loads(printed(*words, "--format", "json"))["answer"]
 
 
 @pytest.mark.long
