@@ -12,7 +12,7 @@ from analysis.answers.words.totals import outcome_note
 from analysis.documents.printed_details import detail_tables
 from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines, headline_lines
 from analysis.documents.stored_answer.answer_files import ranges_answer
-from analysis.documents.stored_answer.runs_file import WithRuns, runs_behind
+from analysis.documents.stored_answer.runs_file import WithRuns
 from analysis.effects.deterrence import replications_text
 from analysis.effects.reach_text import reach_lines
 from analysis.effects.robustness import alternatives_table, describe_findings
@@ -49,7 +49,7 @@ def runs_of(result: Any) -> WithRuns | None:
     """Return the results that have the runs behind an answer; None for talks, which have no table of runs."""
     if isinstance(result, Results | ChangeResults):
         return result
-    return runs_behind(result.folder, result)
+    return None if result.study.kind == "talks" else Results.from_folder(result.source)
 
 
 def _print_others(results: Any) -> None:

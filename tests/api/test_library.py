@@ -31,7 +31,7 @@ SIZE = ("--runs", str(RUNS), "--seed", str(SEED), "--workers", "1")
 
 
 def holds(estimates: object, baseline: str = "", framework: str = "multi-tier") -> tuple[float, ...]:
-    """Return survival and its uncertainty from a table of estimates, or from its JSON."""
+    """Return survival and its uncertainty from a table of estimates."""
     rows = pd.DataFrame(estimates).query(
         "quantity == 'holds' and baseline == @baseline and framework == @framework"
     )
@@ -59,16 +59,12 @@ def test_one_question_has_one_answer_by_every_route(compared: Results, tmp_path:
         printed("effects", str(compared.folder), "--format", "json"),
     ]
     for said in map(json.loads, outputs):
-        assert holds(said["estimates"]) == pytest.approx(expected, nan_ok=True)
-        assert holds(said["estimates"], UKRAINE_ALONE) == pytest.approx(
+        rows = pd.DataFrame(said["tidy"]).query("framework == 'multi-tier'").set_index("quantity")
+        numbers = rows[["estimate", "p05", "p95", "mc_error"]].astype(float)
+        assert tuple(numbers.loc["survival"]) == pytest.approx(expected, nan_ok=True)
+        assert tuple(numbers.loc["contribution"]) == pytest.approx(
             holds(compared.estimates, UKRAINE_ALONE), nan_ok=True
         )
-        own = [
-            row
-            for row in said["headline"]
-            if (row["violator"], row["framework"]) == ("marginally", "multi-tier")
-        ]
-        assert own[0]["holds"] == pytest.approx(expected[0], abs=1e-5)
     assert compared.plot(Figure().subplots()).lines[-1].get_xdata()[0] == expected[0]
     assert compared.survival()["alive"].iloc[-1] == pytest.approx(expected[0])
     assert Results(compared.folder).gains[0].draws().best("holds") == pytest.approx(expected[0])

@@ -102,7 +102,7 @@ def test_json_says_what_was_agreed_and_both_engines_write_the_same_log(tmp_path)
     assert said["package"] is None or said["package"] in allowed
     events = [json.loads(line) for line in logs["mesa"].decode().splitlines()]
     assert events[0]["event"] == "talks_begin" and any(e["event"] == "talks_end" for e in events)
-    assert sum(e["event"] == "ceasefire_begins" for e in events) == len(said["truces"])
+    assert sum(e["event"] == "ceasefire_begins" for e in events) == said["outcomes"]["truces"]
 
 
 @pytest.mark.slow

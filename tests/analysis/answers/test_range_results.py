@@ -1,12 +1,11 @@
 """Which range matters most: on runs with known effects, and through a results folder."""
 
-import json
-
 import pandas as pd
 import pytest
 from docx import Document
 
 import ceasefire
+from analysis.answers.range_results import ranges_table
 from analysis.estimation.estimate_table import UKRAINE_ALONE
 from analysis.wording.setting_words import setting_name
 from ceasefire.api.in_memory import results_in_memory
@@ -74,7 +73,8 @@ def test_a_folder_with_ranges_is_extended_replayed_and_reported(tmp_path, monkey
     text = " ".join(printed(*words, "--runs", "6").split())
     unranked = ceasefire.Results(folder).what_matters()
     assert not unranked.effects and unranked.answer().sentences[0] in text
-    said = json.loads(printed(*words, "--runs", "400", "--resume", "--format", "json"))["ranges"][0]
+    printed(*words, "--runs", "400", "--resume")
+    said = ranges_table(ceasefire.Results(folder).wording).iloc[0]
     assert said["setting"] == "truce.unmeant" and said["clear"] and said["change"] < -0.3
     assert (pd.read_csv(folder / "answer.csv")["estimate"] - 100 * said["change"]).abs().min() < 1e-4
     results = ceasefire.Results(folder)

@@ -14,6 +14,7 @@ import pytest
 from docx import Document
 from matplotlib.figure import Figure
 
+import ceasefire
 from analysis.answers.changes import ChangeResults
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results import Results
@@ -88,11 +89,16 @@ def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
 
 
 @pytest.mark.usefixtures("unrendered")
-def test_another_what_if_replaces_the_first_and_more_runs_outdate_it(folder):
+def test_another_what_if_replaces_the_first_and_more_runs_extend_it(folder, tmp_path):
     other = compare(changes={"incentive": "calibrated"}, out=folder, resume=True, **SIZE)
     assert ChangeResults.load(folder).answer() == other.answer()
     assert Results(folder / "quarantine" / "changed").study.settings["reliability"] == 0.1
+    shutil.copytree(folder / "changed", tmp_path / "fewer runs")
     compare(out=folder, resume=True, **SIZE | {"runs": 84})
+    extended = ceasefire.load(folder)
+    assert extended.changes == other.changes and extended.changed.study.runs == 84
+    shutil.rmtree(folder / "changed")
+    shutil.copytree(tmp_path / "fewer runs", folder / "changed")  # as release 1 left an extended folder
     with pytest.raises(BadInput, match="a comparison with changes"):
         ChangeResults.load(folder)
 

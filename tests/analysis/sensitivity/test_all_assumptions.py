@@ -11,6 +11,7 @@ import pytest
 
 from analysis.documents.printed_details import harm_tables
 from analysis.results import Results
+from analysis.sensitivity.sampled_results import SampledResults
 from analysis.sensitivity.uncertainty import Uncertainty
 from environment.errors import BadInput
 from experiments.designs import sampling
@@ -124,7 +125,7 @@ def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path
     results = Results(folder)
     stored = results.uncertainty.table
     assert not inspect_folder(folder).faults and (folder / "figures" / "estimates.png").is_file()
-    assert [row["mean"] for row in said["uncertainty"]] == pytest.approx([*stored["mean"]], abs=1e-6)
+    assert said == SampledResults(folder).to_dict() | {"folder": str(folder)} and len(stored)
     assert "20 parameter sets, 80 runs per arm" in repr(results)
     assert {*results.estimates["basis"]} == {"all assumptions"}
     assert results.estimate("strikes", baseline="Ukraine alone").runs == 80
