@@ -14,8 +14,7 @@ import pytest
 from docx import Document
 from matplotlib.figure import Figure
 
-import ceasefire
-from analysis.answers.changes import ChangeResults
+from analysis.answers.changes import ChangeResults, open_answer
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results import Results
 from analysis.wording.setting_words import describe_settings
@@ -95,7 +94,7 @@ def test_another_what_if_replaces_the_first_and_more_runs_extend_it(folder, tmp_
     assert Results(folder / "quarantine" / "changed").study.settings["reliability"] == 0.1
     shutil.copytree(folder / "changed", tmp_path / "fewer runs")
     compare(out=folder, resume=True, **SIZE | {"runs": 84})
-    extended = ceasefire.load(folder)
+    extended = open_answer(folder)
     assert extended.changes == other.changes and extended.changed.study.runs == 84
     shutil.rmtree(folder / "changed")
     shutil.copytree(tmp_path / "fewer runs", folder / "changed")  # as release 1 left an extended folder
