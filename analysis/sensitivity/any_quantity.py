@@ -17,7 +17,7 @@ from analysis.estimation.estimates import Estimate, Floats
 from analysis.estimation.estimators import linearised
 from analysis.estimation.reported import ENDS
 from analysis.estimation.vocabulary import Measure
-from analysis.sensitivity.indices import LEAST_ROWS, sobol_indices
+from analysis.sensitivity.indices import LEAST_ROWS, reportable, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
 from analysis.storage.results_folder import ResultsFolder, run_columns, tiers_of_partners
 from environment.errors import BadInput
@@ -142,9 +142,9 @@ def rank_parameters(values: Floats, sample: Sample, moved: Sequence[str]) -> Par
     if rows < max(LEAST_ROWS, LEAST_COMPLETE * len(by_row)):
         return ParameterRanking("undefined", pd.DataFrame(), rows)
     if sample.method == "sobol":
-        sobol = sobol_indices(values[used], keys, sample.second_order, within_rows=True)
+        sobol = reportable(sobol_indices(values[used], keys, sample.second_order))
         table, pairs = sobol.table, sobol.pairs
-        has_signal = sobol.exceeds_noise and table["total_low"].iloc[0] > 0
+        has_signal = table["total_low"].iloc[0] > 0
     else:
         table = screening(elementary(values[used], np.array(moved)[used].tolist(), keys, sample.levels), keys)
         pairs = pd.DataFrame()

@@ -11,7 +11,7 @@ import pandas as pd
 
 from analysis.estimation.estimates import CONFIDENCE
 from analysis.formats.tables import Table
-from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, sobol_indices
+from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, reportable, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, Outputs, grid_text
 from analysis.wording.setting_words import setting_label
@@ -22,14 +22,12 @@ if TYPE_CHECKING:
 
     from experiments.designs.sampling import Sample
 
-MOST_NAMED = 5
-"""Number of top parameters that a figure's description names."""
 WIDEST_INTERVAL = 0.5
 """Median width of the total-order intervals below which the relative effect is the main quantity shown.
 
 Wider intervals say little about indices that lie between 0 and 1.
 """
-IMPOSSIBLE = "A true index lies between 0 and 1; an estimate outside that range is sampling error."
+IMPOSSIBLE = "A true index is never negative; an estimate below 0 is sampling error."
 MOST_SCREENED = 10
 """Number of top-ranked parameters that are listed even if their effect cannot be distinguished from noise."""
 
@@ -62,11 +60,6 @@ class Sensitivity:
         """Whether the quantity differs between the points at all, so that parameters have ranks."""
         return bool(self.table["rank"].notna().any())
 
-    @property
-    def strongest(self) -> list[str]:
-        """Readable names of the most influential parameters."""
-        return [setting_label(key) for key in self.table.index[:MOST_NAMED]]
-
 
 def sensitivities(results: Sequence[Outputs], sample: Sample) -> list[Sensitivity]:
     """Compute Sobol' indices or Morris measures for every quantity at every grid value.
@@ -83,7 +76,7 @@ def sensitivities(results: Sequence[Outputs], sample: Sample) -> list[Sensitivit
                 continue
             used = np.repeat(complete, length)
             if sample.method == "sobol":
-                sobol = sobol_indices(y[used], keys, sample.second_order)
+                sobol = reportable(sobol_indices(y[used], keys, sample.second_order))
                 measured.append(Sensitivity(quantity, outputs.at, sobol.table, outputs, used, sobol))
             else:
                 moved = outputs.points["moved"][used].tolist()
@@ -104,8 +97,12 @@ def main_quantity(table: pd.DataFrame) -> str:
         Rows of the table ``sensitivity``; those of the first grid value decide.
     """
     effect = table[(table["at"] == table["at"].iloc[0]) & (table["outcome"] == EFFECT)]
-    precise = "total_low" in table and (effect["total_high"] - effect["total_low"]).median() < WIDEST_INTERVAL
-    return EFFECT if precise else FALL
+    if "total" not in table or effect["total"].isna().any():
+        return FALL
+    widths = (effect["total_high"] - effect["total_low"]).fillna(
+        0.0
+    )  # a parameter without any effect has none
+    return EFFECT if widths.median() < WIDEST_INTERVAL else FALL
 
 
 def sensitivity_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
@@ -167,7 +164,7 @@ def _sobol_head(sobol: SobolIndices, quantity: str) -> str:
         f"What drives the {quantity}: mean {sobol.mean:.3g}, standard deviation over the points "
         f"{max(variance, 0.0) ** 0.5:.3g}. Monte Carlo noise, {share:.0%} of a single run's variance, is removed. "
         f"First-order effects explain {estimated(additive.value, additive.low, additive.high, 2)} of the rest."
-    ) + (f" {IMPOSSIBLE}" if (sobol.table["total"] > 1).any() else "")
+    )
 
 
 def _intervals(rows: pd.DataFrame, name: str, digits: int = 2) -> list[str]:

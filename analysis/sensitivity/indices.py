@@ -7,13 +7,11 @@ estimated from the replications and subtracted from every product:
 ``P(x, y) = mean(x) mean(y) - cov(x, y) / r``, so that ``E P(x, y) = f(x) f(y)``.
 
 This is the U-statistic over pairs of different replications. All estimators are sums of such products, so noise biases
-neither their numerators nor their denominators. First-order indices follow Saltelli et al. (2010, Computer Physics
-Communications 181: 259-270, table 2 b), total-order indices follow Jansen (1999; table 2 f there), and second-order
-indices follow Saltelli (2002). With r = 1, or without noise, they equal SALib's.
+neither their numerators nor their denominators.
 
-Noise that the points of a row share does not bias these products, but it can swamp them. With ``within_rows``, the
-variance and all indices are instead sums of squared differences between points of one row (Jansen 1999), in which
-shared noise cancels. The table ``sensitivity`` has the first form; the answer about a named quantity has the second.
+Noise that the points of a row share does not bias these products, but it can swamp them. The variance and all indices
+are therefore sums of squared differences between points of one row, in which shared noise cancels (Jansen 1999,
+Computer Physics Communications 117: 35-43). Second-order indices use the design of Saltelli (2002).
 
 This module does not optimise the trade-off between points and replications (Mazo 2021, SIAM/ASA J. Uncertainty
 Quantification 9: 1-31), compute indices of the noise variance (Zhu and Sudret 2021), or average indices over fixed
@@ -25,13 +23,14 @@ from __future__ import annotations
 import math
 import warnings
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import combinations
 
 import numpy as np
 import pandas as pd
 
 from analysis.estimation.estimates import CONFIDENCE, Estimate, Floats
+from analysis.estimation.reported import ENDS
 
 RESAMPLES = 2000
 LEAST_ROWS = 2
@@ -78,14 +77,12 @@ class _Products:
         d, the number of parameters.
     second
         Whether a row has BA points.
-    within_rows
-        Whether to use only differences between the points of a row.
     """
 
-    def __init__(self, y: Floats, size: int, second: bool, within_rows: bool) -> None:
+    def __init__(self, y: Floats, size: int, second: bool) -> None:
         r = y.shape[2]
         self.scale = float(y.mean(2).std()) or 1.0
-        y = (y - y.mean()) / self.scale  # as in SALib: the estimators depend on centring
+        y = (y - y.mean()) / self.scale  # for numerical precision
         means = y.mean(2)
         away = y - means[:, :, None]
         a, b, ab = 0, y.shape[1] - 1, range(1, size + 1)
@@ -101,15 +98,9 @@ class _Products:
             return (product(i, i) - 2 * product(i, j) + product(j, j)) / 2
 
         def covariance(i: int, j: int) -> Floats:
-            if within_rows:
-                return half_squared_difference(a, b) - half_squared_difference(i, j)
-            return product(i, j) - self.ab
+            return self.spread - half_squared_difference(i, j)
 
-        self.within_rows = within_rows
-        aa, bb, self.ab = product(a, a), product(b, b), product(a, b)
-        self.squares = aa + bb
-        self.sums = means[:, a] + means[:, b]
-        self.excess = self.sums**2 - (self.squares + 2 * self.ab)  # noise in the square of the mean
+        self.spread = half_squared_difference(a, b)
         self.first = np.stack([covariance(b, k) for k in ab], 1)
         self.total = np.stack([half_squared_difference(a, k) for k in ab], 1)
         pairs = combinations(range(size), 2) if second else ()
@@ -118,12 +109,7 @@ class _Products:
 
     def variance(self, weights: Floats) -> Floats:
         """Return the variance of the true means, in units of `scale` squared, for each resample."""
-        if self.within_rows:
-            return weights @ (self.squares / 2 - self.ab)
-        mean = weights @ self.sums / 2
-        bias = weights @ self.excess / (4 * weights.shape[1])
-        variance: Floats = weights @ self.squares / 2 - mean**2 + bias
-        return variance
+        return weights @ self.spread
 
     def indices(self, weights: Floats) -> tuple[Floats, Floats, Floats]:
         """Return first-, total- and second-order indices for (resamples, rows) weights whose rows sum to 1."""
@@ -146,7 +132,6 @@ def sobol_indices(
     *,
     resamples: int = RESAMPLES,
     seed: int = 1,
-    within_rows: bool = False,
 ) -> SobolIndices:
     """Estimate Sobol' indices, with bootstrap intervals over the independent rows of the base sample.
 
@@ -155,13 +140,11 @@ def sobol_indices(
     y
         (points, replications) in SALib's order: A, AB of each key, (BA of each key,) B, row after row. One row's points
         may share random numbers; two rows' may not.
-    within_rows
-        Whether to use the estimators in which the noise that a row's points share cancels.
 
     Returns
     -------
     SobolIndices
-        Estimates are not cut off at 0 and 1. nan where the quantity does not vary.
+        Unbounded estimates, which `reportable` restricts; nan where the quantity does not vary.
     """
     size, replications = len(keys), y.shape[1]
     length = 2 * size + 2 if second_order else size + 2
@@ -169,17 +152,15 @@ def sobol_indices(
     rows = len(blocks)
     if rows < LEAST_ROWS:
         raise ValueError(f"the sample has {rows} rows, but Sobol' indices need at least {LEAST_ROWS}")
-    products = _Products(blocks, size, second_order, within_rows)
+    products = _Products(blocks, size, second_order)
     even = np.full((1, rows), 1 / rows)
     weights = np.random.default_rng(seed).multinomial(rows, even[0], resamples) / rows
     first, total, second = products.indices(even)
     firsts, totals, seconds = products.indices(weights)
-    naive = _Products(blocks.mean(2, keepdims=True), size, second_order, within_rows).indices(even)
+    naive = _Products(blocks.mean(2, keepdims=True), size, second_order).indices(even)
     ends = blocks[:, [0, -1]]
     noise = float(ends.var(axis=2, ddof=1).mean()) if replications > 1 else math.nan
-    variance = float(ends.mean(2).var()) - (noise / replications if replications > 1 else 0.0)
-    if within_rows:
-        variance = float(products.variance(even)[0]) * products.scale**2
+    variance = float(products.variance(even)[0]) * products.scale**2
     columns = (
         interval_columns("first", first, firsts)
         | interval_columns("total", total, totals)
@@ -199,6 +180,34 @@ def sobol_indices(
         float(ends.mean()),
         bool(np.quantile(products.variance(weights), TAILS[0]) > np.finfo(float).eps),
     )
+
+
+def reportable(indices: SobolIndices) -> SobolIndices:
+    """Return only the indices that can be shares of the variance.
+
+    An index is a ratio, whose divisor may be mostly noise. There are no indices or ranks unless the variance clearly
+    exceeds the noise. Otherwise `_possible_share` decides on each.
+    """
+    table, pairs, additive = indices.table.copy(), indices.pairs.copy(), indices.additive
+    for frame, names in ((table, ("first", "total", "interaction")), (pairs, ("share",))):
+        for name in names:
+            columns = [name + end for end in ENDS]
+            shares = [_possible_share(Estimate(*row), indices) for row in frame[columns].to_numpy(float)]
+            for column in columns:
+                frame[column] = np.array([share.columns(name)[column] for share in shares], float)
+    for name in ("first", "total"):
+        table[f"{name}_naive"] = table[f"{name}_naive"].clip(upper=1.0).where(table[name].notna())
+    if not indices.exceeds_noise:
+        table[["rank" + end for end in ENDS]] = math.nan
+    return replace(indices, table=table, pairs=pairs, additive=_possible_share(additive, indices))
+
+
+def _possible_share(index: Estimate, among: SobolIndices) -> Estimate:
+    """Return an index cut at 1. One beyond that is dropped unless its interval includes 1 and is at most 1 wide."""
+    may_be_one = index.low <= 1 and index.high - index.low <= 1
+    if (abs(index.value) > 1 and not may_be_one) or not among.exceeds_noise:
+        return Estimate()
+    return index.within(-1.0, 1.0).from_sample()
 
 
 def interval_columns(name: str, value: Floats, resampled: Floats) -> dict[str, Floats]:

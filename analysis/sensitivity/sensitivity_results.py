@@ -327,7 +327,7 @@ class SensitivityResults(Result):
         method = [DEFINITIONS[sample.method]]
         if not self._is_sobol:
             method.append(f"Values: {self._axis(self._measure)}.")
-        elif any(abs(round(row.estimate.value, 2) - 0.5) > 0.5 for row in self.estimate_rows()):
+        elif any(round(row.estimate.value, 2) < 0 for row in self.estimate_rows()):
             method.append(IMPOSSIBLE)
         noise = (
             "Simulation noise is removed." if study.runs > 1 else "One run cannot tell an effect from noise."

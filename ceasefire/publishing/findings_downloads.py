@@ -18,10 +18,9 @@ from ceasefire.publishing.paper.committed import CommittedEstimates, with_proven
 from ceasefire.publishing.paper.committed_study import CommittedStudy
 from ceasefire.publishing.paper.figures import draw_figures
 from ceasefire.publishing.paper.paper_numbers import POSTERIOR, study_numbers
-from ceasefire.publishing.paper.plan import DRIVERS, PaperResults
+from ceasefire.publishing.paper.plan import PaperResults
 from ceasefire.publishing.paper.questions import answers_csv, answers_file
 from ceasefire.publishing.paper.step_keys import cited_digest
-from ceasefire.publishing.paper.table_numbers import sampled_runs
 from ceasefire.publishing.paper.working_paper import Paper, read_studies, refuse_other_model, theory_beside
 from experiments.sweep import design_of
 
@@ -51,8 +50,7 @@ def step_files(results: PaperResults, name: str, key: Mapping[str, Any] | None) 
         tables, description = {f"{name}.csv": study.table_csv()}, study.description()
     else:
         refuse_other_model(results, name)
-        tables = _copied_tables(results, name)
-        description = {"runs_per_point": sampled_runs(results.folder(name))} if name == DRIVERS else {}
+        tables, description = _copied_tables(results, name), {}
     if results.plan.questions_of(name):
         tables[answers_file(name)] = answers_csv(results, name)
     provenance = {
@@ -94,26 +92,16 @@ def downloads(paper: Paper, estimates: CommittedEstimates) -> dict[str, bytes]:
 
 
 def supplement(paper: Paper) -> dict[str, bytes]:
-    """Return a built paper's tables as CSV files that Excel reads, by relative path.
-
-    The table of `DRIVERS` is left out, because it is too noisy to use.
-    """
+    """Return a built paper's tables as CSV files that Excel reads, by relative path."""
     tables = (Path(name) for name in paper.files if name.startswith("tables/") and name.endswith(".csv"))
-    return {
-        f"{SUPPLEMENT}/{table.name}": BOM_UTF8 + paper.files[table.as_posix()]
-        for table in tables
-        if table.stem != DRIVERS
-    }
+    return {f"{SUPPLEMENT}/{table.name}": BOM_UTF8 + paper.files[table.as_posix()] for table in tables}
 
 
 def downloads_section(links: Mapping[str, str]) -> str:
     """Return the Markdown section that links to the CSV files. `links` gives each file's URL, by name."""
     tables = {name: f"[{name}]({link})" for name, link in sorted(links.items()) if name.endswith(".csv")}
-    numbers, withdrawn = tables.pop("numbers.csv"), tables.pop("sensitivity.csv", "")
-    parts = ["## Tables", TEXTS["tables"].format(numbers=numbers, others=", ".join(tables.values()))]
-    if withdrawn:
-        parts.append(TEXTS["withdrawn"].format(file=withdrawn))
-    return "\n\n".join(parts)
+    numbers = tables.pop("numbers.csv")
+    return "## Tables\n\n" + TEXTS["tables"].format(numbers=numbers, others=", ".join(tables.values()))
 
 
 def _violence_prevented(stored: Results) -> pd.DataFrame:

@@ -55,7 +55,7 @@ from ceasefire.publishing.paper.plan import (
 )
 from ceasefire.publishing.paper.questions import answers_file, store_answers
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
-from ceasefire.publishing.paper.table_numbers import other_numbers, stored_drivers
+from ceasefire.publishing.paper.table_numbers import other_numbers
 from ceasefire.publishing.paper.working_paper import (
     MAIN,
     NAME_PATTERNS,
@@ -104,11 +104,8 @@ OTHER_RESULTS = {
     "contribution,0.1,0.08,0.12,0.03,-0.04,0.53,400,40\ngain,0.2,0.17,0.23,0.14,-0.03,0.75,400,40\n"
     "holds-monitoring-only,0.5,0.45,0.55,0.5,0.1,0.9,400,40\n"
     "war,0.011,0.009,0.013,0.005,0,0.041,400,40\nharm,0.025,0.01,0.04,,,,400,40\nhelp,0.4,0.35,0.45,,,,400,40\n",
-    "drivers": "outcome,at,parameter,first,first_low,first_high,total,total_low,total_high,rank,variance,noise\n"
-    "fall,,b.two,0.9,0.8,1,0.9,0.8,1,1,50,160\n"
-    "effect,,b.two,0.1,0,0.2,0.15,0.05,0.3,2,0.3,3.2\neffect,,a.one,0.5,0.4,0.6,0.7,0.6,0.8,1,0.3,3.2\n",
 }
-"""Invented CSV results of validation, talks and sensitivity analysis, which would be slow to simulate."""
+"""Invented CSV results of validation and talks, which would be slow to simulate."""
 OTHER_RESULTS |= dict.fromkeys(
     ("talks-second-seed", "pressure", *PRESSURE_CHECKS), OTHER_RESULTS["commitment"]
 )
@@ -165,7 +162,6 @@ def home(tmp_path_factory):
     )
     endings += "renounced_by_ukraine,0,0,0\ndirect_war,0.01,0,0.02\n"
     (folder / "all-assumptions" / "harm-endings.csv").write_text(endings, encoding="utf-8")
-    (folder / "drivers" / "study.toml").write_text("runs = 16\n", encoding="utf-8")
     words = 'title = "Talks"\nquestion = "Who accepts?"\nruns = 9\n'
     for name in ("commitment", "talks-second-seed"):
         (folder / name / "study.toml").write_text(words, encoding="utf-8")
@@ -214,7 +210,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     figures = {name for name in built.files if name.startswith("figures/")}
     assert len(figures) == 7 * 3
     assert {name.rpartition(".")[2] for name in figures} == {"svg", "png", "pdf"}
-    for table in ("validation", "validation.others", "signs", "commitment", "drivers", "earlier"):
+    for table in ("validation", "validation.others", "signs", "commitment", "earlier"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 1
     for table in ("reliability", "frameworks", "assumptions", "claims", "studies", "contrasts"):
         assert built.files[f"tables/{table}.csv"].count(b"\n") > 5
@@ -332,10 +328,6 @@ def test_results_of_other_commands_are_read(built):
     assert [text[f"signs.{name}"] for name in ("tests", "right", "wrong")] == ["2", "1", "1"]
     assert text["validation.others-inside"] == "1"
     assert '"1,043 d","1,450 [30, later]",met' in built.files["tables/validation.others.csv"].decode()
-    assert (text["drivers.total.1"], built.numbers["drivers.total.1"].what) == ("0.70", "a.one")
-    assert "drivers.total.3" not in text, "of one quantity alone"
-    assert text["drivers.signal"] == "0.60"
-    assert "deterrence effect" in built.numbers["drivers.signal"].what
     patterns = built.files["tables/validation.csv"].decode().splitlines()
     assert (
         patterns[1] == "P1,recorded violations per day with monitoring only,"
@@ -380,19 +372,6 @@ def test_the_paper_does_not_show_article_5(built):
         if name.startswith(("tables/", "figures/", "numbers"))
     }
     assert [name for name, data in shown.items() if b"article-5" in data] == []
-
-
-@pytest.mark.parametrize(("width", "word"), [(0.48, "effect"), (0.52, "line-days")])
-def test_sensitivity_uses_the_relative_effect_only_if_its_indices_are_precise(tmp_path, width, word):
-    table = pd.read_csv(io.StringIO(OTHER_RESULTS["drivers"]))
-    table["total_high"] = table["total_low"] + width
-    (folder := tmp_path / "drivers").mkdir()
-    table.to_csv(folder / "sensitivity.csv", index=False)
-    (folder / "study.toml").write_text("runs = 16\n", encoding="utf-8")
-    found = stored_drivers(PaperResults(load_plan(), tmp_path))
-    assert word in found.what
-    assert found.signal == pytest.approx(0.6 if word == "effect" else 50 / 60)
-    assert found.rows["parameter"].iloc[0] == ("a.one" if word == "effect" else "b.two")
 
 
 def test_the_manifest_lists_every_file_with_its_digest(built, results):
@@ -833,7 +812,6 @@ def test_every_name_in_the_text_exists(built):
             "validation",
             "commitment",
             "signs",
-            "drivers",
         }
 
 

@@ -117,7 +117,7 @@ def test_readers_can_download_every_table_and_find_the_headline_in_it(paper):
 @pytest.mark.slow
 def test_the_supplement_has_the_tables_that_the_paper_refers_to(paper):
     files = {path.stem: path.read_text("utf-8-sig") for path in (ROOT / "docs/supplement").iterdir()}
-    assert {"claims", "studies", "notes", "earlier"} <= files.keys() and "drivers" not in files
+    assert {"claims", "studies", "notes", "earlier"} <= files.keys()
     for name, table in finding_tables(paper.numbers).items():
         assert files[name] == table.csv(), STORED
 

@@ -89,15 +89,14 @@ def test_the_code_of_a_folders_author_is_never_run(tmp_path, monkeypatch):
 @pytest.mark.slow
 def test_tables_that_were_sorted_or_removed_do_not_change_a_sampled_study(tmp_path, capsys):
     folder = unpacked("sobol", tmp_path)
-    stored = pd.read_csv(folder / "sensitivity.csv")
+    untouched = ceasefire.load(folder).sensitivity
     (folder / "sensitivity.csv").unlink()
     pd.read_csv(folder / "points.csv").sort_values("reliability").to_csv(folder / "points.csv", index=False)
     results = ceasefire.load(folder)
     assert "points.csv" in capsys.readouterr().err
     assert results.summary()["estimate"].tolist() == pytest.approx([0.92, 0.003], abs=0.005)
-    assert results.sensitivity["total"].tolist() == pytest.approx(
-        stored["total"].tolist(), rel=1e-4, nan_ok=True
-    )
+    assert untouched["total"].notna().any()
+    pd.testing.assert_frame_equal(results.sensitivity, untouched)
     with pytest.raises(ceasefire.BadInput, match="sobol"):
         results.events("violation")
     printed("report", str(folder), "--tidy", str(tmp_path / "tidy.csv"))

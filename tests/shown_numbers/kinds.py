@@ -27,9 +27,9 @@ def sweep(**fields):
     return partial(ceasefire.sweep, fields)
 
 
-def sampled(method, **fields):
+def sampled(method, size=4, **fields):
     keys = {"reliability": [0.2, 0.9], "response.preagreed_mean_hours": [6, 60]}
-    return sweep(sample={"method": method, "size": 4, "keys": keys}, **fields)
+    return sweep(sample={"method": method, "size": size, "keys": keys}, **fields)
 
 
 def explanation(**options):
@@ -161,7 +161,7 @@ KINDS = {
     ),
     "morris": Morris(sampled("morris"), "SampledResults", tolerance=1e-3, quantities=("violence",), runs=80),
     "sobol": Sobol(
-        sampled("sobol", quantity="cost"),
+        sampled("sobol", size=8, quantity="cost"),
         "SensitivityResults",
         quantities=("cost",),
         about="major_attacks",

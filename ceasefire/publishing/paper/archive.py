@@ -13,7 +13,6 @@ from typing import Any
 from analysis.storage.atomic_folder import place_whole, refuse_others
 from ceasefire.publishing.paper.plan import (
     CONTRIBUTION_DRIVERS,
-    DRIVERS,
     PLAN_FILE,
     VARIED_ASSUMPTIONS,
     PaperResults,
@@ -122,7 +121,7 @@ def _archived(results: PaperResults) -> Iterator[tuple[str, bytes]]:
     """Yield the name and contents of each file for the replication archive. A sampled study has tables instead."""
     for name in results.stored():
         folder = results.folder(name)
-        is_sampled = name in (DRIVERS, CONTRIBUTION_DRIVERS, *VARIED_ASSUMPTIONS)
+        is_sampled = name in (CONTRIBUTION_DRIVERS, *VARIED_ASSUMPTIONS)
         if (folder / LEDGER).is_file() and not is_sampled:
             runs = tuple(f"{each}/" for each in (*SHARD_FOLDERS, FAILURES))
             kept = [LEDGER, *(e for e in sorted(read_ledger(folder)) if "/" not in e or e.startswith(runs))]

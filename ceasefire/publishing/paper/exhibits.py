@@ -19,7 +19,6 @@ from analysis.formats.point_columns import Row
 from analysis.formats.table_files import JOIN, cell
 from analysis.formats.tables import Table, text_table
 from analysis.results import Results
-from analysis.wording.setting_words import setting_label
 from ceasefire.publishing.paper.calibration_table import calibration_table
 from ceasefire.publishing.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
 from ceasefire.publishing.paper.earlier_results import compare_findings
@@ -28,7 +27,6 @@ from ceasefire.publishing.paper.learning import learning_table
 from ceasefire.publishing.paper.paper_numbers import POSTERIOR
 from ceasefire.publishing.paper.plan import (
     ALL_ASSUMPTIONS,
-    DRIVERS,
     LEARNING,
     SIGNS,
     SOURCES,
@@ -38,7 +36,7 @@ from ceasefire.publishing.paper.plan import (
     PaperResults,
 )
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, INCENTIVES
-from ceasefire.publishing.paper.table_numbers import stored_drivers, validation_rows
+from ceasefire.publishing.paper.table_numbers import validation_rows
 from ceasefire.publishing.paper.wording import WORDING
 from environment.frameworks.framework import caveats, shipped
 from environment.frameworks.names import PLAN
@@ -50,7 +48,6 @@ from experiments.settings.scenario import UKRAINE_ACTS
 BY_POINT: Mapping[str, Any] = tomllib.loads((SOURCES / "tables.toml").read_text("utf-8"))
 PLAIN = (*EFFECT_COLUMNS, "attacks")
 """Quantities that are not printed in per cent."""
-MOST_DRIVERS = 12
 """The number of parameters listed in the table of sensitivity indices."""
 DIMENSIONLESS_UNITS = ("share", "ratio", "rate ratio", "shape")
 """Dimensionless units, which are not printed."""
@@ -277,19 +274,6 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
             SIGNS,
             text_table(("prediction", "expected", "violator", "difference", "verdict"), "lllll", rows),
         )
-    if results.is_stored(DRIVERS):
-        found = stored_drivers(results).rows.head(MOST_DRIVERS).to_dict("records")
-        rows = [
-            (
-                r["parameter"],
-                setting_label(r["parameter"]),
-                _between(r, "first"),
-                _between(r, "total"),
-                str(int(r["rank"])),
-            )
-            for r in found
-        ]
-        yield DRIVERS, text_table(("parameter", "meaning", "first order", "total", "rank"), "lpllr", rows)
 
 
 def claims_table(verdicts: Mapping[str, Verdict], numbers: Mapping[str, NamedEstimate]) -> Table:

@@ -40,7 +40,7 @@ PLAN_FILE = "paper.toml"
 RESULTS = "results/paper"
 """The default folder of the paper's results. A paper with fewer runs appends ``-RUNS``."""
 VALIDATION, SIGNS, TALKS = "validation", "signs", "commitment"
-DRIVERS, ALL_ASSUMPTIONS, LEARNING = "drivers", "all-assumptions", "learning"
+ALL_ASSUMPTIONS, LEARNING = "all-assumptions", "learning"
 SECOND_TALKS = "talks-second-seed"
 PRESSURE = "pressure"
 PRESSURE_CHECKS = ("pressure-second-seed", "pressure-halved")
@@ -63,7 +63,6 @@ OTHERS = (
     PRESSURE,
     *PRESSURE_CHECKS,
     *VARIED_TERMS.values(),
-    DRIVERS,
     CONTRIBUTION_DRIVERS,
     *VARIED_ASSUMPTIONS,
     LEARNING,

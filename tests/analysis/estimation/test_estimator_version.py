@@ -49,7 +49,7 @@ DIGESTS = {
         "events": -1351.609577576,
         "talks": -2769.332899350,
         "sampled_assumptions": -124.128676126,
-        "sensitivity_indices": 221.040765465,
+        "sensitivity_indices": 155.614851185,
         "validation": -1188.380867758,
     },
 }
@@ -233,7 +233,6 @@ def sensitivity_indices():
     a, b, c = np.stack([first, *crossed, second], axis=1).reshape(-1, len(keys)).T
     outputs = (3 * a + b * c)[:, None] + noise("outputs", (len(a), 4))
     yield sobol_indices(outputs, keys).table
-    yield sobol_indices(outputs, keys, within_rows=True).table
     yield sobol_indices(relative(outputs + 1, 6 + noise("control", outputs.shape)), keys).table
     steps = ["start", "+a", "-b", "+c"] * 20
     yield screening(elementary(outputs, steps, keys, levels=4), keys)

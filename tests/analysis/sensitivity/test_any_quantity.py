@@ -39,7 +39,7 @@ def simulated(function, rows, shared, own, runs=16, seed=1, second_order=False):
 
 def test_ishigamis_indices_are_recovered_from_under_shared_noise():
     values = simulated(ishigami, 8192, shared=100, own=3, runs=4, second_order=True)
-    found = sobol_indices(values, [*"abc"], True, resamples=2, within_rows=True)
+    found = sobol_indices(values, [*"abc"], True, resamples=2)
     table = found.table.sort_index()
     assert [*table["first"]] == pytest.approx([0.314, 0.442, 0], abs=0.04)
     assert [*table["total"]] == pytest.approx([0.558, 0.442, 0.244], abs=0.04)
@@ -48,16 +48,13 @@ def test_ishigamis_indices_are_recovered_from_under_shared_noise():
 
 
 @pytest.mark.slow
-def test_differences_within_rows_are_more_precise_and_their_intervals_cover():
-    def totals(within_rows):
-        samples = (simulated(linear, 64, shared=6, own=1, seed=seed) for seed in range(100))
-        tables = (
-            sobol_indices(each, [*"abc"], resamples=200, within_rows=within_rows).table for each in samples
-        )
-        return np.array([table.loc["a", ["total", "total_low", "total_high"]] for table in tables]).T
-
-    (values, lows, highs), (usual, *_) = totals(True), totals(False)
-    assert values.mean() == pytest.approx(0.8, abs=0.04) and values.std() < np.nanstd(usual) / 3
+def test_indices_are_precise_under_shared_noise_and_their_intervals_cover():
+    samples = (simulated(linear, 64, shared=6, own=1, seed=seed) for seed in range(100))
+    tables = (sobol_indices(each, [*"abc"], resamples=200).table for each in samples)
+    values, lows, highs = np.array(
+        [table.loc["a", ["total", "total_low", "total_high"]] for table in tables]
+    ).T
+    assert values.mean() == pytest.approx(0.8, abs=0.04) and values.std() < 0.15
     assert np.mean((lows <= 0.8) & (highs >= 0.8)) >= 0.88
 
 

@@ -1,14 +1,15 @@
-"""Indices of a noisy model: equal to SALib's without noise, unbiased by noise, their intervals of nominal coverage."""
+"""Indices of a noisy model: like SALib's without noise, unbiased by noise, their intervals of nominal coverage."""
 
 from __future__ import annotations
 
 import numpy as np
+import pandas as pd
 import pytest
 from SALib.analyze import morris
 from SALib.analyze import sobol as salib
 from SALib.sample import sobol as design
 
-from analysis.sensitivity.indices import SobolIndices, sobol_indices
+from analysis.sensitivity.indices import SobolIndices, reportable, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
 from experiments.designs.sampling import Sample, draw, unit_points
 
@@ -42,18 +43,38 @@ def column(found: SobolIndices, name: str) -> np.ndarray:
 
 
 @pytest.mark.parametrize("second", [False, True])
-def test_indices_without_noise_equal_those_of_salib(second):
-    x = design.sample(PROBLEM, 256, calc_second_order=second, seed=4)
+def test_indices_without_noise_agree_with_those_of_salib(second):
+    """The total indices have the same numerators. SALib estimates the variance and the other orders otherwise."""
+    x = design.sample(PROBLEM, 2048, calc_second_order=second, seed=4)
     y = ishigami(x)
-    theirs = salib.analyze(PROBLEM, y, calc_second_order=second, seed=1)
+    theirs = salib.analyze(PROBLEM, y, calc_second_order=second, num_resamples=2, seed=1)
     for form in (y[:, None], np.repeat(y[:, None], 4, axis=1)):
         ours = sobol_indices(form, KEYS, second, resamples=10)
-        np.testing.assert_allclose(column(ours, "first"), theirs["S1"], rtol=0, atol=1e-12)
-        np.testing.assert_allclose(column(ours, "total"), theirs["ST"], rtol=0, atol=1e-12)
+        ratios = column(ours, "total") / theirs["ST"]
+        np.testing.assert_allclose(ratios, ratios[0], rtol=1e-12)
+        assert ratios[0] == pytest.approx(1, abs=0.01)
+        np.testing.assert_allclose(column(ours, "first"), theirs["S1"], rtol=0, atol=0.015)
         if second:
             pairs = [theirs["S2"][0, 1], theirs["S2"][0, 2], theirs["S2"][1, 2]]
-            np.testing.assert_allclose(ours.pairs["share"], pairs, rtol=0, atol=1e-12)
+            np.testing.assert_allclose(ours.pairs["share"], pairs, rtol=0, atol=0.025)
             assert (ours.pairs["first"] + ours.pairs["second"]).tolist() == ["x1x2", "x1x3", "x2x3"]
+
+
+@pytest.mark.slow
+def test_no_reported_index_exceeds_one_however_noisy_or_rare_the_output_is():
+    rng = np.random.default_rng(10)
+    largest_estimates, reported = [], []
+    for rows in rng.choice([4, 16, 64], 60):
+        signal = ishigami(random_rows(rows, rng))[:, None]
+        rare_noise = rng.standard_cauchy((len(signal), 4)) * (rng.random((len(signal), 4)) < 0.1)
+        found = sobol_indices(signal + 10 ** rng.uniform(-1, 1.5) * rare_noise, KEYS, resamples=100)
+        largest_estimates.append(found.table["total"].max())
+        reported.append(reportable(found).table.filter(regex="^(first|total|interaction)"))
+    table = pd.concat(reported)
+    assert np.nanmax(largest_estimates) > 3
+    assert table.max(axis=None) <= 1
+    assert 0.3 < table["total"].notna().mean() < 0.9
+    assert not (table["total_low"] == table["total_high"]).any()
 
 
 @pytest.mark.slow
