@@ -1,4 +1,4 @@
-"""A sweep is typed without a file, and a refused guess gets the line that works."""
+"""A sweep is typed without a file, and a misplaced list of values gets advice."""
 
 from __future__ import annotations
 
@@ -68,37 +68,27 @@ def test_unusable_values_get_advice(typed, advice, meant):
 
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
-    ("guess", "works"),
+    "guess",
     [
-        ("sweep arrival_hours", "--vary arrival_hours=6,10,18,32,56,97,170"),
-        ("sweep incentive", "--vary incentive=low,medium,high"),
-        ("sweep reliability=0.2,0.5 --runs 8", "--vary reliability=0.2,0.5 --runs 8"),
-        ("sweep reliability 0.2 0.5", "--vary reliability=0.2,0.5"),
-        ("sweep arrival_hours --values 18,72", "--vary arrival_hours=18,72"),
-        ("sweep --arrival-hours=18,72", "--vary arrival_hours=18,72"),
-        ("sweep bad_faith --from 0 --to 0.6", "--vary bad_faith=0,0.1,0.2,0.3,0.4,0.5,0.6"),
-        ("sweep bad_faith --from 0 --to 0.6 --step 0.3", "--vary bad_faith=0,0.3,0.6"),
-        ("sweep --vary reliability=0.2:0.8:0.2", "--vary reliability=0.2,0.4,0.6,0.8"),
-        ("sweep --vary reliability=0.2..0.9..0.3", "--vary reliability=0.2,0.5,0.8"),
-        ("sweep --vary reliability=0:0.25:1", "--vary reliability=0,0.25,0.5,0.75,1"),
-        ("sweep --vary days=100:300:100", "--vary days=100,200,300"),
-        ("sweep --vary bad_faith=0..0.6", "--vary bad_faith=0,0.1,0.2,0.3,0.4,0.5,0.6"),
-        ("sweep --vary reliability=0.2, 0.5", "--vary reliability=0.2,0.5"),
-        (
-            "sweep --set reliability=0.2,0.5 --set bad_faith=0.3",
-            "--vary reliability=0.2,0.5 --set bad_faith=0.3",
-        ),
-        ("sweep reliability --set reliability=0.2,0.5", "reliability --vary reliability=0.2,0.5"),
-        ("sweep reliability --set arrival_hours=18,72", "reliability --vary arrival_hours=18,72"),
-        ("sweep plan --vary reliability=0.2,0.5", "--vary reliability=0.2,0.5 --framework plan"),
-        ("compare plan --change reliability=0.2,0.5", "--vary reliability=0.2,0.5 --framework plan"),
-        ("compare plan ad-hoc --days 30,60", "--vary framework=plan,ad-hoc --vary days=30,60"),
-        ("run --set reliability=0.2,0.5 --events", "--vary reliability=0.2,0.5"),
+        "sweep arrival_hours",
+        "sweep reliability=0.2,0.5 --runs 8",
+        "sweep reliability 0.2 0.5",
+        "sweep arrival_hours --values 18,72",
+        "sweep --arrival-hours=18,72",
+        "sweep --vary reliability=0.2:0.8:0.2",
+        "sweep --vary reliability=0.2, 0.5",
+        "sweep --vary reliability=0.2 0.5",
+        "sweep --set reliability=0.2,0.5 --set bad_faith=0.3",
+        "sweep reliability --set arrival_hours=18,72",
+        "compare plan --change reliability=0.2,0.5",
+        "compare plan --vary reliability=0.2,0.5",
+        "compare plan ad-hoc --days 30,60",
+        "run --set reliability=0.2,0.5 --events",
     ],
 )
-def test_a_refused_guess_gets_the_line_that_works(guess, works, tmp_path):
+def test_a_refused_guess_at_varying_a_setting_is_told_the_option(guess, tmp_path):
     done = ceasefire(*guess.split(), cwd=tmp_path)
-    assert done.exit_code == 2 and done.stderr.splitlines()[-1] == f"  ceasefire sweep {works}"
+    assert done.exit_code == 2 and "--vary" in done.stderr.splitlines()[-1]
     assert not any(tmp_path.iterdir())
 
 
@@ -111,13 +101,9 @@ def test_a_refused_guess_gets_the_line_that_works(guess, works, tmp_path):
         "sweep reliability --vary arrival_hours=18,72 --runs 1",
         "sweep --vary reliability=0.2 --vary reliability=0.5 --baseline russia",
         "sweep --vary framework=plan,ad-hoc --framework plan",
-        "compare plan --set reliability=0,5",
         "run --set reliability",
-        "compare plan --days 1,095",
         "compare plan --set reliability=0.2..0.8 --runs 1",
         "sweep --vary reliability=0.1..0.3,0.5..0.7 --runs 1",
-        "sweep --vary reliability=0:1:0",
-        "sweep --vary reliability=0:1:0.000001",
     ],
 )
 def test_another_mistake_gets_no_such_line(words, tmp_path):

@@ -1,4 +1,4 @@
-"""Click commands that suggest a sweep for a refused guess, and that list their everyday options first."""
+"""Click commands that suggest a sweep when they refuse a list of values, and that list their everyday options first."""
 
 from __future__ import annotations
 
@@ -12,8 +12,12 @@ EVERYDAY = (
     "--vary", "--change", "--assumptions", "--quantity", "--baseline", "--set", "--framework", "--scenario", "--days",
     "--runs", "--out", "--resume",
 )  # fmt: skip
-TYPED = "ceasefire.typed"
-"""The key under which a context keeps the words that followed the command."""
+ADVICE = "ceasefire.advice"
+"""The key under which a context keeps the line that follows a refusal."""
+SWEEP = "To compare several values, use: ceasefire sweep --vary KEY=VALUE,VALUE,..."
+SEVERAL = re.compile(r"\d[,:; ]\.?\d")
+VARIED = re.compile(r"--vary[ =][^\s:;]+(?!\S)(?! \.?\d)")
+"""Matches a list of values in its proper place and form."""
 SPLIT_NUMBER = re.compile(r"\b(\w+)=(?:\S*[,.])?\d{1,3}(?:\n\d{3}\b\S*)+")
 """Matches a setting whose number continues in the next words, in a text with one word on each line."""
 
@@ -31,45 +35,29 @@ def refuse_split_size(words: Sequence[str], ctx: click.Context) -> None:
 
 
 class SuggestingCommand(click.Command):
-    """A command that adds the line that works when it refuses a guess at varying a setting."""
+    """A command that says how to vary a setting when it refuses a line with a misplaced list of values."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        """Parse the command line, and add any suggestion to a usage error."""
-        ctx.meta[TYPED] = [*args]
-        refuse_split_size(list(map(str, args)), ctx)
+        """Parse the command line, and add any advice to a usage error."""
+        words = list(map(str, args))
+        refuse_split_size(words, ctx)
+        line = VARIED.sub("", " ".join(words)) if self.name == "sweep" else " ".join(words)
+        ctx.meta[ADVICE] = SWEEP if SEVERAL.search(line) else ""
         try:
             return super().parse_args(ctx, args)
         except click.UsageError as error:
-            raise self._with_suggestion(error, ctx) from None
+            if not ctx.meta[ADVICE]:
+                raise
+            raise click.UsageError(f"{error.format_message()}\n{ctx.meta[ADVICE]}", ctx) from None
 
     def invoke(self, ctx: click.Context) -> Any:
-        """Run the command, and print any suggestion after the message about bad input."""
+        """Run the command, and print any advice after the message about bad input."""
         try:
             return super().invoke(ctx)
-        except click.UsageError as error:
-            raise self._with_suggestion(error, ctx) from None
         except SystemExit as stop:
-            # An unreadable file is no guess, and looking for a suggestion would load the model's settings.
-            is_unreadable = getattr(stop.__context__, "field", "") == "file"
-            if (
-                stop.code == click.UsageError.exit_code
-                and not is_unreadable
-                and (suggestion := self._suggestion(ctx))
-            ):
-                click.echo(suggestion, err=True)
+            if stop.code == click.UsageError.exit_code and ctx.meta[ADVICE]:
+                click.echo(ctx.meta[ADVICE], err=True)
             raise
-
-    def _with_suggestion(self, error: click.UsageError, ctx: click.Context) -> click.UsageError:
-        suggestion = self._suggestion(ctx)
-        return click.UsageError(f"{error.format_message()}\n{suggestion}", ctx) if suggestion else error
-
-    def _suggestion(self, ctx: click.Context) -> str:
-        from ceasefire.commands.guesses import intended_sweep
-
-        group = ctx.find_root().command
-        sweep = group.commands.get("sweep", self) if isinstance(group, click.Group) else self
-        line = intended_sweep(ctx.meta[TYPED], self, sweep)
-        return f"To compare several values, use:\n  {line}" if line else ""
 
 
 class StudyCommand(SuggestingCommand):
