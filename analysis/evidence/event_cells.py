@@ -6,7 +6,7 @@ import math
 import re
 from collections.abc import Iterable, Sequence
 from itertools import islice
-from typing import Any
+from typing import Any, Literal
 from unicodedata import normalize
 
 import numpy as np
@@ -37,7 +37,10 @@ TIME = (
     r"|[+-]\d\d:\d\d$|(?:\+|\s-)[01]\d[034][05]$"
 )
 """Pattern for a time of day and its zone, which are removed so that the date stays as written."""
-SERIALS = {r"[34]\d{4}(?:\.\d+)?": ("1899-12-30", "D"), r"1\d{12}": ("1970-01-01", "ms")}
+SERIALS: dict[str, tuple[str, Literal["D", "ms"]]] = {
+    r"[34]\d{4}(?:\.\d+)?": ("1899-12-30", "D"),
+    r"1\d{12}": ("1970-01-01", "ms"),
+}
 """Patterns for numeric dates (Excel, pandas JSON), each with its epoch and unit."""
 DAY_AND_MONTH = r"^\D*(?P<first>\d\d?)(?P<mark>[-/.])\s*(?P<second>\d\d?)[-/.]\s*\d\d"
 """Pattern for a date that starts with its day and month as numbers, in either order."""
