@@ -81,7 +81,7 @@ class ChoiceWords(LevelWords):
         return bool(factor.axis and label.setback) and (effect.end < effect.start) == bool(label.remedy)
 
     def _between(self, effect: Effect, old: Place, new: Place) -> Effect:
-        return effect._replace(change=self._factorial.contrast([new], [old]).corrected(effect.comparisons))
+        return effect._replace(change=self._factorial.simultaneous([new], [old], effect.comparisons))
 
     def _recovery(self, setback: Effect, origin: Place, harmed: Place, remedied: Place) -> str:
         """Return how far a remedy makes up for a setback from the `origin`, as a verb."""

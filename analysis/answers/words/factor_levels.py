@@ -118,8 +118,8 @@ class FactorLevels(LevelWords):
             if is_pair and shown.change.value * (self._means[effect.end] - self._means[effect.start]) >= 0:
                 return shown if effect.start == start else reverse(shown)
         leading = self._effects[0]
-        change = self._factorial.contrast([self._places[end]], [self._places[start]])
-        change = change.corrected(leading.comparisons).times(self._sign)
+        change = self._factorial.simultaneous([self._places[end]], [self._places[start]], leading.comparisons)
+        change = change.times(self._sign)
         return leading._replace(means=self._means, start=start, end=end, change=change, turn=None)
 
     @cached_property

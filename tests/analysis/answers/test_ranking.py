@@ -2,6 +2,7 @@
 
 import re
 
+import numpy as np
 import pytest
 from matplotlib.figure import Figure
 
@@ -44,6 +45,21 @@ def test_a_loss_that_is_clear_alone_is_noise_among_many_cases():
     many = ranked("losses", {f"state {k}": (20, 20, 30.0) for k in range(20)} | loss)
     assert not many.summary()["clear"].any() and many.summary().index[1] == "Netherlands"
     assert len(many.summary()) - len(many.answer().rows) == 7
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(3))
+def test_a_change_has_the_same_interval_and_verdict_in_the_ranking_and_in_about(seed):
+    random = np.random.default_rng(seed)
+    most_changed = random.choice([4, 8, 40], 13)
+    cases = {f"case {k}": (*random.integers(most, size=2), 30.0) for k, most in enumerate(most_changed)}
+    results = ranked("gains", cases | {"five runs": (5, 0, 30.0)})
+    ranking = results.summary().drop("as agreed")
+    for answer in (results.about("survival"), results.about("survival", "monitoring only")):
+        effects = answer.main_effects(by_case=True).set_index("end").loc[ranking.index]
+        assert [*effects["clear"]] == [*ranking["clear"]]
+        assert [*effects["low"]] == pytest.approx([*ranking["change_low"]])
+        assert [*effects["high"]] == pytest.approx([*ranking["change_high"]])
 
 
 def test_the_study_and_the_reference_page_list_every_partner():
