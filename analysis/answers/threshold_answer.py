@@ -43,7 +43,7 @@ from experiments.designs.study_model import DEFAULT, Target
 from experiments.settings.headcounts import HEADCOUNTS
 from experiments.settings.labels import label_of
 from experiments.settings.plain_names import ARRIVAL, expanded
-from experiments.settings.table import spec_of
+from experiments.settings.table import is_unset, spec_of
 from experiments.settings.what_ifs import is_what_if
 
 HEAD_LETTERS = 24
@@ -145,6 +145,7 @@ class ThresholdAnswer(MainTable):
         """The value of the setting at each design point other than `rival`, in ascending order."""
         rows = self._grid if self.rival is None else self._grid[: self.rival]
         values = {point: float(row[self.setting]) for point, row in enumerate(rows)}
+        values = {point: value for point, value in values.items() if not is_unset(self.setting, value)}
         ascending_points = sorted(values, key=lambda point: values[point])
         return {point: values[point] for point in ascending_points}
 

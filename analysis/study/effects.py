@@ -180,7 +180,8 @@ class EffectAnalyses(StudyRuns):
         >>> results.slopes()["parameter"].tolist()
         ['reliability']
         """
-        return effect_slopes(self.panel(outcome), self._outcome(outcome))
+        slopes = effect_slopes(self.panel(outcome), self._outcome(outcome))
+        return slopes[slopes["parameter"].isin(self.study.scales())].reset_index(drop=True)
 
     def interactions(self, outcome: str | None = None) -> pd.DataFrame:
         """Estimate interactions between swept parameters as differences in differences of the effect.
@@ -254,7 +255,10 @@ class EffectAnalyses(StudyRuns):
                 raise BadInput("outcome", outcome, ", ".join(known), nearest=nearest(outcome, known))
         names = (ATTACKS, self.outcomes[0]) if outcome is None else (outcome,)
         runs = self.core_runs if outcome is None or outcome in self.outcomes else self.runs
-        return reach_table(response_curves(runs, self.parameters, names, self.study.loss()), target)
+        curves, scales = response_curves(runs, self.parameters, names, self.study.loss()), self.study.scales()
+        return reach_table(
+            ((labels, curve) for labels, curve in curves if labels["parameter"] in scales), target
+        )
 
     @plain_arguments
     def precision(self, width: float = 0.05, outcome: str | None = None) -> pd.DataFrame:

@@ -159,6 +159,16 @@ def spec_of(key: str) -> Spec | None:
     return schema().get(key) or plain_specs().get(key) or what_if_keys.spec_of(key)
 
 
+def is_unset(name: str, value: object) -> bool:
+    """Return whether a value is the one that a setting declares to mean "not set", which is no amount.
+
+    >>> is_unset("believed_reliability", -1), is_unset("believed_reliability", 0.5)
+    (True, False)
+    """
+    spec = spec_of(key_of(name))
+    return spec is not None and spec.unset is not None and value == spec.unset
+
+
 def bounds_of(name: str) -> Bounds | None:
     """Return the bounds of a numeric setting, or None for a switch and for any other name."""
     row = setting(name)

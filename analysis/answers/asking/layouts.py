@@ -172,7 +172,8 @@ def _factor(facts: StudyFacts, key: str) -> Factor:
     reference = study.answer.reference if study.answer else None
     has_reference = key == reference
     values = list(points)
-    is_scale = _is_scale(setting, values)
+    are_worded_as_numbers = all(_has_digit(value_words(setting, value)) for value in values)  # unlike "none"
+    is_scale = key in study.scales() and are_worded_as_numbers
     if is_scale and not has_reference:
         values.sort()
     if key == "framework":
@@ -263,11 +264,6 @@ def _with_own_labels(facts: StudyFacts, plain: Factor) -> Factor:
     opening = "for" if len(named_keys) == 1 else f"with {plain.head}"
     phrases = [f"{opening} “{label}”" for label in plain.labels]
     return replace(plain, phrases=phrases, has_own_labels=True)
-
-
-def _is_scale(setting: str, values: Sequence[Any]) -> bool:
-    """Return whether values are amounts. A number that stands for a word, such as "never", is not."""
-    return all(type(value) in (int, float) and _has_digit(value_words(setting, value)) for value in values)
 
 
 def _has_digit(text: str) -> bool:
