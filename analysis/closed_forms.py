@@ -16,7 +16,7 @@ import dataclasses
 import itertools
 import math
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import cache, partial
 from typing import TYPE_CHECKING, Any, cast
 
@@ -36,7 +36,6 @@ from environment.parties import AT_START, CAME, COMING, WILL_NOT, Situation
 from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import delivery_probabilities, live_run
-from experiments.running.progress import if_long
 from experiments.settings.scenario import OF_REPUTATION, Scenario, refuse_reputation
 from experiments.settings.what_if_checks import refuse_what_ifs
 from experiments.settings.what_ifs import is_what_if
@@ -294,7 +293,7 @@ def threshold_sentence(scenario: Scenario, threshold: float | None) -> str:
     )
 
 
-MOST_MAPPED = 400  # largest two-parameter grid for which thresholds are computed
+MOST_CHECKED = 400  # design points that are checked for settings without a closed form
 
 
 @dataclass(frozen=True)
@@ -307,14 +306,11 @@ class ClosedForms:
         The reliability threshold, if the study varies only reliability, and a sentence that reports it.
     strengths
         Each tier's response probability, by design point.
-    thresholds
-        The threshold at each design point, if the study varies reliability and one other parameter.
     """
 
     threshold: float | None
     strengths: Mapping[int, tuple[float, ...]]
     sentence: str = ""
-    thresholds: Mapping[int, float | None] = field(default_factory=dict)
 
     def second_tier(self, study: Study) -> list[tuple[float, float]]:
         """Return pairs of reliability and the second tier's response probability, for a sweep over reliability."""
@@ -363,33 +359,14 @@ def closed_forms(study: Study, scenarios: Sequence[Scenario]) -> ClosedForms:
         return ClosedForms(None, strengths, sentence)
     # One threshold can be stated only where nothing but reliability changes it from row to row.
     if study.varied() != (RELIABILITY,):
-        return ClosedForms(None, strengths, thresholds=map_thresholds(study, scenarios))
+        return ClosedForms(None, strengths)
     threshold = reliability_threshold(scenarios[0])
     return ClosedForms(threshold, strengths, threshold_sentence(scenarios[0], threshold))
 
 
 def _has_closed_form(scenarios: Sequence[Scenario]) -> bool:
-    for scenario in itertools.islice(scenarios, MOST_MAPPED):
+    for scenario in itertools.islice(scenarios, MOST_CHECKED):
         has_reputation = any(scenario.values[key] != schema()[key].value for key in OF_REPUTATION)
         if has_reputation or any(map(is_what_if, scenario.values)):
             return False
     return True
-
-
-def map_thresholds(study: Study, scenarios: Sequence[Scenario]) -> dict[int, float | None]:
-    """Return the reliability threshold at each point of a grid over reliability and one other parameter.
-
-    It does not depend on the point's own reliability, so it is solved once for each value of the other.
-    """
-    varied = study.varied()
-    if RELIABILITY not in varied or len(varied) != 2 or study.size() > MOST_MAPPED:
-        return {}
-    other_parameter = varied[1] if varied[0] == RELIABILITY else varied[0]
-    other_values = [repr(row[other_parameter]) for row in study.rows()]
-    point_by_value = {value: point for point, value in enumerate(other_values)}
-    thresholds: dict[str, float | None] = {}
-    previous_threshold: float | None = None
-    for value, point in if_long(point_by_value.items(), "solving thresholds", "threshold", many=4):
-        thresholds[value] = reliability_threshold(scenarios[point], guess=previous_threshold)
-        previous_threshold = thresholds[value]
-    return {point: thresholds[value] for point, value in enumerate(other_values)}

@@ -1,4 +1,4 @@
-"""The tables that ``ceasefire effects`` prints on request, one for each question.
+"""The sections that ``ceasefire effects`` and ``--all`` print on request, each a table for one question.
 
 Titles, notes and columns are in effect_sections.toml; `analysis.results.Results` has the numbers.
 """
@@ -17,24 +17,23 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answers.words.totals import outcome_note
-from analysis.documents.printed_sweep import (
-    headline_note,
-)
 from analysis.effects.contrasts import CONTROL, MOST_POINTS, PAIRS
-from analysis.effects.deterrence import as_improvements, has_parts
+from analysis.effects.deterrence import PARTS, as_improvements, has_parts
 from analysis.effects.heterogeneity import MOST_PERMUTED
-from analysis.effects.reach_text import describe_target, reach_sentence
+from analysis.effects.reach_text import HALF, describe_target, reach_sentence
+from analysis.effects.study_tables import headline_view
 from analysis.estimation.estimate_table import ATTACKS, CALIBRATED
 from analysis.estimation.estimates import CONFIDENCE, FEW
 from analysis.estimation.quantities import HEADLINE, HOLDS, QUANTITIES
 from analysis.estimation.quantity_text import describe_period, format_measure
 from analysis.estimation.reported import ENDS
-from analysis.formats.point_columns import Row
+from analysis.formats.point_columns import Row, joined, with_parameters
 from analysis.formats.table_files import cell
 from analysis.formats.tables import Columns, Table, json_rows, narrow_head
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
 from analysis.wording.labels import SHORT_NAMES, improvement_sign, incentive_level
 from environment.support.formatting import MISSING, filled, fixed, format_points, typeset
+from experiments.designs.design import OBSERVE_ONLY
 from experiments.settings.plain_names import INCENTIVE, PLAIN_LEVELS, VIOLATOR
 
 if TYPE_CHECKING:
@@ -44,6 +43,8 @@ if TYPE_CHECKING:
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 WITHOUT_OUTCOME = ("headline", "differences", "survival", "hazards")
 """The sections that do not depend on the chosen outcome."""
+WIDTH = 0.05
+"""The default width of interval for which the required number of runs is reported."""
 SMALL = 0.001
 """Smaller p-values are printed as ``< 0.001``."""
 MOST_ROWS = 40
@@ -76,8 +77,11 @@ class Section:
         """Return the heading, the note and the table's first rows as plain text."""
         table = Table.by_row(self.frame.head(MOST_ROWS), self.columns).text()
         more = max(0, len(self.frame) - MOST_ROWS)
-        left_out = f"\n... and {more} more rows; --format json and --out have them all." if more else ""
-        return f"{self.title.upper()}\n{self.note}\n\n{table}{left_out}"
+        left_out = (
+            f"\n... and {more} more rows; `ceasefire effects DIR --out` writes them all." if more else ""
+        )
+        note = "\n".join(map(filled, self.note.splitlines()))
+        return f"{self.title.upper()}\n{note}\n\n{table}{left_out}"
 
     def records(self) -> list[dict[str, Any]]:
         """Return all rows as dictionaries for JSON, with None for missing values."""
@@ -85,7 +89,11 @@ class Section:
 
 
 def build_sections(
-    results: Results, names: Iterable[str], outcome: str | None, width: float, target: float
+    results: Results,
+    names: Iterable[str],
+    outcome: str | None = None,
+    width: float = WIDTH,
+    target: float = HALF,
 ) -> list[Section]:
     """Compute and return the named tables of ``ceasefire effects``, omitting empty ones.
 
@@ -99,13 +107,14 @@ def build_sections(
         The relative improvement that the table ``reach`` looks for.
     """
     measured = outcome or results.outcomes[0]
+    effects = results.effects(measured)
     frames: Mapping[str, Callable[[], pd.DataFrame]] = {
         "reach": lambda: results.reach(target, outcome),
-        "headline": lambda: results.headline() if outcome is None else pd.DataFrame(),
-        "differences": lambda: results.differences() if outcome is None else pd.DataFrame(),
+        "headline": lambda: with_parameters(headline_view(results.tables), results.study),
+        "differences": results.differences,
         "contrasts": lambda: results.contrasts(CONTROL, measured),
         "pairs": lambda: results.contrasts(PAIRS, measured),
-        "parts": lambda: _parts(results) if measured == results.outcomes[0] else pd.DataFrame(),
+        "parts": lambda: as_improvements(effects),
         "same": lambda: _homogeneity(results, measured),
         "along": lambda: results.slopes(measured),
         "interactions": lambda: results.interactions(measured),
@@ -116,8 +125,7 @@ def build_sections(
     }
     sign = improvement_sign(measured)
     blanks: dict[str, Any] = {
-        "outcome": measured,
-        "change": "fall" if sign > 0 else "rise",
+        **_outcome_blanks(measured),
         "width": width,
         "by": describe_target(target),
         "until": "the last day of each arm"
@@ -135,7 +143,7 @@ def build_sections(
     # A section has its own note on what the effect means, and may reverse its sign.
     made = ((name, frames[name]().drop(columns="effect_label", errors="ignore")) for name in names)
     sections = [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
-    caution = filled(outcome_note(results.wording, results.effects(measured))) if sections else ""
+    caution = outcome_note(results.wording, effects)
     return [
         replace(each, note=f"{each.note}\n{caution}")
         if caution and each.name not in WITHOUT_OUTCOME
@@ -144,14 +152,19 @@ def build_sections(
     ]
 
 
+def parts_section(effects: pd.DataFrame, outcome: str) -> Section:
+    """Return the section ``parts`` for the rows of a table of effects that are about one outcome."""
+    rows = as_improvements(joined(effects[effects["outcome"] == outcome]))
+    return _section("parts", rows, improvement_sign(outcome), _outcome_blanks(outcome))
+
+
+def _outcome_blanks(outcome: str) -> dict[str, Any]:
+    return {"outcome": outcome, "change": "fall" if improvement_sign(outcome) > 0 else "rise"}
+
+
 def _homogeneity(results: Results, outcome: str) -> pd.DataFrame:
     tested = results.homogeneity_test(outcome)
     return pd.DataFrame([vars(tested)]) if len(results.panel(outcome)) > 1 else pd.DataFrame()
-
-
-def _parts(results: Results) -> pd.DataFrame:
-    table = results.effects()
-    return as_improvements(table[table["outcome"] == results.outcomes[0]]).reset_index(drop=True)
 
 
 def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any]) -> Section:
@@ -160,8 +173,10 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
     columns = {head: partial(_cell, column=column, sign=sign) for head, column in words["columns"].items()}
     if INCENTIVE in columns:
         columns[INCENTIVE] = lambda row: incentive_level(row[VIOLATOR], blanks["is_incentive_drawn"])
-    note = words.get("note") or headline_note(frame)
+    note = words["note"]
     if name == "headline":
+        if (frame["arm"] == OBSERVE_ONLY).sum() > frame["violator"].nunique():
+            note += words["baselines"]
         year = describe_period(float(frame["days"].max()))
         columns |= {
             narrow_head(each.head.format(year=year)): partial(format_measure, each)
@@ -183,6 +198,7 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
         note += words["limited"]
     elif name == "parts" and not has_parts(frame):
         note = words["not_split"]
+        columns = {head: column for head, column in columns.items() if head not in PARTS}
     return Section(name, words["title"].format(**blanks), note.format(**blanks), frame, columns)
 
 

@@ -39,7 +39,6 @@ from experiments.running.progress import if_long
 
 if TYPE_CHECKING:
     from analysis.estimation.arms import Runs
-    from experiments.designs.study import Study
 
 COLUMNS = (
     "framework",
@@ -222,17 +221,3 @@ def _time_and_risk(days: OutcomeEstimates, point: int) -> dict[str, float]:
         "days_low": gain.low,
         "days_high": gain.high,
     }
-
-
-def replications(study: Study, table: pd.DataFrame) -> int:
-    """Return the number of runs per design point, or the largest number if the study stopped by precision."""
-    return study.runs if study.precision is None else int(table["runs"].max())
-
-
-def replications_text(study: Study, table: pd.DataFrame) -> str:
-    """Format the number of runs per design point, as a range if the points differ in it."""
-    least = int(table["runs"].min())
-    most = replications(study, table)
-    if study.precision is None or least == most:
-        return str(most)
-    return f"{least} to {most}"

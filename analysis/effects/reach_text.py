@@ -6,12 +6,10 @@ import math
 from collections.abc import Mapping
 from typing import Any
 
-import pandas as pd
-
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NO_BASELINE, NOWHERE, TOO_FEW
 from analysis.estimation.quantities import COMMITMENTS_KEPT
 from analysis.estimation.reported import ENDS
-from analysis.wording.labels import RELIABILITY, describe_incentive, improvement_sign, outcome_subject
+from analysis.wording.labels import RELIABILITY, improvement_sign, outcome_subject
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import is_share, setting_name, tick_words
 from environment.support.formatting import estimated, format_points
@@ -80,12 +78,6 @@ def _threshold_clause(parameter: str, row: Mapping[Any, Any]) -> str:
 def describe_target(target: float) -> str:
     """Format a target share as ``by half`` or ``by 30%``."""
     return "by half" if math.isclose(target, HALF) else f"by {100 * target:g}%"
-
-
-def reach_lines(table: pd.DataFrame, drawn: bool = False) -> list[str]:
-    """Return one line per row, headed by its incentive to attack. Set `drawn` if the main incentive is calibrated."""
-    rows = table.to_dict("records")
-    return [f"- {describe_incentive(row['violator'], drawn)}: {reach_sentence(row)}" for row in rows]
 
 
 def _format_value(parameter: str, value: float) -> str:

@@ -13,7 +13,9 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.contrasts import p_values
-from analysis.effects.panel import Panel, build_panel, paired_estimates
+from analysis.effects.panel import Panel, build_panel, estimate_columns, matched, paired_estimates
+from analysis.estimation.estimate_table import EstimateTable
+from analysis.estimation.outcome_estimates import OutcomeEstimates
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import SMALL_RELATIVE, is_change
 from analysis.wording.labels import ZERO_BASELINE
@@ -38,15 +40,15 @@ def named_pair(study: Study) -> tuple[str, str] | None:
     return None
 
 
-def compare_alternatives(table: Panel, outcome: str) -> pd.DataFrame:
+def compare_alternatives(table: Panel, estimates: OutcomeEstimates) -> pd.DataFrame:
     """Estimate the effect of every case under every assumption, and judge whether each finding keeps its sign.
 
     Parameters
     ----------
     table
         The runs of a study of two named parameters, complete in every combination, in the order of the design.
-    outcome
-        The name of an outcome in the panel.
+    estimates
+        The estimates of an outcome in the panel.
 
     Returns
     -------
@@ -60,23 +62,27 @@ def compare_alternatives(table: Panel, outcome: str) -> pd.DataFrame:
     assumptions = list(dict.fromkeys(table.values[assumption_column].astype(str)))
     cases = list(dict.fromkeys(table.values[case_column].astype(str)))
     grid = _point_grid(table.values, assumptions, cases)
-    effect = paired_estimates(table, outcome)
-    low, high = effect.interval()
-    points = grid.ravel()
-    reference_case_points = np.repeat(grid[:, 0], len(cases))
-    reference_assumption_points = np.tile(grid[0], len(assumptions))
-    change = effect.difference(points, reference_case_points)
-    moved = effect.difference(points, reference_assumption_points)
+    places = grid.ravel()
+    reference_cases = np.repeat(grid[:, 0], len(cases))
+    reference_assumptions = np.tile(grid[0], len(assumptions))
+
+    def differences_from(references: NDArray[np.int64]) -> list[Estimate]:
+        pairs = zip(places, references, strict=True)
+        return [estimates.effect_between([table.points[one]], [table.points[other]]) for one, other in pairs]
+
+    effects = [estimates.effect(table.points[place]) for place in places]
+    moved = differences_from(reference_assumptions)
+    influences = paired_estimates(table, estimates.outcome).difference(places, reference_assumptions)
     data = {
         assumption_column: np.repeat(assumptions, len(cases)),
         case_column: np.tile(cases, len(assumptions)),
         "pairs": table.size,
-        "effect": effect.value[points],
-        "low": low[points],
-        "high": high[points],
-        **change.columns("change"),
-        **moved.columns("moved"),
-        "p_holm": p_values(moved)["p_holm"],
+        "effect": [effect.value for effect in effects],
+        "low": [effect.low for effect in effects],
+        "high": [effect.high for effect in effects],
+        **estimate_columns("change", differences_from(reference_cases)),
+        **estimate_columns("moved", moved),
+        "p_holm": p_values(matched(influences, moved))["p_holm"],
     }
     comparisons = pd.DataFrame(data)
     comparisons["finding"] = _verdicts(comparisons, grid.shape)
@@ -151,8 +157,9 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
     return lines
 
 
-def alternatives_table(study: Study, runs: pd.DataFrame) -> pd.DataFrame | None:
+def alternatives_table(study: Study, runs: pd.DataFrame, table: EstimateTable) -> pd.DataFrame | None:
     """Return `compare_alternatives` for a study's primary outcome; None unless it has alternative assumptions."""
     if named_pair(study) is None:
         return None
-    return compare_alternatives(build_panel(runs, study.varied(), study.outcomes), study.outcomes[0])
+    panel = build_panel(runs, study.varied(), study.outcomes)
+    return compare_alternatives(panel, OutcomeEstimates(table, study.outcomes[0]))

@@ -1,12 +1,11 @@
-"""Build the tables that a results folder publishes, as views of its estimates (`analysis.estimation.estimate_table`).
+"""Build the tables of a study as views of its estimates (`analysis.estimation.estimate_table`).
 
 Older results folders give only the quantities that their columns allow.
 """
 
 from __future__ import annotations
 
-import math
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from itertools import combinations, pairwise
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -19,14 +18,12 @@ from analysis.estimation.estimate_table import (
     UKRAINE_ALONE,
     EstimateTable,
 )
-from analysis.estimation.estimates import NOTHING, Estimate
+from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import has_quantity
 from analysis.estimation.outcome_estimates import OutcomeEstimates
-from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HEADLINE, HOLDS, WAR
+from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HEADLINE, HOLDS, WAR, WAR_BY
 from analysis.estimation.quantity_text import UNMEANT, describe_ceasefires
 from analysis.formats.point_columns import place_cells
-from analysis.formats.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
-from analysis.formats.released_keys import LIKELY_ROWS as LIKELY_ROWS
 from analysis.formats.table_files import cell
 from analysis.wording.labels import improvement_sign
 from environment.parameters import VIOLATORS
@@ -34,27 +31,18 @@ from experiments.designs.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.running.progress import if_long
 from experiments.settings.plain_names import PLAIN_LEVELS, expanded
 from experiments.settings.violators import LOSS, violator_at
-from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study
 
 
-def headline_rows(
-    runs: pd.DataFrame, parameters: Sequence[str], horizon: float | None = None, loss: float | None = None
-) -> pd.DataFrame:
-    """Estimate the main quantities at every design point and with monitoring only, by Russia's incentive to attack.
+def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
+    """Return the main quantities at every design point and with monitoring only, by Russia's incentive to attack.
 
     Parameters
     ----------
-    runs
-        The runs, as `experiments.storage.store.load` returns them.
-    parameters
-        The parameters varied.
-    horizon
-        The days simulated, needed only if no cease-fire of a design point reached the horizon.
-    loss
-        Value of `ladder.expanded_attack.loss` of the study, where it is not varied.
+    tables
+        A table of estimates for each incentive.
 
     Returns
     -------
@@ -62,17 +50,6 @@ def headline_rows(
         One row per arm: ``violator, point, baseline, days, arm, framework``, each parameter, ``runs``, and each
         quantity with ``_low`` and ``_high``. A baseline precedes the design points that are paired with it.
     """
-    main_violator, *other_violators = [incentive.violator for incentive in typed_arms(runs, loss)]
-    other_tables = {
-        violator: EstimateTable(runs, parameters, horizon=horizon, violator=violator)
-        for violator in other_violators
-    }
-    main_table = EstimateTable(runs, parameters, horizon=horizon)
-    return headline_view({main_violator: main_table, **other_tables})
-
-
-def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
-    """Return the rows of `headline_rows`, given a table of estimates for each incentive to attack."""
     rows: list[dict[str, Any]] = []
     for violator, estimates in tables.items():
         listed_baselines: set[int] = set()
@@ -125,13 +102,6 @@ def own_violator(loss: float | None) -> str:
     return violator_at(VIOLATORS["marginally"] if loss is None else loss)
 
 
-def rows_of_own_violator(table: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """Select the rows for the study's main incentive to attack, or all rows if the study sweeps the incentive."""
-    if table["violator"].nunique() == 1 or "violator" in study.varied() or LOSS in study.varied():
-        return table
-    return table[table["violator"] == own_violator(study.loss())]
-
-
 class IncentiveArms(NamedTuple):
     """The key of an incentive to attack, and the names of the two arms that were simulated with it."""
 
@@ -159,11 +129,6 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
     return row
 
 
-PAIRS = "runs_ukraine_acts"
-"""Name of the column with the number of runs that are paired with Ukraine alone."""
-COMPARED_QUANTITIES = (HOLDS, "attacks")
-
-
 def effect_columns(
     effects: pd.DataFrame, table: EstimateTable, neutral: tuple[str, ...] = ()
 ) -> pd.DataFrame:
@@ -189,28 +154,15 @@ def effect_columns(
     return columns + 0.0  # adding zero turns -0.0 into 0.0
 
 
-def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) -> pd.DataFrame:
-    """Return the columns for Ukraine alone and the partners' contribution from an existing table of estimates."""
-    names: list[str] = []
-    for key in COMPARED_QUANTITIES:
-        for suffix in (UKRAINE_ALONE_COLUMN, CONTRIBUTION_COLUMN):
-            names.extend(NOTHING.columns(key + suffix).keys())
-    names.append(PAIRS)
-    rows: dict[Any, dict[str, float]] = {}
-    main_rows = headline if headline.empty else rows_of_own_violator(headline, study)
-    for index, row in main_rows.to_dict("index").items():
-        point = row["point"]
-        if row["arm"] == FULL and point in table.points and UKRAINE_ALONE in table.points[point].arms:
-            rows[index] = {}
-            for key in COMPARED_QUANTITIES:
-                level_alone = table.get(key, point, arm=UKRAINE_ALONE)
-                contribution = table.get(key, point, baseline=UKRAINE_ALONE)
-                rows[index] |= level_alone.columns(key + UKRAINE_ALONE_COLUMN)
-                rows[index] |= contribution.columns(key + CONTRIBUTION_COLUMN)
-            rows[index][PAIRS] = table.get(HOLDS, point, baseline=UKRAINE_ALONE).runs
-    empty = dict.fromkeys(names, math.nan)
-    all_rows = [rows.get(index, empty) for index in headline.index]
-    return pd.DataFrame(all_rows, index=headline.index, columns=names)
+def ending_estimates(table: EstimateTable, point: int, arm: str = OWN) -> dict[str, Estimate]:
+    """Return the share of cease-fires that have survived at the horizon, and the share with each ending."""
+    keys = {
+        "survived": table.survival,
+        "collapse": "collapsed",
+        "abrogation": "renounced",
+        "direct_war": WAR_BY,
+    }
+    return {ending: table.get(key, point, arm=arm) for ending, key in keys.items()}
 
 
 def append_columns(table: pd.DataFrame, more: pd.DataFrame) -> pd.DataFrame:
@@ -241,20 +193,3 @@ def differences_view(table: EstimateTable, study: Study) -> pd.DataFrame:
             row |= {"quantity": key, **estimate.columns("difference")}
             rows.append(row | {"likely_low": estimate.p05, "likely_high": estimate.p95})
     return pd.DataFrame(rows, columns=COLUMNS)
-
-
-def likely_view(table: EstimateTable) -> pd.DataFrame:
-    """Return `likely_table` for a table of estimates over the calibrated parameter sets."""
-    means = []
-    for point, design_point in table.points.items():
-        for name, (key, baseline, arm) in LIKELY_ROWS.items():
-            estimate = table.get(key, point, baseline, arm)
-            parameter_sets = set(design_point.arms[OWN].runs[PARAMETER_SET])
-            means.append((point, name, estimate, len(parameter_sets)))
-    return likely_table(means)
-
-
-def likely_table(means: Iterable[tuple[int, str, Estimate, int]]) -> pd.DataFrame:
-    """Return a table of posterior means, given each one's design point, key, estimate and number of parameter sets."""
-    rows = [(point, key, mean.value, mean.p05, mean.p95, sets) for point, key, mean, sets in means]
-    return pd.DataFrame(rows, columns=["point", "quantity", "best", "likely_low", "likely_high", "draws"])

@@ -24,7 +24,7 @@ from analysis.estimation.estimates import (
     survival_share,
 )
 from analysis.estimation.even_spread import error_factor
-from analysis.estimation.quantities import BY_PREFERENCE, COMMITMENTS_KEPT, HEADLINE, QUANTITIES
+from analysis.estimation.quantities import BY_PREFERENCE
 from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.valuation_error import with_valuation_error
 
@@ -92,17 +92,6 @@ def _bounded_rate(quantity: Quantity, numerators: Floats, denominators: Floats, 
     if quantity.percent:
         return replace(level, high=min(level.high, 1.0))
     return level
-
-
-def headline_estimates(arm: Arm) -> dict[str, Estimate]:
-    """Estimate the main quantities and the share of commitments kept, skipping those whose columns are missing."""
-    if not len(arm):
-        return {}
-    estimates = {}
-    for quantity in (*HEADLINE, QUANTITIES[COMMITMENTS_KEPT]):
-        if not quantity.lacking(arm):
-            estimates[quantity.key] = estimate(quantity, arm)
-    return estimates
 
 
 def estimate_change(quantity: Quantity, after: Arm, before: Arm, comparisons: int = 1) -> Estimate:

@@ -12,7 +12,7 @@ from matplotlib.figure import Figure
 
 from analysis.figures.colours import GREY, PURPLE, Colour
 from analysis.figures.frame import captioned, house_style, in_percent, plain
-from analysis.figures.sweep import framework_titles
+from analysis.formats.point_columns import point_titles
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study
@@ -46,8 +46,9 @@ def draw_front(
     dict
         ``front.svg`` and ``front.png`` as bytes.
     """
-    if names == "framework":
-        table = table.assign(label=framework_titles(table["label"], table["point"], study))
+    if names == "framework" and study is not None:
+        titles = point_titles(study)
+        table = table.assign(label=[titles[point] for point in table["point"]])
     with house_style():
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
         axes = figure.subplots()

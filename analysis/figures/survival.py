@@ -14,7 +14,6 @@ from matplotlib.ticker import LogLocator, NullFormatter
 
 from analysis.figures.colours import BLACK, GREY, PURPLE, Colour
 from analysis.figures.frame import arm_lines, captioned, house_style, in_percent, label_ends, panels, plain
-from analysis.figures.sweep import ACROSS, MOST_PANELS
 from analysis.survival.curves import CAUSES, TITLES
 from environment.support.formatting import estimated, fixed, format_points
 
@@ -23,6 +22,8 @@ if TYPE_CHECKING:
 
     from analysis.survival.curves import Curve
 
+MOST_PANELS = 12
+ACROSS = 4  # panels side by side
 ENDINGS = dict(zip(CAUSES, (PURPLE, BLACK, Colour.HARM), strict=True))
 """Colour of each ending."""
 HATCHES = dict(zip(CAUSES, ("", "....", "////"), strict=True))
@@ -41,7 +42,7 @@ def draw_endings(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dict[
     Parameters
     ----------
     arms
-        Curves by cause, by the words for the arm; at most `analysis.figures.sweep.MOST_PANELS`.
+        Curves by cause, by the words for the arm; at most `MOST_PANELS`.
     caption
         The text below the figure, such as the number of runs, the kind of interval and the seed.
 

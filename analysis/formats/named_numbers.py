@@ -85,7 +85,9 @@ class NamedEstimate(Estimate):
 
     @property
     def text(self) -> str:
-        """The value as it is printed."""
+        """The value as it is printed. A whole number, such as a seed, keeps every digit."""
+        if isinstance(self.value, int) and not self.digits:
+            return str(self.value)
         return fixed(self.value, self.digits)
 
     @property

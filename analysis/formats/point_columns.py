@@ -7,13 +7,14 @@ and `places` reads both.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
 from analysis.formats.table_files import JOIN, cell
-from analysis.wording.labels import describe_value
+from analysis.wording.labels import describe_value, framework_title
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study
@@ -112,3 +113,15 @@ def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     return pd.concat(
         [table, *(frame[frame.columns.difference(table.columns, sort=False)] for frame in more)], axis=1
     )
+
+
+def point_titles(study: Study) -> list[str]:
+    """Return each design point's framework title, adding the name where two frameworks share a title."""
+    points = [study.settings_at(row) for row in study.rows()]
+    names = [framework for framework, _ in points]
+    titles = {name: framework_title(name, study) for name in dict.fromkeys(names)}
+    counts = Counter(titles.values())
+    for name, title in titles.items():
+        if counts[title] > 1:
+            titles[name] = f"{title} ({own_name(name, study)})"
+    return [titles[name] for name in names]

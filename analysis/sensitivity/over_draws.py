@@ -9,30 +9,27 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import effect_rows
-from analysis.estimation.arms import common_replications
+from analysis.estimation.arms import BLOCK_COLUMN
 from analysis.estimation.estimates import (
     CONFIDENCE,
     NOTHING,
     Estimate,
     Floats,
-    Paired,
     mean_estimate,
     shrunk_quantiles,
-    t_estimate,
 )
-from analysis.estimation.residuals import RESIDUALS, adjusted_outcome, war_risk
 from analysis.formats.point_columns import place_columns
 from analysis.sensitivity.outputs import DRAWS, EFFECT, Outputs
 from experiments.designs.design import OBSERVE_ONLY
 
 if TYPE_CHECKING:
-    from numpy.typing import NDArray
+    pass
 
 
 MOSTLY_NOISE = 0.95
@@ -167,58 +164,8 @@ def pooled_rows(
         The number of consecutive replications that belong to one row of the sample.
     """
     frame = pooled_runs(runs, points, size)
-    table = effect_rows(frame, parameters, outcomes)
-    return pd.DataFrame([_clustered(row, frame, block) for row in table.to_dict("records")])
-
-
-def _clustered(row: dict[Any, Any], frame: pd.DataFrame, block: int) -> dict[Any, Any]:
-    """Return a row of effects with its intervals recomputed, treating parameter draws as clusters."""
-    done = frame[(frame["status"] == "done") & (frame["baseline"] == row["point"])]
-    full, base = common_replications([done[done["arm"] == arm] for arm in ("full", OBSERVE_ONLY)])
-    rows = np.asarray(full["replication"]) // block
-    treated, control = (adjusted_outcome(arm, row["outcome"]) for arm in (full, base))
-    effect = clustered_fall(treated, control, rows, bounded=row["outcome"] in RESIDUALS)
-    wars = [war_risk(arm) for arm in (full, base)]
-    war = clustered_mean(wars[0], wars[1], rows)
-    survived = [adjusted_outcome(arm, "days_survived") for arm in (full, base)]
-    days = clustered_mean(survived[0], survived[1], rows)
-    # With few wars the clustered interval is too narrow, so the wider of the two is used.
-    return row | {
-        "low": effect.low,
-        "high": effect.high,
-        "error": effect.error,
-        "direct_war_low": min(row["direct_war_low"], war.low),
-        "direct_war_high": max(row["direct_war_high"], war.high),
-        "days_low": days.low,
-        "days_high": days.high,
-    }
-
-
-def clustered_fall(
-    treated: Floats, control: Floats, rows: NDArray[np.int64], bounded: bool = False
-) -> Estimate:
-    """Estimate 1 - mean(treated) / mean(control) with a cluster-robust interval."""
-    fall = 1 - Paired.ratio(treated, control)
-    if math.isnan(fall.value):
-        return NOTHING
-    most = 1.0 if bounded or float(treated.min()) >= 0 else math.inf
-    return _from_clusters(fall, rows).within(-math.inf, most)
-
-
-def clustered_mean(treated: Floats, control: Floats, rows: NDArray[np.int64]) -> Estimate:
-    """Estimate the paired difference of means with a cluster-robust interval."""
-    return _from_clusters(Paired.mean(treated - control), rows)
-
-
-def _from_clusters(found: Paired, rows: NDArray[np.int64]) -> Estimate:
-    """Return an estimate with its cluster-robust t interval (Cameron and Miller 2015, J. Human Resources 50)."""
-    value, away = float(found.value), found.influence
-    names, place = np.unique(rows, return_inverse=True)
-    if len(names) < 2:
-        return Estimate(value, math.nan, math.nan, math.nan)
-    sums = np.bincount(place, away)
-    error = math.sqrt(len(names) / (len(names) - 1) * float(np.sum(sums**2))) / len(away)
-    return t_estimate(value, error, len(names) - 1)
+    draws = frame["replication"] // block
+    return effect_rows(frame.assign(**{BLOCK_COLUMN: draws}), parameters, outcomes)
 
 
 def band_rows(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> pd.DataFrame:

@@ -14,23 +14,17 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 import numpy as np
-import pandas as pd
 
-from analysis.effects.study_tables import likely_table
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, SHARES, UKRAINE_ALONE
-from analysis.estimation.estimates import NOTHING, Estimate, Floats, Paired, shrunk_quantiles
+from analysis.estimation.estimates import Estimate, Floats, Paired, shrunk_quantiles
 from analysis.estimation.estimators import FEWEST_ATTACKS, PERCENTILES
-from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HOLDS, SPARED, VIOLENCE
-from analysis.formats.released_keys import LEVELS, LIKELY_ROWS
-
-STORED_QUANTITIES = (*LEVELS, COMMITMENTS_KEPT, VIOLENCE)
-"""The quantities whose means the file stores."""
-UNBOUNDED = (-math.inf, math.inf)
+from analysis.estimation.quantities import ATTACKS, COMMITMENTS_KEPT, HOLDS, SPARED
+from analysis.estimation.vocabulary import Selection
 
 
-def bounds_of(key: str) -> tuple[float, float]:
-    """Return the least and the greatest possible value of a key of `LIKELY_ROWS`."""
-    quantity, baseline, _ = LIKELY_ROWS.get(key, (key, "", OWN))
+def bounds_of(key: Selection) -> tuple[float, float]:
+    """Return the least and the greatest possible value of a quantity, baseline and arm."""
+    quantity, baseline, _ = key
     if quantity in SHARES:
         return -math.inf, 1.0
     return (-1.0 if baseline else 0.0), (1.0 if quantity in (HOLDS, COMMITMENTS_KEPT) else math.inf)
@@ -89,7 +83,7 @@ class ArmDraws:
         return int(self.means[HOLDS].shape[1])
 
     def quantity(self, key: str, mean: Callable[[Floats], Paired]) -> Paired:
-        """Return one of `STORED_QUANTITIES`, with `mean_over_sets` or `mean_in_each_set` as `mean`."""
+        """Return a quantity, with `mean_over_sets` or `mean_in_each_set` as `mean`."""
         amount = mean(self.means[key])
         return amount / mean(self.means[f"{key}_over"]) if f"{key}_over" in self.means else amount
 
@@ -115,8 +109,8 @@ class Gain:
         """The three arms by their names in the table of estimates, in the order in which the file lists them."""
         return {OWN: self.full, UKRAINE_ALONE: self.acts, MONITORING_ONLY: self.alone}
 
-    def _paired(self, key: str, mean: Callable[[Floats], Paired]) -> Paired:
-        quantity, baseline, arm = LIKELY_ROWS[key]
+    def _paired(self, key: Selection, mean: Callable[[Floats], Paired]) -> Paired:
+        quantity, baseline, arm = key
         measured = SHARES.get(quantity, quantity)
         own = self.arms[arm].quantity(measured, mean)
         if not baseline:
@@ -124,34 +118,24 @@ class Gain:
         before = self.arms[baseline].quantity(measured, mean)
         return (before - own) / before if quantity in SHARES else own - before
 
-    def over_sets(self, key: str) -> Paired:
-        """Return the mean over all parameter sets for a key of `LIKELY_ROWS`."""
+    def over_sets(self, key: Selection) -> Paired:
+        """Return the mean over all parameter sets for a quantity, baseline and arm."""
         return self._paired(key, mean_over_sets)
 
-    def in_each_set(self, key: str) -> Paired:
-        """Return the value in each parameter set for a key of `LIKELY_ROWS`; NaN where it is undefined."""
+    def in_each_set(self, key: Selection) -> Paired:
+        """Return the value in each parameter set for a quantity, baseline and arm; NaN where it is undefined."""
         found = self._paired(key, mean_in_each_set)
-        if key != SPARED:
+        if key.key != SPARED:
             return found
         attacks = self.arms[MONITORING_ONLY].quantity(ATTACKS, mean_in_each_set).value
         return replace(found, value=np.where(attacks > FEWEST_ATTACKS, found.value, math.nan))
 
-    def estimate(self, key: str) -> Estimate:
-        """Return the posterior mean and its 90% interval for a key of `LIKELY_ROWS`."""
+    def estimate(self, key: Selection) -> Estimate:
+        """Return the posterior mean and its 90% interval for a quantity, baseline and arm."""
         each_set, bounds = self.in_each_set(key), bounds_of(key)
         value = float(np.clip(self.over_sets(key).value, *bounds))
         p05, p95 = interval_over_sets(each_set.value, noise_of(each_set), value, bounds)
         return Estimate(value, p05=p05, p95=p95)
-
-
-def stored_difference(gains: Mapping[int, Gain], key: str, point: int, other: int) -> Estimate:
-    """Estimate one of `LEVELS` at one design point minus that at another; unknown if either has no means."""
-    if point not in gains or other not in gains:
-        return NOTHING
-    found = (gains[point].over_sets(key) - gains[other].over_sets(key)).to_estimate(few=0)
-    each_set = gains[point].in_each_set(key) - gains[other].in_each_set(key)
-    p05, p95 = interval_over_sets(each_set.value, noise_of(each_set), found.value, UNBOUNDED)
-    return replace(found, p05=p05, p95=p95)
 
 
 def gains_in(content: bytes) -> dict[int, Gain]:
@@ -159,12 +143,3 @@ def gains_in(content: bytes) -> dict[int, Gain]:
     data = json.loads(content)
     arms = [*map(ArmDraws.read, data["arms"])]
     return {int(point): Gain(*(arms[k] for k in own)) for point, own in data["points"].items()}
-
-
-def posterior_table(gains: Mapping[int, Gain]) -> pd.DataFrame:
-    """Return one row per design point and key: posterior mean, 90% interval and number of parameter sets."""
-    return likely_table(
-        (point, key, gain.estimate(key), len(gain))
-        for point, gain in sorted(gains.items())
-        for key in LIKELY_ROWS
-    )

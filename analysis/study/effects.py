@@ -13,9 +13,9 @@ from analysis.effects.heterogeneity import HypothesisTest, effect_slopes, homoge
 from analysis.effects.panel import outcomes_in
 from analysis.effects.precision import precision_table
 from analysis.effects.reach import ATTACKS, reach_table, response_curves
-from analysis.effects.reach_text import HALF
 from analysis.effects.study_tables import (
     append_columns,
+    differences_view,
     effect_columns,
 )
 from analysis.estimation.outcome_estimates import OutcomeEstimates
@@ -34,26 +34,6 @@ class EffectAnalyses(StudyRuns):
     def primary(self) -> pd.DataFrame:
         """The effects on the primary outcome, one row per design point."""
         return effects_in(self.table, self.core_runs, self.outcomes[:1])
-
-    @cached_property
-    def all_effects(self) -> pd.DataFrame:
-        """The effects on all outcomes of the study."""
-        return effects_in(self.table, self.core_runs, self.outcomes) if self.outcomes[1:] else self.primary
-
-    @cached_property
-    def drawn(self) -> pd.DataFrame:
-        """The table that the effect figure plots: `primary`, plus the effects of Ukraine alone and of the partners."""
-        return append_columns(self.primary, self.partner_effects(self.primary))
-
-    def partner_effects(self, effects: pd.DataFrame) -> pd.DataFrame:
-        """Return further columns for rows of `all_effects`: the effect of Ukraine alone, and the effect over it."""
-        return effect_columns(effects, self.table, self.reported_outcomes)
-
-    def attacks_halved(self) -> pd.DataFrame:
-        """Return the value of each swept numeric parameter at which major attacks fall by half; see `reach`."""
-        return reach_table(
-            response_curves(self.core_runs, self.parameters, (ATTACKS,), self.study.loss()), HALF
-        )
 
     def effects(self, outcome: str | None = None) -> pd.DataFrame:
         """Estimate the relative reduction in each outcome compared with monitoring only.
@@ -104,6 +84,23 @@ class EffectAnalyses(StudyRuns):
         more = effect_columns(table, estimates, self.reported_outcomes)
         labels = table["outcome"].map(effect_label)
         return append_columns(with_parameters(table, self.study), more).assign(effect_label=labels)
+
+    def differences(self) -> pd.DataFrame:
+        """Estimate the differences between design points in survival, major attacks and risk of direct war.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per pair of points and quantity. ``difference`` is ``first`` minus ``second``, with
+            ``difference_low`` and ``difference_high``. ``likely_low`` and ``likely_high`` are its 90% interval
+            over parameter sets. With more than 12 points, only consecutive ones are compared.
+
+        Examples
+        --------
+        >>> results.differences()[["first", "second", "quantity"]].iloc[0].tolist()
+        ['0', '0.5', 'holds']
+        """
+        return with_parameters(differences_view(self.table, self.study), self.study)
 
     def contrasts(self, kind: str = CONTROL, outcome: str | None = None) -> pd.DataFrame:
         """Test the effects, or their differences, with corrections for multiple comparisons.

@@ -7,7 +7,8 @@ from functools import cached_property
 
 import pandas as pd
 
-from analysis.estimation.estimate_table import FIXED
+from analysis.effects.study_tables import append_columns, ending_estimates
+from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, Case
 from analysis.formats.point_columns import with_parameters
 from analysis.study.runs import StudyRuns
 from analysis.survival.curves import (
@@ -18,14 +19,9 @@ from analysis.survival.curves import (
     survival_table,
 )
 from analysis.survival.hazards import hazard_table
-from analysis.survival.restraint import Restraint, restraint_from_logs
 from analysis.wording.labels import describe_value, framework_title, labelled_value
 from analysis.wording.setting_words import setting_name
-from environment.errors import BadInput, CeasefireError
 from environment.support.formatting import listed
-from environment.support.plain_values import whole_number
-from experiments.designs.study import as_run
-from experiments.sweep import scenario_at
 
 
 class SurvivalAnalyses(StudyRuns):
@@ -71,14 +67,38 @@ class SurvivalAnalyses(StudyRuns):
         pandas.DataFrame
             One row per arm: the shares ``alive``, ``collapse``, ``abrogation`` and ``direct_war`` at the
             horizon, restricted mean survival (``days``), median survival (``half``) and the Weibull ``shape``,
-            each with ``_low`` and ``_high``.
+            each with ``_low`` and ``_high``. The shares are rows of `estimates`, and add up to 1 only within Monte
+            Carlo error.
 
         Examples
         --------
         >>> results.survival()["arm"].iloc[0]
         'comparison: observe-only'
         """
-        return with_parameters(survival_table(self._arms, self.horizon), self.study)
+        durations = survival_table(self._arms, self.horizon)
+        cases = self._cases_by_arm()
+        levels = pd.DataFrame([self._levels_at_horizon(*cases[arm]) for arm in durations["arm"]])
+        table = append_columns(durations[["arm", "runs"]].join(levels), durations)
+        return with_parameters(table, self.study)
+
+    def _cases_by_arm(self) -> dict[str, Case]:
+        """Return the design point and the arm in the table of estimates for each label in `_arms`."""
+        panel = self.panel()
+        references = dict(zip(self._arms["arm"], self._arms["reference"], strict=True))
+        cases = {}
+        for point, label in zip(panel.points, panel.labels, strict=True):
+            cases[label] = point, OWN
+            cases[references[label]] = point, MONITORING_ONLY
+        return cases
+
+    def _levels_at_horizon(self, point: int, arm: str) -> dict[str, float]:
+        shares = ending_estimates(self.table, point, arm)
+        row = shares.pop("survived").columns("alive") | self.table.get(
+            "days_in_force", point, arm=arm
+        ).columns("days")
+        for ending, share in shares.items():
+            row |= share.columns(ending)
+        return row
 
     def incidence(self) -> pd.DataFrame:
         """Estimate the cumulative incidence of collapse, abrogation and direct war over time.
@@ -110,45 +130,3 @@ class SurvivalAnalyses(StudyRuns):
         'comparison: observe-only'
         """
         return with_parameters(hazard_table(self._arms, self.horizon), self.study)
-
-    def restraint(self, point: int = 0, runs: int = 40) -> Restraint:
-        """Estimate the share of daily fire that a cease-fire suppresses at first, and how fast this fades.
-
-        The folder holds no event logs, so the first runs of the design point are simulated again, each with and
-        without restraint on the same random numbers.
-
-        Parameters
-        ----------
-        point : int, default 0
-            The number of the design point, counted from 0.
-        runs : int, default 40
-            The number of cease-fires to simulate. An estimate needs at least 2.
-
-        Returns
-        -------
-        analysis.survival.restraint.Restraint
-            Its ``share`` and ``half_life`` (in days) are estimates with bootstrap intervals.
-
-        Raises
-        ------
-        CeasefireError
-            If this release lacks the model version that made the folder.
-
-        Examples
-        --------
-        >>> bool(results.restraint(point=1, runs=10).share.value > 0)
-        True
-        """
-        if (study := as_run(self.study, self._provenance)) is None:
-            raise CeasefireError(
-                f"{self.folder}: cannot repeat these runs to estimate restraint. {self.made_by}"
-            )
-        point, runs = whole_number("point", point), whole_number("runs", runs)
-        if point not in range(self.study.size()):
-            raise BadInput("point", point, f"0 to {self.study.size() - 1}")
-        from experiments.direct_runs.restraint_runs import restraint_logs  # loads the engine
-
-        scenario, seed = scenario_at(study, point), self.study.seed or 0
-        return restraint_from_logs(
-            *restraint_logs(scenario, seed, runs, fixed_parameters=self.basis == FIXED)
-        )

@@ -14,26 +14,22 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.effects.deterrence import DIRECT_WAR, mean_difference
+from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm, blocks_of
 from analysis.estimation.estimates import (
     CONFIDENCE,
-    Blocks,
     Estimate,
     Floats,
-    block_sums,
-    proportion,
-    too_few_blocks,
     wilson_interval,
 )
-from analysis.estimation.residuals import RESIDUAL_COLUMNS, YEAR_RESIDUAL, adjusted_outcome
+from analysis.estimation.residuals import RESIDUAL_COLUMNS, YEAR_RESIDUAL
 from analysis.survival.adjusted import ALIVE, adjusted_curves
 from analysis.survival.adjusted import CAUSES as CAUSES
 from analysis.survival.weibull import weibull_shape
@@ -106,19 +102,6 @@ def _grid(ended: Floats, horizon: float) -> Floats:
     """Return the time points of a curve: those of all endings, or an even grid if there are too many."""
     times = np.unique(np.concatenate(([0.0, horizon], ended)))
     return times if len(times) <= MOST_STEPS else np.linspace(0.0, horizon, MOST_STEPS)
-
-
-def restricted_mean(days: Floats, blocks: Blocks = None) -> Estimate:
-    """Estimate restricted mean survival, the mean days in force within the horizon, with its t interval.
-
-    If no run ended, the variance is 0. The lower limit then assumes that the largest share of endings that Wilson's
-    interval allows occurs on day 0.
-    """
-    mean = mean_difference(days, np.zeros(len(days)), blocks=blocks)
-    if mean.error != 0 or too_few_blocks(blocks):
-        return mean
-    units = len(block_sums(days, blocks))
-    return replace(mean, low=mean.value * proportion(units, units).low)
 
 
 def incidence_table(arms: Mapping[str, Mapping[str, Curve]]) -> pd.DataFrame:
@@ -327,19 +310,6 @@ def ending_curves(runs: Runs, horizon: float) -> dict[str, Curve]:
     )
 
 
-def ending_shares(runs: Runs) -> dict[str, Estimate]:
-    """Return the share of one arm's completed runs that survive (``survived``) and that end by each cause.
-
-    The shares are the ends of `ending_curves` and add up to 1. For runs of earlier versions they are the drawn shares
-    with Wilson's interval.
-    """
-    endings = np.asarray(runs["ending"], str)
-    horizon = float(np.max(np.asarray(runs["days_survived"], float), initial=0.0))
-    if curves := _adjusted(runs, horizon):
-        return {name: curve.at(horizon) for name, curve in curves.items()}
-    return {name: proportion(int((endings == name).sum()), len(endings)) for name in (ALIVE, *CAUSES)}
-
-
 def incidence_by_arm(table: pd.DataFrame, horizon: float) -> dict[str, dict[str, Curve]]:
     """Return the cumulative incidence curves by arm and cause of ending."""
     return {str(arm): ending_curves(rows, horizon) for arm, rows in table.groupby("arm", sort=False)}
@@ -373,31 +343,20 @@ def _median(curve: Curve) -> Estimate:
 
 
 def survival_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
-    """Summarise how long the cease-fires of each arm last, and how they end.
+    """Summarise the distribution of each arm's durations.
 
     Returns
     -------
     DataFrame
-        One row per arm: ``arm, runs``; by the horizon the share ``alive`` and the share of each ending, with
-        ``_low`` and ``_high``; ``days`` (restricted mean survival) and ``half`` (median days; infinite where more
-        than half are alive at the horizon), each with its interval; ``shape`` of a Weibull distribution.
-        All but the shape are adjusted as in `ending_curves`.
+        One row per arm: ``arm, runs``; ``half``, the median days of the curve of `survival_by_arm`, which is infinite
+        where more than half are alive at the horizon; and the ``shape`` of a Weibull distribution. Both have ``_low``
+        and ``_high``.
     """
     rows = []
     for arm, inside in table.groupby("arm", sort=False):
         how, days = inside["ending"].to_numpy(str), inside["days_survived"].to_numpy(float)
-        blocks, adjusted = blocks_of(inside), _adjusted(inside, horizon)
-        curves = adjusted or {ALIVE: survival(how, days), **censored_incidence(how, days, horizon)}
-        followed = adjusted_outcome(inside, "days_survived") if YEAR_RESIDUAL in inside else days
-        estimates = {
-            "alive": curves[ALIVE].at(horizon),
-            "days": restricted_mean(followed, blocks),
-            "half": _median(curves[ALIVE]) if adjusted else half_alive(how, days),
-            "shape": weibull_shape(how, days, blocks),
-        }
-        estimates |= {cause: curves[cause].at(horizon) for cause in CAUSES}
-        row: dict[str, Any] = {"arm": arm, "runs": len(inside)}
-        for name, estimate in estimates.items():
-            row |= estimate.columns(name)
-        rows.append(row)
+        adjusted = _adjusted(inside, horizon)
+        median = _median(adjusted[ALIVE]) if adjusted else half_alive(how, days)
+        shape = weibull_shape(how, days, blocks_of(inside))
+        rows.append({"arm": arm, "runs": len(inside), **median.columns("half"), **shape.columns("shape")})
     return pd.DataFrame(rows)

@@ -84,10 +84,10 @@ def print_answer(result: Result, everything: bool) -> None:
     print(result.displayed().text(everything), end="\n\n", flush=True)
 
 
-def print_result(result: Result, folder: str | Path | None = None) -> None:
-    """Print a result as JSON: its `to_dict`, and the `folder` that has its files, if there is one."""
+def print_result(result: Result, folder: str | Path | None = None, **further: object) -> None:
+    """Print a result as JSON: its `to_dict`, any `folder` that has its files, and any `further` keys."""
     place = {} if folder is None else {"folder": str(folder)}
-    print_json(result.to_dict() | place)
+    print_json(result.to_dict() | place | further)
 
 
 def print_json(values: object, escaped: bool = True) -> None:

@@ -2,45 +2,40 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 import pandas as pd
 
 from analysis.answers.changes import ChangeResults
 from analysis.answers.result import Result
-from analysis.answers.words.totals import outcome_note
 from analysis.documents.printed_details import detail_tables
-from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines, headline_lines
 from analysis.documents.stored_answer.answer_files import ranges_answer
 from analysis.documents.stored_answer.runs_file import WithRuns
-from analysis.effects.deterrence import replications_text
-from analysis.effects.reach_text import reach_lines
 from analysis.effects.robustness import alternatives_table, describe_findings
+from analysis.estimation.estimate_table import FIXED
 from analysis.formats.tables import narrow_head, text_table
 from analysis.results import Results
-from environment.support.formatting import filled, fixed
+from analysis.storage.results_folder import same_design
+from analysis.wording.labels import RELIABILITY
+from environment.support.formatting import fixed
 from experiments.designs.design import FIRST_ROUND
 from experiments.designs.study import Study
-from experiments.sweep import design_of
 
-AFTER = (
-    "Violence is summed to the horizon. The time after a cease-fire ends counts as open war, which accounts for most "
-    "of the violence with monitoring only."
-)
-MOST_ANSWERS = 12
-"""Maximum number of parameter thresholds that a sweep prints. ``ceasefire effects --reach`` prints all."""
+SWEEP_SECTIONS = ("headline", "reach", "parts")
+"""The sections of ``ceasefire effects`` that a sweep prints with ``--all``."""
 
 
-def print_details(result: Result, everything: bool) -> None:
+def print_details(result: Result, everything: bool, sections: Sequence[str] = SWEEP_SECTIONS) -> None:
     """Print which of the user's ranges matters most and, with `everything`, the further tables of any sweep."""
     if isinstance(result, Results):
         if answer := ranges_answer(result):
             print(answer.text(), end="\n\n")
-        _print_grid(result, everything)
+        _print_grid(result, everything, sections)
     elif isinstance(result, ChangeResults):
         if everything:
             print("The following tables describe the comparison before the change.\n")
-        _print_grid(result.results, everything)
+        _print_grid(result.results, everything, sections)
     elif everything:
         _print_others(result)
 
@@ -64,45 +59,27 @@ def _print_others(results: Any) -> None:
         print_sampled(results)
 
 
-def _print_grid(results: Results, everything: bool) -> None:
+def _print_grid(results: Results, everything: bool, sections: Sequence[str]) -> None:
     if everything:
-        print_tables(results)
-    elif results.study.precision:
+        for text in _further_tables(results, sections):
+            print(text, end="\n\n")
+    if results.study.precision:
         print(precision_sentence(results.study, results.primary))
 
 
-def print_tables(results: Results) -> None:
-    """Print the tables that ``--all`` adds, including the parts of the effect and the closed-form threshold."""
+def _further_tables(results: Results, sections: Sequence[str]) -> Iterator[str]:
+    """Yield the tables that ``--all`` adds and, at fixed parameters, the closed-form threshold."""
     from analysis.closed_forms import closed_forms
+    from analysis.documents.effect_sections import build_sections
 
-    study, table, failed = results.study, results.all_effects, results.failed
-    theory = closed_forms(study, design_of(study).scenarios)
-    closed_form = theory.sentence if study.fixed_parameters else ""  # it holds at fixed parameters only
-    foot = foot_lines(study.seed or 0, replications_text(study, table), failed, closed_form)
-    if study.precision:
-        foot += "\n" + precision_sentence(study, table)
-    print(
-        study.title,
-        "",
-        headline_lines(results.headline(), study.fixed_parameters, study.sets_violator()),
-        "",
-        sep="\n",
-    )
-    wording = results.wording
-    if note := outcome_note(wording, table[table["outcome"] == study.outcomes[0]]):
-        foot += "\n" + filled(note)
-    for text in detail_tables(wording):
-        print(text, "", sep="\n")
-    answers = results.attacks_halved()
-    if 0 < len(answers) <= MOST_ANSWERS:
-        drawn = not (study.fixed_parameters or study.sets_violator())
-        print("When attacks fall by half", *reach_lines(answers, drawn), "", sep="\n")
-    print(
-        head_lines(table, "Deterrence effect and its parts", AFTER, not study.fixed_parameters), "", sep="\n"
-    )
-    compared, outcome = alternatives_table(study, results.core_runs), study.outcomes[0]
-    body = effect_table(table, theory.strengths) if compared is None else alternatives_text(compared, outcome)
-    print(body, "", foot, sep="\n")
+    study = results.study
+    yield from detail_tables(results.wording)
+    yield from (section.text() for section in build_sections(results, sections))
+    if (compared := alternatives_table(study, results.core_runs, results.table)) is not None:
+        yield alternatives_text(compared, study.outcomes[0])
+    design = same_design(results.source) if results.basis == FIXED and RELIABILITY in study.varied() else None
+    if design and (sentence := closed_forms(study, design.scenarios).sentence):
+        yield sentence
 
 
 def alternatives_text(compared: pd.DataFrame, outcome: str) -> str:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
+from analysis.documents.effect_sections import parts_section
 from analysis.documents.printed_details import detail_tables, harm_tables
-from analysis.documents.printed_sweep import effect_table
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 
 if TYPE_CHECKING:
@@ -40,9 +41,8 @@ def print_sampled(results: SampledResults) -> None:
     concluded = results.concluded
     study = concluded.study
     print(study.title, "", "\n".join(concluded.lines), sep="\n")
-    print(
-        "Over all draws (intervals count draws as clusters):", "", effect_table(concluded.table), "", sep="\n"
-    )
+    section = parts_section(concluded.table, study.outcomes[0])
+    print(replace(section, title="Effect over all draws, which count as clusters").text(), end="\n\n")
     for row in concluded.over.to_dict("records"):
         print(band_line(row))
     print("", f"Seed {study.seed}, {study.runs} paired runs per point.", sep="\n")

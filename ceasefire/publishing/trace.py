@@ -139,7 +139,7 @@ class Traced:
     def in_file(self) -> bool:
         """Whether the number's source CSV file contains the reported value."""
         try:
-            return self.cell is not None and float(self.cell) == self.number.value
+            return self.cell is not None and float(self.cell) == float(self.number.value)
         except ValueError:
             return False
 
@@ -322,7 +322,8 @@ def _function(stored: ResultsFolder, selector: Selector) -> str:
 def full(number: NamedEstimate) -> str:
     """Format a number with all its stored digits, its interval and its unit."""
     interval = "" if math.isnan(number.low) else BRACKETS.format(exact(number.low), exact(number.high))
-    return " ".join(filter(None, (exact(number.value), interval, number.unit)))
+    value = number.text if isinstance(number.value, int) else exact(number.value)
+    return " ".join(filter(None, (value, interval, number.unit)))
 
 
 def as_json(traced: Traced) -> dict[str, Any]:

@@ -40,6 +40,8 @@ class ExportKind(NamedTuple):
     name: str
     runs: str = ""
     """A digest of the stored runs that the export describes, if it has any."""
+    answer_files: Collection[str] = ()
+    """The names of files that answer one question. Any later export outdates them, even if it has the same runs."""
 
 
 LOOSE_FILES = ExportKind(NO_KIND)
@@ -56,11 +58,13 @@ class _Move(NamedTuple):
 
 @dataclass
 class _Changes:
-    """What exports did with existing files that they did not simply replace."""
+    """What exports did with existing files."""
 
     moves: list[_Move] = field(default_factory=list)
     outdated: list[_Move] = field(default_factory=list)
     kept: list[Path] = field(default_factory=list)
+    replaced: list[Path] = field(default_factory=list)
+    """The files of an earlier analysis of stored runs whose content has changed."""
 
 
 _CHANGES: ContextVar[_Changes] = ContextVar("changes")
@@ -83,10 +87,18 @@ def export_to(
     folder = check_files(given, contents, argument)
     if not contents:
         return folder
-    with one_message():
+    with one_message() as changes:
         remaining = retire_export(folder, kind, except_names=contents)
         set_aside(folder, contents)
         written = entries_of(contents, kind.name, kind.runs)
+        if kind.runs:
+            checksums = {entry.name: entry.checksum for entry in written}
+            differing = {
+                entry.name
+                for entry in remaining
+                if checksums.get(entry.name, entry.checksum) != entry.checksum
+            }
+            changes.replaced += [folder / name for name in sorted(differing) if (folder / name).exists()]
         others = {entry for entry in remaining if entry.name not in contents}
         write_files(
             folder, {RECORD: record_text(remaining | written)}, argument
@@ -114,7 +126,7 @@ def _outdated_entries(entries: set[Entry], kind: ExportKind) -> set[Entry]:
         return set()
     own = {entry for entry in entries if entry.kind == kind.name}
     if kind.runs:
-        own = {entry for entry in own if entry.runs != kind.runs}
+        own = {entry for entry in own if entry.runs != kind.runs or entry.name in kind.answer_files}
     return own
 
 
@@ -196,6 +208,9 @@ def one_message() -> Iterator[_Changes]:
 
 
 def _messages(changes: _Changes) -> Iterator[str]:
+    if changes.replaced:
+        names = _some_names([path.name for path in changes.replaced])
+        yield f"replaced an earlier export in {changes.replaced[0].parent}: {names}"
     if changes.moves:
         yield _moves_message(changes.moves)
     if changes.outdated:

@@ -31,4 +31,4 @@ def test_estimates_figures_and_documents_never_start_a_run(
     printed("effects", str(folder), "--all")
     printed("report", str(folder))
     with pytest.raises(AssertionError, match="the engine was called"):
-        results.restraint(runs=2)
+        results.events("ending", runs=2, workers=1)

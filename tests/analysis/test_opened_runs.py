@@ -217,7 +217,7 @@ def test_a_comparison_refuses_to_replace_its_runs_with_different_ones():
     shutil.rmtree("results")
     Path("mine.py").write_text(OWN_CLASS.format("super().at_opportunity(situation)"), "utf-8")
     with pytest.raises(CeasefireError, match="gave other results"):
-        first.headline()
+        first.runs  # noqa: B018
     assert str(first) == text
 
 

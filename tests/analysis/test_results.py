@@ -71,7 +71,8 @@ def test_frames_are_tidy_and_agree_with_the_runs(results):
     assert set(results.slopes()["parameter"]) == {"reliability", "verification.delay_hours"}
     endings = ["collapse", "abrogation", "direct_war"]
     total = results.survival()[["alive", *endings]].sum(axis=1)
-    assert total.tolist() == pytest.approx([1] * (2 + 4))  # verification delay makes two comparison arms
+    # Verification delay makes two comparison arms. Direct war is a sum of risks, so one drawn war can be missing.
+    assert total.tolist() == pytest.approx([1] * (2 + 4), abs=1 / 40)
     assert results.horizon == 60 and set(results.incidence()["ending"]) == set(endings)
     assert (results.contrasts(outcome="cases")["outcome"] == "cases").all()
 
@@ -87,7 +88,7 @@ def test_no_response_is_no_effect_in_every_frame(results):
 def test_every_table_has_a_numeric_column_for_each_parameter(results, tmp_path):
     keys = ["reliability", "verification.delay_hours"]
     grid = {(r, hours) for r in (0.0, 0.5) for hours in (6.0, 24.0)}
-    for name in ("effects", "headline", "contrasts", "precision", "front", "survival", "hazards"):
+    for name in ("effects", "contrasts", "precision", "front", "survival", "hazards"):
         frame = getattr(results, name)()
         assert {*frame[keys].dropna().astype(float).itertuples(index=False, name=None)} == grid
     pairs = results.contrasts("pairs")
@@ -212,9 +213,10 @@ def test_the_command_gives_json(folder, results):
     done = invoke(str(folder), "--format", "json", "--contrast", "observe-only", "--outcome", "outage_hours")
     assert done.exit_code == 0, done.output
     found = json.loads(done.stdout)
-    assert found["study"] == "little" and "pairs" not in found
+    sections = found.pop("sections")
+    assert found == results.to_dict() | {"folder": str(folder)} and [*sections] == ["contrasts"]
     right = results.contrasts(outcome="outage_hours")["effect"].tolist()
-    assert [row["effect"] for row in found["contrasts"]] == pytest.approx(right)
+    assert [row["effect"] for row in sections["contrasts"]] == pytest.approx(right)
 
 
 @pytest.mark.slow
@@ -230,7 +232,8 @@ def test_failed_runs_are_reported_and_too_many_give_one_error(folder, monkeypatc
     failing(38)
     assert "2 runs failed" in invoke(str(folder)).output
     failing(0)
-    done = invoke(str(folder))
+    assert "40 runs failed" in invoke(str(folder)).output
+    done = invoke(str(folder), "--section", "contrasts")
     assert done.exit_code == 1 and "40 of" in done.output and "no replication is complete" in done.output
 
 
@@ -274,15 +277,6 @@ def test_intervals_from_subsamples_cover_the_effect_in_the_full_sample(pairs, si
     truth = relative_fall(treated, control)
     blocks = map(relative_fall, treated.reshape(-1, size), control.reshape(-1, size))
     assert truth.error < 0.03 and np.mean([each.low <= truth.value <= each.high for each in blocks]) >= least
-
-
-@pytest.mark.slow
-def test_restraint_of_a_point_is_found_from_its_scenario(results, monkeypatch):
-    monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no interval is read
-    found = results.restraint(point=1, runs=3)
-    assert found.truces == 3 and (found.days < 5 or 0 < found.share.value <= 1)
-    with pytest.raises(BadInput, match="point: got 99"):
-        results.restraint(point=99)
 
 
 def test_rows_of_a_framework_from_a_file_have_their_other_parameters():

@@ -1,114 +1,176 @@
-"""Files, data frames, printed tables, figures and the web app show the same numbers for one study."""
-
-from __future__ import annotations
+"""One quantity and comparison has one estimate and one interval: in the answer, the sections, the report and Python."""
 
 import io
 import json
-from pathlib import Path
+import random
+from itertools import product
 
 import numpy as np
 import pandas as pd
 import pytest
-from matplotlib.figure import Figure
 
-from analysis.documents.printed_sweep import percent
-from analysis.effects.reach_text import reach_sentence
-from analysis.estimation.quantities import HEADLINE
-from analysis.figures import sweep as drawing
+from analysis.documents.effect_sections import build_sections
+from analysis.documents.report.main_table import main_tables
+from analysis.documents.report.report_data import report_context
+from analysis.documents.report.report_tables import gain_tables, likely_tables, measured_tables
+from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.vocabulary import Measure
 from analysis.results import Results
-from ceasefire.page.tools.folders import stored_answer as stored
-from environment.support.formatting import format_percent
-from tests.support.command_line import printed, table_in
+from analysis.storage.results_folder import open_unchecked
+from ceasefire.commands.options import SECTIONS
+from ceasefire.page.tools.folders import stored_answer
+from tests.support.command_line import printed
+from tests.support.fixed_runs import fixed_sweep
 
 pytestmark = pytest.mark.slow
-POINTS = (0.0, 0.5, 1.0)
-STUDY = f"""
-runs = 60
-days = 150
-violators = ["hardly", "strongly"]
-outcomes = ["violence"]
-parameters.reliability = {list(POINTS)}
-"""
+ENDINGS = {"collapse": "collapsed", "abrogation": "renounced", "direct_war": "war-by"}
+MEANS = {"violence": "violence", "days_survived": "days_in_force"}
 
 
-class Swept:
-    """A study that was run once, what the command printed, and the figure that it drew."""
-
-    def __init__(self, place: Path, patched: pytest.MonkeyPatch) -> None:
-        (place / "same.toml").write_text(STUDY, "utf-8")
-        self.folder, self.figures = place / "results", list[Figure]()
-
-        def watched(figure: Figure, *given: str) -> dict[str, bytes]:
-            self.figures.append(figure)
-            return {}
-
-        patched.setattr(drawing, "rendered", watched)
-        words = ("--out", str(self.folder), "--workers", "1", "--all")
-        self.printed = printed("sweep", str(place / "same.toml"), *words)
-        self.results = Results(self.folder)
-        own = self.results.headline()
-        self.own = own[(own["violator"] == "marginally") & (own["arm"] == "full")].set_index("reliability")
+def ends(estimate):
+    return pytest.approx([estimate.value, estimate.low, estimate.high], rel=1e-8, abs=1e-12, nan_ok=True)
 
 
-@pytest.fixture(scope="module")
-def swept(tmp_path_factory):
-    with pytest.MonkeyPatch.context() as patched:
-        return Swept(tmp_path_factory.mktemp("same"), patched)
+def cells(row, name, low="", high=""):
+    return [row[name], row[low or f"{name}_low"], row[high or f"{name}_high"]]
 
 
-@pytest.mark.usefixtures("svg_only")
-def test_frames_and_the_report_hold_the_same_numbers(swept):
-    effect = swept.results.effects().set_index("reliability")
-    first = swept.results.headline()
-    first = first[(first["violator"] == "marginally") & (first["arm"] == "full")].set_index("reliability")
-    printed("report", str(swept.folder))
-    numbers = json.loads((swept.folder / "report" / "numbers.json").read_text("utf-8"))
-    for point in POINTS:
-        same = [effect.loc[point, ["effect", "low", "high"]].to_numpy(float)]
-        reported = numbers[f"same.effect.{point:g}"]
-        same.append([np.nan if reported[end] is None else reported[end] for end in ("value", "low", "high")])
-        for row in same[1:]:
-            np.testing.assert_allclose(np.asarray(row, float), same[0], rtol=1e-8)
-        for quantity in HEADLINE:
-            value = swept.own.loc[point, quantity.key]
-            assert first.loc[point, quantity.key] == pytest.approx(value, rel=1e-8)
-            assert numbers[f"same.{quantity.key}.{point:g}"]["value"] == pytest.approx(value, rel=1e-8)
+def random_results(seed):
+    """Return invented runs of any size and horizon, calibrated or not, of which some may have failed."""
+    rng = random.Random(seed)
+    is_fixed, failure_rate = rng.random() < 0.5, rng.choice([0, 0, 0.05])
+
+    def edit(runs, deterrence):
+        has_failed = np.random.default_rng([seed, round(100 * deterrence)]).random(len(runs)) < failure_rate
+        runs = runs.assign(status=np.where(has_failed & (deterrence > 0.1), "failed", "done"))
+        return runs.drop(columns="parameter_set") if is_fixed else runs
+
+    return fixed_sweep(rng.choice([12, 48, 240]), rng.choice([365.0, 730.0]), edit)
 
 
-def test_printed_tables_show_the_main_incentive_to_attack(swept):
-    effect = swept.results.effects().set_index("reliability")
-    _, _, *first = table_in(swept.printed, "partners' reliability").values()
-    summary = table_in(printed("effects", str(swept.folder)), "partners' reliability").values()
-    for point, in_sweep, in_effects in zip(POINTS, first, summary, strict=True):
-        holds, low, high = swept.own.loc[point, ["holds", "holds_low", "holds_high"]]
-        assert in_sweep["150-day survival"] == format_percent(holds)
-        assert (
-            in_effects["150-day survival"] == f"{format_percent(holds)} [{100 * low:.0f}, {100 * high:.0f}]"
+@pytest.mark.slow_cases(4)
+@pytest.mark.parametrize("seed", range(16))
+def test_every_section_has_the_numbers_of_the_table(seed):
+    results = random_results(seed)
+    names = [name for name in SECTIONS if name not in ("reach", "hazards")]
+    sections = {each.name: each.frame.to_dict("records") for each in build_sections(results, names)}
+    estimate = results.estimate
+    for point in range(3):
+        prevented = estimate("prevented", point)
+        for name in ("parts", "front"):
+            assert cells(sections[name][point], "effect", "low", "high") == ends(prevented), name
+        assert cells(sections["contrasts"][point], "effect") == ends(prevented)
+        width = sections["precision"][point]["width"]
+        assert width == pytest.approx(prevented.high - prevented.low, nan_ok=True)
+        assert cells(sections["parts"][point], "partners") == ends(
+            estimate("prevented", point, UKRAINE_ALONE)
         )
-        assert in_effects["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
+        added_risk = ends(estimate("war-by", point, MONITORING_ONLY))
+        assert cells(sections["front"][point], "risk") == added_risk
+        assert (
+            cells(sections["parts"][point], "direct_war_risk", "direct_war_low", "direct_war_high")
+            == added_risk
+        )
+        days_gained = cells(sections["parts"][point], "days_gained", "days_low", "days_high")
+        assert days_gained == ends(estimate("days_in_force", point, MONITORING_ONLY))
+        for key in ("holds", "attacks", "war", "intensity"):
+            assert cells(sections["headline"][1 + point], key) == ends(estimate(key, point)), key
+        for column, key in {"alive": "survival", "days": "days_in_force", **ENDINGS}.items():
+            assert cells(sections["survival"][1 + point], column) == ends(estimate(key, point)), key
+            assert cells(sections["survival"][0], column) == ends(
+                estimate(f"{key}_monitoring_only", point)
+            ), key
+    for row in sections["differences"]:
+        difference = estimate(row["quantity"], row["point"], versus=row["other"])
+        assert cells(row, "difference") == ends(difference)
+        assert [row["likely_low"], row["likely_high"]] == pytest.approx(difference.bounds(True), nan_ok=True)
+    for row in sections["pairs"]:
+        added, subtracted = ([(results.table, row[name])] for name in ("point", "other"))
+        prevented = Measure.of(results.table, "prevented")
+        assert cells(row, "effect") == ends(prevented.contrast(added, subtracted))
 
 
-def test_sweep_and_effects_print_the_same_threshold(swept):
-    table = swept.results.reach(0.5)
-    row = table[(table["outcome"] == "attacks") & (table["violator"] == "marginally")].iloc[0].to_dict()
-    sentence = reach_sentence(row)
-    assert sentence in " ".join(swept.printed.split())
-    assert sentence in " ".join(printed("effects", str(swept.folder), "--section", "reach").split())
+@pytest.mark.slow_cases(4)
+@pytest.mark.parametrize(("seed", "outcome"), [*product(range(12), MEANS)])
+def test_contrasts_have_the_differences_of_the_table_and_tests_that_agree_with_their_intervals(seed, outcome):
+    results = random_results(seed)
+    for kind in ("observe-only", "pairs"):
+        for row in results.contrasts(kind, outcome).to_dict("records"):
+            other = row["other"] if kind == "pairs" else None
+            difference = results.estimate(MEANS[outcome], row["point"], MONITORING_ONLY, versus=other)
+            assert cells(row, "difference") == ends(difference)
+            if not np.isnan(row["p"]):
+                assert (row["p"] < 0.05) == (row["effect_low"] > 0 or row["effect_high"] < 0)
+                assert row["all_low"] <= row["effect_low"] <= row["effect_high"] <= row["all_high"]
+            assert not row["ratio_low"] > row["ratio"] and not row["ratio_high"] < row["ratio"]
 
 
-def test_the_figure_shows_the_same_effects(swept):
-    effect = swept.results.effects().sort_values("reliability")["effect"].to_numpy(float)
-    lines = [
-        line
-        for axes in swept.figures[0].axes
-        for line in axes.get_lines()
-        if len(line.get_xdata()) == len(POINTS)
-    ]
-    assert any(np.allclose(np.asarray(line.get_ydata(), float), 100 * effect) for line in lines)
+def test_the_report_has_the_numbers_of_the_table(stored_sweep):
+    data, results = report_context(open_unchecked(stored_sweep)), Results(stored_sweep)
+    tables = [*main_tables(data), *likely_tables(data), *gain_tables(data), *measured_tables(data)]
+    numbers = {number.name: number for table in tables for number in table.numbers}
+    quantities = {
+        "effect": ("prevented", ""),
+        "days_gained": ("days_in_force", MONITORING_ONLY),
+        "direct_war_risk": ("war-by", MONITORING_ONLY),
+        "gain-holds": ("survival", ""),
+        "gain-holds_added": ("contribution", ""),
+        "gain-gained": ("gain", ""),
+        "survived": ("survival", ""),
+        **{ending: (key, "") for ending, key in ENDINGS.items()},
+        **{f"{key}.marginally": (key, "") for key in ("holds", "attacks", "war", "intensity")},
+    }
+    for point, place in enumerate(("0", "0.41", "1")):
+        for name, (quantity, baseline) in quantities.items():
+            number = numbers[f"little.{name}.{place}"]
+            assert [number.value, number.low, number.high] == ends(
+                results.estimate(quantity, point, baseline)
+            ), name
 
 
-def test_the_page_has_the_same_numbers(swept):
-    shown = stored(swept.folder.parent, {"folder": swept.folder.name})
-    assert shown["rows"] == swept.results.answer().rows
-    survival = pd.read_csv(io.StringIO(shown["csv"])).query("quantity == 'survival'")
-    assert survival["estimate"].tolist() == pytest.approx(swept.own["holds"].tolist(), abs=1e-5)
+@pytest.mark.usefixtures("unrendered")
+def test_the_answer_and_the_page_have_the_numbers_of_the_table(stored_sweep):
+    results = Results(stored_sweep)
+    survival = [results.estimate("survival", point) for point in range(3)]
+    stored = pd.read_csv(stored_sweep / "answer.csv").dropna(subset="reliability")
+    levels = stored[stored["quantity"].str.contains("survival$") & stored["compared_with"].isna()]
+    columns = ["estimate", "monte_carlo_low_95", "monte_carlo_high_95"]
+    expected = [[each.value, each.low, each.high] for each in survival]
+    np.testing.assert_allclose(levels[columns].tail(3) / 100, expected, rtol=1e-4)
+    shown = stored_answer(stored_sweep.parent, {"folder": stored_sweep.name})
+    assert shown["rows"] == results.answer().rows
+    downloaded = pd.read_csv(io.StringIO(shown["csv"])).query("quantity == 'survival'")
+    assert downloaded["estimate"].tolist() == pytest.approx([each.value for each in survival], abs=1e-5)
+
+
+SAMPLE = 'sample = {{ method = "{}", size = 4, keys = {{ reliability = [0.2, 0.9], "war.intensity" = "evidence" }} }}'
+GRID = "parameters.reliability = [0.2, 0.9]"
+TALKS = 'parameters."talks.pressure" = [0.0, 0.4]\nsettings = { "talks.on_the_table" = "deployment", "worth.runs" = 8 }'
+FOLDERS = {
+    "grid": (GRID, "sweep study.toml"),
+    "what-if": ("", "compare plan --change reliability=0.9"),
+    "sample": (SAMPLE.format("latin-hypercube"), "sweep study.toml"),
+    "comparison": ("", "compare plan snapback"),
+    "fixed parameters": (GRID, "sweep study.toml --fixed-parameters"),
+    "ranges": ("", "compare plan --set reliability=0.2..0.8"),
+    "quantities": (GRID, "sweep study.toml --quantity cost --quantity war_risk"),
+    "precision": (GRID, "sweep study.toml --precision 0.5"),
+    "threshold": (f"{GRID}\ntarget.survival = 0.8", "sweep study.toml"),
+    "ranking": (f'{GRID}\nfigure.ranking = "gains"', "sweep study.toml"),
+    "sensitivity": (SAMPLE.format("sobol"), "sweep study.toml --quantity cost"),
+    "posterior": ('sample = { method = "posterior", size = 4 }', "sweep study.toml"),
+    "talks": (TALKS, "sweep study.toml"),
+}
+
+
+@pytest.mark.slow_cases(3)
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("kind", FOLDERS)
+def test_effects_prints_what_the_sweep_printed(kind, tmp_path):
+    study, command = FOLDERS[kind]
+    (tmp_path / "study.toml").write_text(study, "utf-8")
+    words = [*command.split(), *["--runs", "4", "--days", "40", "--workers", "1", "--out", "out"]]
+    answer, separator, _ = printed(*words, cwd=tmp_path).partition("Add --all")
+    assert separator and printed("effects", "out", cwd=tmp_path).partition("For more, add")[0] == answer
+    as_json = printed(*words, "--resume", "--format", "json", cwd=tmp_path)
+    assert json.loads(printed("effects", "out", "--format", "json", cwd=tmp_path)) == json.loads(as_json)

@@ -42,7 +42,6 @@ def test_the_examples_give_their_output(name, tmp_path, monkeypatch):
     """Examples start in an empty folder. A method's example may continue that of its class."""
     if name in EXTRAS:
         pytest.importorskip(EXTRAS[name])
-    monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no example reads this interval
     monkeypatch.chdir(tmp_path)
     runner, report = doctest.DocTestRunner(verbose=False), []
     first, *methods = docstrings(name)

@@ -67,7 +67,6 @@ def test_one_question_has_one_answer_by_every_route(compared: Results, tmp_path:
         )
     assert compared.plot(Figure().subplots()).lines[-1].get_xdata()[0] == expected[0]
     assert compared.survival()["alive"].iloc[-1] == pytest.approx(expected[0])
-    assert Results(compared.folder).gains[0].draws().best("holds") == pytest.approx(expected[0])
     sentence = " ".join(compared.answer().sentences[0].split())
     assert sentence in " ".join(printed("effects", str(compared.folder)).split())
 

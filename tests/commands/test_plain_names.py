@@ -14,6 +14,7 @@ from analysis.effects.reach import TOO_FEW
 from analysis.effects.reach_text import reach_sentence
 from ceasefire.commands.cli import main
 from tests.support.command_line import printed
+from tests.support.effect_tables import headline_of
 
 STORED = re.compile(
     r"multi-tier(?!-europe)|(?<!optimal )(?<!the )violator|hardly|strongly|preagreed|24 h / 72 h"
@@ -60,7 +61,7 @@ def test_readers_get_plain_names_and_programs_get_stored_ones(tmp_path, unrender
     ]
     for text in texts:
         assert "the plan" in text and not STORED.findall(text)
-    assert "multi-tier" in results.summary().index and {*results.headline()["violator"]} == {"strongly"}
+    assert "multi-tier" in results.summary().index and {*headline_of(results)["violator"]} == {"strongly"}
     for table in (results.tidy(), results.runs):
         assert "multi-tier" in {*table["framework"]}
     assert "multi-tier" in {row["framework"] for row in results.to_dict()["tidy"]}

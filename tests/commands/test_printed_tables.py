@@ -11,6 +11,7 @@ import pytest
 from analysis.results import Results
 from environment.support.platforms import shell_join
 from tests.support.command_line import ceasefire, printed, table_in
+from tests.support.effect_tables import headline_of
 
 
 def is_shown(cell, *values):
@@ -32,8 +33,8 @@ def ends(row, key, scale=100):
 
 @pytest.fixture(scope="module")
 def stored(stored_sweep):
-    """The monitoring-only row; by reliability, the plan's rows of `Results.headline` and of `Results.effects`."""
-    headline, effect = Results(stored_sweep).headline(), Results(stored_sweep).effects()
+    """The monitoring-only row; by reliability, the plan's rows of the section ``headline`` and of `Results.effects`."""
+    headline, effect = headline_of(Results(stored_sweep)), Results(stored_sweep).effects()
     alone, plan = headline.query("arm == 'observe-only'").iloc[0], headline.query("arm == 'full'")
     assert abs(plan["holds"] - alone["holds"]).max() > 0.01, "else exchanged columns would look alike"
     return (
@@ -45,23 +46,25 @@ def stored(stored_sweep):
 
 def test_effects_prints_each_number_under_its_heading(stored_sweep, stored):
     _, plan, effect = stored
-    table = table_in(printed("effects", str(stored_sweep)), "partners' reliability")
-    assert [*table] == ["0%", "41%", "100%"]
+    text = printed("effects", str(stored_sweep), "--section", "contrasts")
+    table = table_in(re.sub(r"-{3,}", lambda rule: " " * len(rule[0]), text), "first")
+    assert [*table] == ["0", "0.41", "1"]
     for point, row in zip(plan.index, table.values(), strict=True):
-        assert is_shown(row["60-day survival"], *ends(plan.loc[point], "holds"))
-        assert is_shown(row["risk of direct war per year"], *ends(plan.loc[point], "war"))
-        assert is_shown(row["violence prevented"], *100 * effect.loc[point, ["effect", "low", "high"]])
+        assert is_shown(row["effect"], *effect.loc[point, ["effect", "low", "high"]])
 
 
 def test_a_sweep_prints_each_number_under_its_heading(stored_sweep, stored):
     alone, plan, _ = stored
+    ukraine_alone = Results(stored_sweep).estimate("survival_ukraine_alone").value
     table = table_in((stored_sweep.parent / "printed.txt").read_text("utf-8"), "partners' reliability")
     assert is_shown(table.pop("monitoring only")["60-day survival"], 100 * alone["holds"])
-    assert is_shown(table.pop("Ukraine alone")["60-day survival"], 100 * plan["holds_ukraine_acts"].iloc[0])
+    assert is_shown(table.pop("Ukraine alone")["60-day survival"], 100 * ukraine_alone)
     assert [*table] == ["0%", "41%", "100%"]
     for (_, own), row in zip(plan.iterrows(), table.values(), strict=True):
         assert is_shown(row["60-day survival"], 100 * own["holds"])
-        assert is_shown(row["partners' contribution, percentage points"], 100 * own["holds_added"])
+        assert is_shown(
+            row["partners' contribution, percentage points"], 100 * (own["holds"] - ukraine_alone)
+        )
         assert is_shown(row["risk of direct war per year"], 100 * own["war"])
 
 
@@ -78,7 +81,7 @@ def test_tables_show_commitments_kept_and_the_risk_of_war(tmp_path):
     estimated = results.estimates.query("quantity == 'kept' and framework == 'multi-tier'")["estimate"]
     assert estimated.tolist() == pytest.approx(kept.tolist())
     assert "a Russia that attacks less renounces more" not in " ".join(text.split())
-    assert Results(tmp_path / "out").headline()["kept"].max() == pytest.approx(kept.max())
+    assert headline_of(results)["kept"].max() == pytest.approx(kept.max())
     for output in (text, printed("effects", "out", cwd=tmp_path)):
         table = table_in(output, "partners' reliability")
         for label, risk in zip(("50%", "100%"), runs["war_risk"].mean() * 365 / 240, strict=True):

@@ -3,6 +3,7 @@
 import os
 import random
 from contextlib import suppress
+from itertools import permutations
 from pathlib import Path
 
 import pytest
@@ -175,12 +176,34 @@ def test_an_export_of_other_runs_moves_what_is_left_of_the_first_to_quarantine()
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-def test_different_questions_about_the_same_runs_share_a_folder():
+def test_an_explanation_leaves_the_tables_of_the_same_runs():
     options = {"runs": 4, "days": 5, "out": "runs", "workers": 1, "figures": False, "progress": False}
     ceasefire.compare(**options)
     command_line.printed("effects", "runs", "--out", "out")
-    tables = visible_files().keys()
+    tables = {name for name in visible_files() if not name.startswith("estimates.")}
     ceasefire.compare(quantity="war_risk", resume=True, **options)
     command_line.printed("effects", "runs", "--why", "--workers", "1", "--out", "out")
     assert visible_files().keys() >= {*tables, "why.csv"}
-    assert not Path("out/quarantine").exists()
+    assert {name.partition(".")[0] for name in files_in("out/quarantine")} == {"estimates"}
+
+
+QUESTIONS = ("--quantity war_risk", "--quantity cost", "", "--quantity cost --baseline ukraine-alone")
+
+
+@pytest.mark.slow_cases(2)
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize(("first", "second"), [*permutations(QUESTIONS, 2)])
+def test_another_question_says_that_it_replaces_the_answer_and_leaves_nothing_of_it(
+    first, second, monkeypatch
+):
+    monkeypatch.setattr("ceasefire.commands.effects.FIGURES", ())  # they are the same for every question
+    ceasefire.compare(runs=4, days=5, out="runs", workers=1, figures=False, progress=False)
+    command_line.printed("effects", "runs", *first.split(), "--out", "out")
+    notice.cache_clear()
+    done = command_line.ceasefire("effects", "runs", *second.split(), "--out", "out")
+    assert "replaced an earlier export in out: answer.csv, answer.md" in done.stderr
+    notice.cache_clear()
+    for _ in range(2):
+        assert not command_line.ceasefire("effects", "runs", *second.split(), "--out", "fresh").stderr
+    assert visible_files("out") == visible_files("fresh")

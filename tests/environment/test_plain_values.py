@@ -177,17 +177,7 @@ def test_compare_events_takes_timestamps_rows_and_numpy_counts():
         ceasefire.compare_events(events, days[90], runs=0)
 
 
-def test_methods_of_results_take_numpy_values(monkeypatch):
+def test_methods_of_results_take_numpy_values():
     results = object.__new__(ceasefire.Results)
-    results.study, results._provenance = parse_study({"parameters": {"reliability": [0.1, 0.9]}}, "test"), {}
-    monkeypatch.setattr("analysis.study.survival.as_run", lambda study, provenance: study)
-    results.core_runs = pd.DataFrame()
-    monkeypatch.setattr(
-        "experiments.direct_runs.restraint_runs.restraint_logs",
-        lambda scenario, seed, runs, **_: (scenario, runs),
-    )
-    monkeypatch.setattr("analysis.study.survival.restraint_from_logs", lambda *logs: logs)
-    scenario, runs = results.restraint(np.float64(1), np.float64(4))
-    assert repr((scenario.settings["reliability"], runs)) == "(0.9, 4)"
     with pytest.raises(BadInput, match=r"target: got 1\.1;"):
         results.reach(np.float32(1.1))

@@ -154,7 +154,7 @@ def test_nothing_in_or_below_the_analysis_names_the_solvers_or_publishing_in_a_s
 
 ENGINES = {
     "environment.loop", "environment.model", "experiments.compiled", "experiments.compose", "experiments.single",
-    "experiments.running.runner", "experiments.running.in_memory", "experiments.direct_runs.restraint_runs",
+    "experiments.running.runner", "experiments.running.in_memory",
     "environment.engine.live",
 }  # fmt: skip
 SIMULATING = ("analysis.evidence", "analysis.closed_forms", "analysis.one_run", "publishing.calibration")
@@ -170,9 +170,7 @@ def test_estimators_figures_and_documents_import_no_engine() -> None:
         and module.startswith(("analysis", "publishing"))
         and not module.startswith(SIMULATING)
     ]
-    assert found == [
-        ("analysis.study.survival", "experiments.direct_runs.restraint_runs")
-    ]  # `Results.restraint` needs event logs
+    assert found == []
 
 
 def test_commands_import_no_engine_and_no_estimator() -> None:
@@ -195,7 +193,7 @@ def test_only_readers_and_writers_of_released_files_import_the_means_per_paramet
         for name in import_graph().predecessors("analysis.storage.likely")
         if not name.startswith("compat")
     }
-    assert importers == {"analysis.study.levels"}
+    assert importers == {"analysis.documents.report.report_tables"}
 
 
 def test_only_entry_points_import_the_web_app() -> None:

@@ -81,8 +81,6 @@ def test_the_code_of_a_folders_author_is_never_run(tmp_path, monkeypatch):
     assert "russia_probes" in results.summary() and len(results.estimates) and results.memo().exists()
     with pytest.raises(ceasefire.CeasefireError):
         results.events("violation")
-    with pytest.raises(ceasefire.CeasefireError):
-        results.restraint(runs=2)
     assert not Path("ran").exists()
 
 

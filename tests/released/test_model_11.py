@@ -243,12 +243,6 @@ def test_a_folder_replays_its_runs_under_its_own_rules():
     assert all("--set model_version=11" in command for command in commands.runs.values())
 
 
-@pytest.mark.long
-@pytest.mark.usefixtures("folders")
-def test_a_folder_gives_the_restraint_that_the_release_estimated():
-    assert ceasefire.Results("incentive").restraint(runs=4).share.value == pytest.approx(0.97969887791)
-
-
 @pytest.mark.slow
 @pytest.mark.usefixtures("folders")
 def test_why_runs_the_cases_that_the_release_ran():

@@ -21,7 +21,10 @@ import pytest
 
 from analysis.answers.changes import ChangeResults
 from analysis.closed_forms import ClosedForms
+from analysis.documents.report.report_data import report_context
+from analysis.documents.report.report_tables import likely_tables
 from analysis.results import Results
+from analysis.storage.results_folder import open_unchecked
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from environment.frameworks import framework as frameworks
 from environment.talks import parameters as talks
@@ -237,9 +240,9 @@ def test_a_stored_what_if_with_a_range_opens_whole(tmp_path: Path) -> None:
 def test_version_7_results_keep_their_posterior_means_and_partners_contribution(stored: Path) -> None:
     """The numbers are those that the sweep printed and wrote."""
     results = Results(stored)
-    guesses = results.likely().set_index("quantity")
-    assert set(guesses["reliability"]) == {0.5}
-    assert (round(guesses["best"]["holds"], 2), round(guesses["best"]["added"], 3)) == (0.98, 0.012)
+    [table] = likely_tables(report_context(open_unchecked(stored)))
+    [means] = table.frame.to_dict("records")
+    assert (means["value"], round(means["holds"], 2), round(means["holds_added"], 3)) == ("0.5", 0.98, 0.012)
     effects = results.effects("violence")
     assert [*effects["partners"].round(3)] == [0, 0.378, 0.421]
     assert [*effects["ukraine_acts"].round(3)] == [0.323] * 3
@@ -251,7 +254,7 @@ def test_stored_results_keep_the_meaning_that_reliability_had_in_their_version(s
     assert ("Ukraine included" in printed("effects", str(stored))) == (version < 6)
     if version not in (SEMANTICS, *SELECTABLE):
         with pytest.raises(CeasefireError, match="Only that version reproduces"):
-            Results(stored).restraint()
+            Results(stored).typical()
 
 
 @pytest.mark.slow

@@ -9,8 +9,7 @@ import pytest
 
 import ceasefire
 from analysis.effects.panel import numeric_values
-from analysis.figures.sweep import numeric_names
-from analysis.formats.table_files import cell, csv_text, read_table, with_copies
+from analysis.formats.table_files import csv_text, read_table, with_copies
 from experiments.designs.study import parse_study
 from tests.shown_numbers.invented_runs import invented_model
 from tests.support.command_line import ROOT, printed
@@ -38,10 +37,9 @@ def drafts(names, **fields):
 
 
 @pytest.mark.parametrize("names", [("1.1", "1.10"), ("007", "1e3"), ("1", "2")])
-def test_named_cases_get_no_numeric_axis_and_no_slope(names):
+def test_named_cases_get_no_slope(names):
     study = parse_study(drafts(names, parameters={"reliability": [0.2, 0.8]}), "test")
     values = pd.DataFrame(study.rows())
-    assert numeric_names(values.map(cell), study) == ["reliability"]
     assert values.apply(numeric_values).notna().all().to_dict() == {"draft": False, "reliability": True}
 
 

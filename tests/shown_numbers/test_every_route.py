@@ -22,7 +22,7 @@ from tests.shown_numbers import reading
 from tests.shown_numbers.checking import faults, sentence_faults, unstated
 from tests.shown_numbers.invented_runs import invented_model
 from tests.shown_numbers.kinds import KINDS, WHY_REOPENED
-from tests.support.command_line import ROOT
+from tests.support.command_line import ROOT, printed
 from tests.support.tiers import long_except
 
 FIRST_KINDS = {kind.writer: name for name, kind in reversed(KINDS.items())}
@@ -122,6 +122,7 @@ def test_each_number_stands_under_its_case_its_unit_and_its_interval(name, tmp_p
     problems = [*all_faults("fresh", kind, fresh, in_folder(fresh))]
 
     reopened = ceasefire.load(fresh.folder)
+    assert printed("effects", str(fresh.folder)).startswith(str(reopened if name == "why" else fresh))
     kind = WHY_REOPENED if name == "why" else kind
     problems += all_faults("reopened", kind, reopened, in_browser(fresh.folder, reopened))
     if kind.about:

@@ -14,7 +14,6 @@ from analysis.effects.mechanisms import attribute
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.vocabulary import Measure
-from analysis.figures.sweep import by_setting, in_percent
 from analysis.formats.table_files import workbook
 from tests.support.toy_designs import toy_results, with_outcomes
 
@@ -40,11 +39,6 @@ def test_a_workbook_has_the_interval_that_its_heading_names():
     assert table.filter(like="90%").iloc[0].tolist() == [50, 90]
 
 
-def test_the_effect_chart_counts_wars_per_thousand():
-    row = {"outcome": "violence", "effect": 0.1, "low": 0.0, "high": 0.2, "direct_war_risk": 0.004}
-    assert in_percent(pd.DataFrame([row]))["direct_war_risk"][0] == 4
-
-
 def test_an_accompanying_outcome_allows_for_the_three_pairs_of_three_cases():
     """Bonferroni's margin is then 2.39 standard errors, instead of 1.96."""
     outcomes = {"a": (0.5, 30, 0.05), "b": (0.6, 20, 0.05), "c": (0.9, 10, 0.05)}
@@ -62,8 +56,6 @@ def test_cases_whose_labels_are_equal_keep_their_own_numbers():
         table = results.about("major_attacks", where={"reliability": chosen}).tidy()
         assert table["reliability"].tolist() == chosen
         assert table["estimate"].tolist() == pytest.approx([attacks[value] for value in chosen], abs=1)
-    masks = by_setting(pd.DataFrame({"reliability": [*attacks, 0.2]}), shown=[]).values()
-    assert [np.flatnonzero(mask).tolist() for mask in masks] == [[0, 3], [1], [2]]
 
 
 def test_a_threshold_keeps_its_cases_beside_its_rival():

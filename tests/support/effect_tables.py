@@ -6,10 +6,13 @@ from typing import Any
 
 import pandas as pd
 
+from analysis.documents.effect_sections import build_sections
 from analysis.effects.deterrence import effect_file, effect_rows
-from analysis.effects.study_tables import headline_rows
+from analysis.effects.study_tables import headline_view, typed_arms
 from analysis.estimation.estimate_table import EstimateTable
 from analysis.estimation.outcome_estimates import OutcomeEstimates
+from analysis.estimation.quantities import HEADLINE, QUANTITIES
+from analysis.estimation.quantity_estimates import estimate
 from analysis.formats.point_columns import joined
 from analysis.formats.table_files import csv_text
 
@@ -18,8 +21,22 @@ def estimate_effects(*given: Any, **named: Any) -> pd.DataFrame:
     return joined(effect_rows(*given, **named))
 
 
-def headline_table(*given: Any, **named: Any) -> pd.DataFrame:
-    return joined(headline_rows(*given, **named))
+def headline_table(runs, parameters):
+    own, *others = (each.violator for each in typed_arms(runs, None))
+    tables = {name: EstimateTable(runs, parameters, violator=name) for name in others}
+    return joined(headline_view({own: EstimateTable(runs, parameters), **tables}))
+
+
+def headline_of(results):
+    """Return the section ``headline`` of some results."""
+    [section] = build_sections(results, ["headline"])
+    return section.frame
+
+
+def measures(arm):
+    """Estimate the main quantities and the share of commitments kept, as far as an arm has their columns."""
+    quantities = (*HEADLINE, QUANTITIES["kept"])
+    return {each.key: estimate(each, arm) for each in quantities if not each.lacking(arm)}
 
 
 def estimates_of(panel, outcome="violence"):
@@ -28,7 +45,11 @@ def estimates_of(panel, outcome="violence"):
     for place, point in enumerate(panel.points):
         for arm, columns in (("full", panel.treated), ("observe-only", panel.control)):
             runs = {"days_survived": 365.0} | {name: values[:, place] for name, values in columns.items()}
-            runs |= {"replication": panel.replications, "war_risk": runs["direct_war"], "ending": "survived"}
+            runs |= {
+                "replication": panel.replications,
+                "war_risk": runs.get("direct_war", 0.0),
+                "ending": "survived",
+            }
             frames.append(pd.DataFrame(runs).assign(arm=arm, point=point, baseline=point))
     runs = pd.concat(frames).assign(framework="f", status="done")
     return OutcomeEstimates(EstimateTable(runs, ()), outcome)

@@ -9,13 +9,12 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-import pandas as pd
 from matplotlib.figure import Figure
 
 import ceasefire
 from analysis.answers.reproduction import Reproduction
 from analysis.answers.without_effect import scenario_notes, study_notes
-from analysis.documents.effect_summary import _effect_sentence, summary_lines
+from analysis.documents.effect_sections import build_sections
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantity_text import describe_ceasefires
 from analysis.evidence.signs import RIGHT, UNCLEAR, WRONG
@@ -254,19 +253,15 @@ def ranges() -> Entries:
 
 def effects() -> Entries:
     swept = simulated(parameters={"reliability": [0, 0.5, 1]}, settings={"incentive": "high"}, days=120)
-    yield "The effects of a sweep", summary_lines(swept)
-    yield "An outcome of which more is better", summary_lines(swept, "days_survived")
-    yield "A total per run, with its yearly rate", summary_lines(swept, "violations_4")
-    yield "A baseline of zero", summary_lines(swept, "responder_cost")
+    outcomes = {
+        "The effects of a sweep": "violence",
+        "An outcome of which more is better": "days_survived",
+        "A total per run, with its yearly rate": "violations_4",
+        "A baseline of zero": "responder_cost",
+    }
+    for heading, outcome in outcomes.items():
+        yield heading, build_sections(swept, ["contrasts"], outcome)[0].text().splitlines()
     yield "The caption of the figure", swept.caption()
-    yield "One framework", summary_lines(compared(runs=40, days=120))
-    results = exact_sweep(0.9, 0.9)
-    tiny = pd.DataFrame({"effect": [0.002], "low": [0.001], "high": [0.003]})
-    yield (
-        "An effect that rounds to zero is neither a rise nor a fall",
-        _effect_sentence(results, tiny, "violence", tiny["effect"].idxmax()),
-    )
-    yield "A substantial effect", _effect_sentence(results, 100 * tiny, "violence", tiny["effect"].idxmax())
 
 
 def outlooks() -> Entries:

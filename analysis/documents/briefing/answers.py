@@ -20,6 +20,8 @@ from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of,
 from analysis.documents.briefing.measurements import (
     BASELINES,
     CHANGE,
+    CONTRIBUTION_KEY,
+    GAIN_KEY,
     REACH,
     REACH_KEPT,
     Selection,
@@ -31,10 +33,6 @@ from analysis.estimation.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS, QUANTITIES, SPARED, YEARLY
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.estimation.verdicts import SmallAmount, Verdict, is_change, verdict_of
-from analysis.formats.released_keys import (
-    CONTRIBUTION_KEY,
-    GAIN_KEY,
-)
 from analysis.wording import phrases
 from environment.engine.compiled_scenario import RUSSIA
 from environment.frameworks.framework import Tier

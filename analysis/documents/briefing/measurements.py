@@ -44,10 +44,6 @@ from analysis.estimation.quantities import (
 )
 from analysis.estimation.residuals import adjusted_outcome, war_risk
 from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, registry
-from analysis.formats.released_keys import (
-    CONTRIBUTION_KEY,
-    GAIN_KEY,
-)
 from analysis.formats.table_files import csv_text
 from analysis.results import Results
 from analysis.wording.labels import describe_incentive
@@ -69,6 +65,8 @@ if TYPE_CHECKING:
 FILE = "tables/brief.csv"
 """The table of numbers in the report folder of a briefing."""
 CHANGE, REACH, SHARE = "change", "reach", "share"
+GAIN_KEY, CONTRIBUTION_KEY = "gained", "added"
+"""What the names of a briefing's numbers call the gains in survival over monitoring only and over Ukraine alone."""
 REACH_KEPT = f"{REACH}-kept"
 POSTERIOR = "posterior-"
 """Prefix of the numbers whose interval is the 90% interval over parameter sets. Others have the Monte Carlo one."""

@@ -7,17 +7,13 @@ from collections.abc import Iterator, Sequence
 from analysis.answers.charts.estimates_chart import NAME
 from analysis.answers.range_results import main_ranking
 from analysis.answers.ranking import Ranking
-from analysis.answers.words.totals import outcome_note
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
 from analysis.effects.spread import notable_runs
 from analysis.estimation.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
-from analysis.figures.maps import draw_study_maps
 from analysis.figures.spread import draw_spread
 from analysis.figures.survival import draw_incidence
-from analysis.figures.sweep import draw_study
 from analysis.formats.distinct_labels import distinct_labels
-from analysis.sensitivity.sampled_results import SampledResults
 from analysis.survival.curves import ending_curves
 from analysis.talks.experiment import talks_experiment, zone_figure
 from analysis.wording.labels import outcome_name, total_warning
@@ -26,19 +22,20 @@ from analysis.wording.phrases import MONTE_CARLO
 
 
 def drawings(data: ReportContext) -> list[Drawing]:
-    """Draw and return all figures of a report, with the main figure first."""
+    """Draw and return all figures of a report, with the chart of the answer first."""
     if data.stored.sampled:
-        return [_sample(data, data.sample)] if data.sample else []
-    if data.talks is not None:
-        figures = [_talks(data)]
+        figures = [*_answer_chart(data)]
+    elif data.talks is not None:
+        figures = [*_answer_chart(data), _talks(data)]
     else:
-        figures = [*_estimates(data), _map(data), _effect(data), *_single_points(data)]
+        figures = [*_estimates(data), *_single_points(data)]
     return [figure for figure in figures if figure.files]
 
 
-def _sample(data: ReportContext, sample: SampledResults) -> Drawing:
-    """Return the chart of a sampled study's answer."""
-    return Drawing(sample.file_stem, data.caption(), sample.figure_files())
+def _answer_chart(data: ReportContext) -> Iterator[Drawing]:
+    """Yield the chart of the answer of talks or of a sampled study."""
+    if result := data.answered:
+        yield Drawing(result.file_stem, data.caption(), result.figure_files())
 
 
 def _estimates(data: ReportContext) -> Iterator[Drawing]:
@@ -54,26 +51,6 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
 def _chart_note(data: ReportContext, opening: str = "") -> str:
     """Return the text below a chart, which may be passed on without the report."""
     return f"{data.caption(opening)} {NO_FORECAST}"
-
-
-def _effect(data: ReportContext) -> Drawing:
-    note = outcome_note(data.results.wording, data.results.primary)
-    study, files = data.study, draw_study(data.results, _chart_note(data, note), data.theory)
-    caption = (
-        f"Outcome: {outcome_name(study.outcomes[0])}. Effect = 1 - framework / monitoring only, on the same "
-        f"random numbers. {note}"
-    ).strip()
-    return Drawing("effect", data.caption(caption), files)
-
-
-def _map(data: ReportContext) -> Drawing:
-    note = outcome_note(data.results.wording, data.results.primary)
-    files = draw_study_maps(data.results, _chart_note(data, note), data.theory)
-    return Drawing(
-        "map",
-        data.caption("A cease-fire lasts as long as it is in force, even if attacks occur and are halted."),
-        files,
-    )
 
 
 def _talks(data: ReportContext) -> Drawing:

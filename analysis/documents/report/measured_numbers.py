@@ -16,14 +16,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
+from analysis.effects.study_tables import headline_view
 from analysis.estimation.estimate_table import MONITORING_ONLY
 from analysis.estimation.quantities import HEADLINE
 from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.reported import ENDS
-from analysis.figures.sweep import point_titles
 from analysis.formats.named_numbers import NamedEstimate, Selector, name_of, number, part_of
-from analysis.formats.point_columns import place_columns, places
+from analysis.formats.point_columns import place_columns, places, point_titles
 from analysis.formats.table_files import cell
 from analysis.wording.labels import describe_incentive, labelled_value, outcome_name
 from analysis.wording.phrases import capital
@@ -75,6 +75,8 @@ class Column:
         Adjacent columns of the same group stay together when a wide table is split.
     bare
         Whether to hide the interval.
+    estimate
+        For a table of survival, the quantity, the baseline and the arm of its rows in the table of estimates.
     typed
         Whether the numbers' names include Russia's incentive to attack.
     """
@@ -91,6 +93,7 @@ class Column:
     likely: bool = False
     group: str = ""
     bare: bool = False
+    estimate: Sequence[str] = ()
     typed: bool = False
 
 
@@ -127,7 +130,7 @@ class Headline(NamedTuple):
 
 def headlines(data: Results) -> Iterator[Headline]:
     """Yield survival, attacks, risk of war and violence for each simulated level of Russia's incentive."""
-    headline = data.levels
+    headline = headline_view(data.tables)
     year = describe_period(float(headline["days"].max())) if len(headline) else ""
     for violator in VIOLATORS if len(headline) else ():
         rows = headline[headline["violator"] == violator]
@@ -138,18 +141,14 @@ def headlines(data: Results) -> Iterator[Headline]:
             yield Headline(violator, further, beside_observe_only(rows), columns)
 
 
-def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.DataFrame:
-    """Return one row per design point, with its monitoring-only outcomes added as ``*_before`` columns.
-
-    `more` names additional outcomes of the framework to keep.
-    """
+def beside_observe_only(rows: pd.DataFrame) -> pd.DataFrame:
+    """Return one row per design point, with its monitoring-only outcomes added as ``*_before`` columns."""
     full = rows[rows["arm"] != OBSERVE_ONLY]
     names = {each.key + end: each.key + BEFORE + end for each in HEADLINE if each.key in rows for end in ENDS}
     monitoring_only = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")[[*names]].rename(columns=names)
     beside = monitoring_only.reindex(full["baseline"]).set_axis(full.index)
-    further = [key + end for key in more for end in ENDS]
     place = ["violator", "framework", *place_columns(full), "point", "runs"]
-    return pd.concat([full[[*place, *names, *further]], beside], axis=1).reset_index(drop=True)
+    return pd.concat([full[[*place, *names]], beside], axis=1).reset_index(drop=True)
 
 
 def _headline_column(measure: Quantity, side: str, year: str) -> Column:

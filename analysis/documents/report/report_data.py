@@ -11,6 +11,7 @@ from typing import Any
 import pandas as pd
 
 from analysis.answers.caveats import study_caveats
+from analysis.answers.result import Result
 from analysis.closed_forms import ClosedForms, closed_forms
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.report.replay import ReplayCommands, replay_commands
@@ -71,6 +72,15 @@ class ReportContext:
         """The results of a sampled study; None for any other study, and until all of its runs are stored."""
         is_whole_sample = self.stored.sampled and not self.stored.missing
         return SampledResults.from_folder(self.stored) if is_whole_sample else None
+
+    @cached_property
+    def answered(self) -> Result | None:
+        """The result whose answer and chart open the report; None if the runs allow none."""
+        if self.study.kind == "talks":
+            from analysis.talks.study_results import TalksResults  # loads Mesa
+
+            return TalksResults.from_folder(self.stored)
+        return self.results if self.has_estimates else self.sample
 
     @cached_property
     def baseline_runs(self) -> pd.DataFrame | None:

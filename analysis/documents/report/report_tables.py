@@ -20,7 +20,6 @@ from analysis.documents.report.measured_numbers import (
     OWN,
     SIDES,
     Column,
-    beside_observe_only,
     columns_of,
     filled,
     headlines,
@@ -28,35 +27,27 @@ from analysis.documents.report.measured_numbers import (
     talks_columns,
 )
 from analysis.documents.report.report_data import ReportContext, groups_of, typical_points
-from analysis.effects.deterrence import as_improvements, has_parts, missing_interval_note
+from analysis.effects.deterrence import as_improvements, effects_in, has_parts, missing_interval_note
 from analysis.effects.robustness import alternatives_table
 from analysis.effects.spread import notable_runs
-from analysis.effects.study_tables import rows_of_own_violator
+from analysis.effects.study_tables import ending_estimates
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.paired_runs import arms_by_point
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.reported import ENDS
+from analysis.estimation.vocabulary import Selection
 from analysis.formats.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.formats.point_columns import joined, own_name, place_cells, place_columns
-from analysis.formats.released_keys import (
-    CONTRIBUTION_COLUMN,
-    CONTRIBUTION_KEY,
-    GAIN_KEY,
-    LIKELY_ROWS,
-    MONITORING_ONLY_SUFFIX,
-    UKRAINE_ALONE_COLUMN,
-    UKRAINE_ALONE_SUFFIX,
-)
 from analysis.formats.table_files import csv_text
 from analysis.formats.tables import MOST_ROWS, Cell, Table, text_table
-from analysis.survival.curves import CAUSES, TITLES, ending_shares
+from analysis.storage.likely import gains_in
+from analysis.survival.curves import CAUSES, TITLES
 from analysis.wording.labels import describe_value, improvement_sign, outcome_name
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import setting_label
 from environment.support.formatting import BRACKETS, PARENTHESES, between, fixed
-from experiments.designs.design import FULL, OBSERVE_ONLY
+from experiments.designs.design import OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.settings.scenario import UKRAINE_ACTS
 from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS, is_shard
@@ -188,17 +179,8 @@ POSTERIOR_TABLE, GAIN = "likely", "gain"
 """Names of the tables with 90% intervals over parameter sets and with Monte Carlo intervals."""
 RESTS_ON = {f"{OWN}{POSTERIOR_TABLE}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
 """The additional input file that each survival table needs in a results folder of model version 7."""
-REFERENCES = {HOLDS + BEFORE: MONITORING_ONLY, HOLDS + UKRAINE_ALONE_COLUMN: UKRAINE_ALONE}
+REFERENCES = {HOLDS + BEFORE: MONITORING_ONLY, f"{HOLDS}_ukraine_acts": UKRAINE_ALONE}
 """The baselines' survival columns, which are shown as rows if all design points share their values."""
-POSTERIOR_COLUMNS = {
-    HOLDS + BEFORE: HOLDS + MONITORING_ONLY_SUFFIX,
-    HOLDS + UKRAINE_ALONE_COLUMN: HOLDS + UKRAINE_ALONE_SUFFIX,
-    HOLDS: HOLDS,
-    HOLDS + CONTRIBUTION_COLUMN: CONTRIBUTION_KEY,
-    GAIN_KEY: GAIN_KEY,
-    "war": "war",
-}
-"""Maps each column of the table of posterior means to its key in `analysis.formats.released_keys.LIKELY_ROWS`."""
 
 
 def likely_tables(data: ReportContext) -> list[Table]:
@@ -206,9 +188,47 @@ def likely_tables(data: ReportContext) -> list[Table]:
 
     Model version 7 stored posterior means from other runs beside its runs at fixed parameters. They keep this table.
     """
+    means = _table_means(data) if data.calibrated else _stored_means(data)
+    frame = _survival_frame(data, means, over_sets=True)
+    if frame.empty:
+        return []
+    about = DECLARED["tables"][POSTERIOR_TABLE if data.calibrated else "likely-version-7"]
+    caption = about["caption"].format(sets=frame["runs"][0], study=data.study.name)
+    caption = data.caption(caption, "90% intervals") if data.calibrated else caption
+    return [_gain_table(data, POSTERIOR_TABLE, frame, about | {"caption": caption})]
+
+
+class _PointMeans(NamedTuple):
+    """The estimates at one design point, by the key of their column in the tables of survival."""
+
+    point: int
+    runs: int
+    estimates: Mapping[str, Estimate]
+
+
+def _table_means(data: ReportContext) -> Iterator[_PointMeans]:
+    """Yield the estimates of every design point that is paired with Ukraine alone."""
+    table = data.results.table
+    for point, at in table.points.items():
+        if UKRAINE_ALONE in at.arms:
+            estimates = {}
+            for column in columns_of(GAIN):
+                quantity, baseline, arm = column.estimate
+                estimates[column.key] = table.get(quantity, point, baseline, arm)
+            yield _PointMeans(point, estimates[HOLDS].runs, estimates)
+
+
+def _stored_means(data: ReportContext) -> Iterator[_PointMeans]:
+    gains = gains_in(data.stored.read(LIKELY)) if data.stored.had_intact(LIKELY) else {}
+    for point, gain in sorted(gains.items()):
+        estimates = {each.key: gain.estimate(Selection(*each.estimate)) for each in columns_of(GAIN)}
+        yield _PointMeans(point, len(gain), estimates)
+
+
+def _survival_frame(data: ReportContext, means: Iterable[_PointMeans], over_sets: bool) -> pd.DataFrame:
+    """Return one row per design point, with 90% intervals `over_sets` or else Monte Carlo intervals."""
     study, rows = data.study, []
-    means = list(_calibrated_means(data) if data.calibrated else _stored_means(data))
-    values = study.rows() if means else []
+    values = study.rows()
     for point, runs, estimates in means:
         framework = own_name(study.settings_at(values[point])[0], study)
         place = values[point] | {"framework": framework}
@@ -218,48 +238,19 @@ def likely_tables(data: ReportContext) -> list[Table]:
             "point": point,
             "runs": runs,
         }
-        for column, estimate in zip(POSTERIOR_COLUMNS, estimates, strict=True):
-            ends = (estimate.value, estimate.p05, estimate.p95)
-            row |= {column + end: x for end, x in zip(ENDS, ends, strict=True)}
+        for key, estimate in estimates.items():
+            ends = (estimate.value, *estimate.bounds(over_sets))
+            row |= {key + end: value for end, value in zip(ENDS, ends, strict=True)}
         rows.append(row)
-    if not rows:
-        return []
-    about = DECLARED["tables"][POSTERIOR_TABLE if data.calibrated else "likely-version-7"]
-    caption = about["caption"].format(sets=rows[0]["runs"], study=study.name)
-    caption = data.caption(caption, "90% intervals") if data.calibrated else caption
-    return [_gain_table(data, POSTERIOR_TABLE, pd.DataFrame(rows), about | {"caption": caption})]
-
-
-class _PointMeans(NamedTuple):
-    """The posterior means at one design point, with one estimate for each column of `POSTERIOR_COLUMNS`."""
-
-    point: int
-    runs: int
-    estimates: Sequence[Estimate]
-
-
-def _calibrated_means(data: ReportContext) -> Iterator[_PointMeans]:
-    table, keys = data.results.table, [LIKELY_ROWS[name] for name in POSTERIOR_COLUMNS.values()]
-    for point, at in table.points.items():
-        if UKRAINE_ALONE in at.arms:
-            rows = [table.get(key, point, baseline, arm) for key, baseline, arm in keys]
-            yield _PointMeans(point, min(row.runs for row in rows), rows)
-
-
-def _stored_means(data: ReportContext) -> Iterator[_PointMeans]:
-    for point, gain in sorted(data.results.gains.items()):
-        yield _PointMeans(point, len(gain), [gain.estimate(name) for name in POSTERIOR_COLUMNS.values()])
+    return pd.DataFrame(rows)
 
 
 def gain_tables(data: ReportContext) -> list[Table]:
     """Return the table of survival with Monte Carlo intervals in a list; it is empty without runs of Ukraine alone."""
     results = data.results
-    if results.without_partners is None or results.who_earns.empty:
+    rows = _survival_frame(data, _table_means(data), over_sets=False)
+    if rows.empty:
         return []
-    rows = beside_observe_only(
-        rows_of_own_violator(results.who_earns, data.study),
-        (HOLDS + UKRAINE_ALONE_COLUMN, HOLDS + CONTRIBUTION_COLUMN),
-    )
     about = DECLARED["tables"][GAIN]
     texts = {
         "caption": data.caption(about["caption"]),
@@ -276,7 +267,7 @@ def _gain_table(data: ReportContext, name: str, frame: pd.DataFrame, about: Mapp
         for each in columns_of(
             GAIN, percent=True, likely=name == POSTERIOR_TABLE, digits=2 if name == POSTERIOR_TABLE else 3
         )
-        if each.key in frame and (name == POSTERIOR_TABLE or each.key != "war")
+        if name == POSTERIOR_TABLE or each.key != "war"
     ]
     table = measured_table(
         data,
@@ -371,10 +362,9 @@ def effect_tables(data: ReportContext) -> list[Table]:
 
 def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Table]:
     """Yield one table of relative effects for each of the given outcomes."""
-    effects = data.results.all_effects
     control = MONITORING_ONLY if data.talks is None else "the same talks without any guarantee"
     for outcome in outcomes:
-        rows, change = effects[effects["outcome"] == outcome].reset_index(drop=True), "fall"
+        rows, change = effects_in(data.results.table, data.runs, [outcome]), "fall"
         if rows["effect"].isna().all():
             continue
         note = outcome_note(data.results.wording, rows) if data.talks is None else ""
@@ -408,7 +398,8 @@ def endings_table(data: ReportContext) -> Table:
             )
             columns.append(replace(column, percent=True, group=SIDES[side]))
     caption = (
-        "Shares of the completed runs at the horizon; their intervals are in endings.csv and numbers.json."
+        "Shares at the horizon, which add up to 100% only within Monte Carlo error. Their intervals are in "
+        "endings.csv and numbers.json."
     )
     return measured_table(
         data,
@@ -423,17 +414,15 @@ def endings_table(data: ReportContext) -> Table:
 
 def _shares_of_endings(data: ReportContext) -> pd.DataFrame:
     """Return the share of each ending with its interval, for the framework and monitoring only, by design point."""
-    arms, rows = arms_by_point(data.runs), []
+    rows = []
     primary = data.results.primary
     points = primary[["framework", *place_columns(primary), "point"]].to_dict("records")
     for row in if_long(points, "counting endings", "point"):
-        for side, arm in (("", FULL), (BEFORE, OBSERVE_ONLY)):
-            runs = arms[row["point"]][arm]
-            row[f"runs{side}"], shares = len(runs["ending"]), ending_shares(runs)
+        for side, arm in (("", ""), (BEFORE, MONITORING_ONLY)):
+            shares = ending_estimates(data.results.table, row["point"], arm)
+            row[f"runs{side}"] = shares["survived"].runs
             for ending in ENDINGS:
-                share = shares[ending]
-                ends = zip(ENDS, (share.value, share.low, share.high), strict=True)
-                row |= {ending + side + end: value for end, value in ends}
+                row |= shares[ending].columns(ending + side)
         rows.append(row)
     return pd.DataFrame(rows)
 
@@ -461,14 +450,14 @@ def design_table(data: ReportContext) -> Table:
         "runs": data.simulated,
         "failed": len(data.failures),
         "shards": sum(is_shard(name) for name in data.stored.entries),
-        "seed": float(data.stored.seed),
+        "seed": data.stored.seed,
         "threshold": data.theory.threshold if data.theory else None,
     }
     numbers = data.naming.design({key: value for key, value in values.items() if value is not None}, unit)
     heads = [DECLARED["design"][key][0].format(unit=unit) for key in numbers]
-    frame = pd.DataFrame(
-        {"name": [*numbers], "what": heads, "value": [each.value for each in numbers.values()]}
-    )
+    # A seed is text, because Excel and Stata would round a long one.
+    cells = [each.text if key == "seed" else each.value for key, each in numbers.items()]
+    frame = pd.DataFrame({"name": [*numbers], "what": heads, "value": pd.Series(cells, dtype=object)})
     return number_table(
         ("what", "value"),
         [(head,) for head in heads],
@@ -530,7 +519,9 @@ def csv_tables(data: ReportContext) -> list[Table]:
     elif data.has_estimates:
         if len(ranges := ranges_table(data.results.wording)):
             frames["ranges"] = ranges.drop(columns=["point", "clear"])
-        if (alternatives := alternatives_table(data.study, data.results.core_runs)) is not None:
+        if (
+            alternatives := alternatives_table(data.study, data.results.core_runs, data.results.table)
+        ) is not None:
             frames["alternatives"] = alternatives
     return [csv_table(data, f"{name}.csv", csv_text(frames[name])) for name in sorted(frames)]
 

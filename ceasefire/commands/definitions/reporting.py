@@ -54,7 +54,8 @@ from ceasefire.commands.stopping import guarded
 @workers_option
 @option(
     "--outcome",
-    help="Outcome to analyse, such as days_survived. [default: the study's primary outcome]",
+    help="Outcome that the sections analyse, such as days_survived. Alone, it prints the section contrasts. "
+    "[default: the study's primary outcome]",
     metavar="NAME",
 )
 @option(
@@ -96,17 +97,17 @@ from ceasefire.commands.stopping import guarded
     multiple=True,
     metavar="NAME",
     type=Choice(SECTIONS),
-    help=f"Print a section instead of the summary (may be repeated): {', '.join(SECTIONS)}.",
+    help=f"Print a section instead of the answer (may be repeated): {', '.join(SECTIONS)}.",
 )
-@option("--all", "everything", help="Print every section.", is_flag=True)
+@option("--all", "everything", help="Print the answer with all its notes, and every section.", is_flag=True)
 @format_option
 @guarded
 def effects(**options: Any) -> None:
     """Analyse a results folder: effects, comparisons and survival.
 
-    DIR is a folder written by `sweep` or `compare`. Prints a summary. Further sections have contrasts corrected for
-    multiple comparisons, tests for equal effects (same), slopes (along), the runs needed for a given precision, the
-    Pareto front of deterrence and risk of direct war, survival and hazard ratios.
+    DIR is a folder written by `sweep` or `compare`. Prints the answer that they printed. Sections on request have
+    contrasts corrected for multiple comparisons, tests for equal effects (same), slopes (along), the runs needed for a
+    given precision, the Pareto front of deterrence and risk of direct war, survival and hazard ratios.
 
     With --quantity, it answers another question from the same runs. With --save, it writes that answer into one file.
     """

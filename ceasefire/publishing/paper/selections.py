@@ -17,7 +17,19 @@ from analysis.estimation.estimate_table import (
     EstimateTable,
 )
 from analysis.estimation.estimates import Estimate
-from analysis.estimation.quantities import BY_PREFERENCE, CHOICES, COURSES, HOLDS, LASTS, NO_ATTACK, QUIET
+from analysis.estimation.quantities import (
+    BY_PREFERENCE,
+    CHOICES,
+    COMMITMENTS_KEPT,
+    COURSES,
+    HOLDS,
+    LASTS,
+    NO_ATTACK,
+    PREVENTED,
+    QUIET,
+    SPARED,
+    WAR,
+)
 from analysis.estimation.quantities import QUANTITIES as CATALOGUE
 from analysis.estimation.quantity_types import Quantity
 from analysis.formats.table_files import cell
@@ -45,6 +57,21 @@ class Selection(NamedTuple):
         return table.row(self.key, point, self.baseline, self.arm)
 
 
+LIKELY_ROWS = {
+    **{
+        key + suffix: (key, "", arm)
+        for suffix, arm in (("", OWN), ("-ukraine-acts", UKRAINE_ALONE), ("-alone", MONITORING_ONLY))
+        for key in (HOLDS, ATTACKS, WAR)
+    },
+    COMMITMENTS_KEPT: (COMMITMENTS_KEPT, "", OWN),
+    "gained": (HOLDS, MONITORING_ONLY, OWN),
+    "added": (HOLDS, UKRAINE_ALONE, OWN),
+    "own": (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
+    PREVENTED: (PREVENTED, MONITORING_ONLY, OWN),
+    f"{PREVENTED}-ukraine-acts": (PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
+    SPARED: (SPARED, MONITORING_ONLY, OWN),
+}
+"""The keys in the names of the paper's posterior means, each with its quantity, baseline and arm."""
 EFFECT_COLUMNS = ("effect", *PARTS)
 """The deterrence effect and its components, which are read from `Results.primary`."""
 RATES = (ATTACKS, "shelling", "strikes", "incursions", "lesser", "intensity")

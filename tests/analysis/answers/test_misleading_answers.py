@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 from docx import Document
 
@@ -31,19 +29,10 @@ def test_every_route_to_a_reopened_what_if_shows_it_or_says_how_to_open_it(tmp_p
         capsys.readouterr().err,
         str(reopened),
         " ".join(each.text for each in memo.paragraphs),
-        printed("effects", str(folder)),
+        printed("effects", str(folder), "--section", "survival"),
     ):
         assert WHAT_IF in " ".join(text.split()) and "ceasefire.load" in text
     assert all(RULED_OUT in " ".join(str(each).split()) for each in (changed, reopened))
-
-
-@pytest.mark.slow
-def test_the_json_of_effects_names_a_what_if(tmp_path):
-    ceasefire.compare(changes={"reliability": 0.9}, out=tmp_path / "more", **SMALL)
-    assert (
-        "ceasefire.load"
-        in json.loads(printed("effects", str(tmp_path / "more"), "--format", "json"))["what_if"]
-    )
 
 
 @pytest.mark.slow

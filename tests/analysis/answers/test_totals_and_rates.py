@@ -8,7 +8,6 @@ import ceasefire
 from analysis.answers.changes import ChangeResults
 from analysis.answers.words.totals import format_rate, yearly_rate
 from analysis.documents.effect_sections import build_sections
-from analysis.documents.effect_summary import summary_lines
 from analysis.estimation.quantities import QUANTITIES
 from analysis.results import Results
 from analysis.wording.labels import TOTALS, total_warning
@@ -33,7 +32,6 @@ def results():
 def texts(results, outcome):
     sections = build_sections(results, ["reach", "contrasts"], outcome, 0.05, 0.5)
     every = [
-        " ".join(summary_lines(results, outcome)),
         results.caption(outcome),
         *(each.text() for each in sections),
     ]

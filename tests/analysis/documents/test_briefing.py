@@ -19,14 +19,13 @@ from analysis.documents.briefing.answers import WORDS, Briefing
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.briefing_files import briefing_files, page, with_numbers
 from analysis.documents.briefing.cases import AGREED, CHANGES, brief_study, reliable
-from analysis.documents.briefing.measurements import CHANGE, REACH, Key, Selection
+from analysis.documents.briefing.measurements import CHANGE, CONTRIBUTION_KEY, REACH, Key, Selection
 from analysis.documents.briefing.shapley_values import coalition, coalitions, orders, shapley
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED
 from analysis.estimation.quantity_estimates import estimate, estimate_change
-from analysis.formats.released_keys import CONTRIBUTION_KEY
 from ceasefire.api.briefings import loopholes
 from ceasefire.api.precomputed_briefings import cited_groups, simulate
 from environment.frameworks import framework as frameworks

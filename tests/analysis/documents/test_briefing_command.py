@@ -133,13 +133,8 @@ def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
     assert mine == compared and len(mine) >= 9
     assert Path(output["folder"]) == ours.folder.parent
 
-    draws = json.loads((ours.folder.parent / ASSESSMENT).read_text("utf-8"))["draws"]
     if fixed:
-        assert output["best_guesses"] == {} and draws is None
         return
-    for row in theirs.likely().itertuples():
-        means = output["best_guesses"][row.quantity]
-        assert means["best"] == row.best and draws[row.quantity]["best"] == pytest.approx(row.best, rel=1e-5)
     traced = ceasefire(
         "trace", "brief-multi-tier.posterior-added.strongly.as-agreed", "--report", output["folder"]
     )

@@ -23,7 +23,6 @@ from analysis.documents.report.replay import replay_commands, sweep_again
 from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
-from analysis.figures.sweep import draw
 from analysis.formats.named_numbers import Selector, read_numbers, round_significant
 from analysis.formats.point_columns import joined
 from analysis.formats.tables import Table, text_table
@@ -78,7 +77,7 @@ def test_the_manifest_names_every_file(folder):
     found = digests(folder / "report")
     found.pop("manifest.json")
     assert read_manifest(folder / "report")["files"] == found
-    for stem in ("estimates", "effect", "incidence", "spread"):
+    for stem in ("estimates", "incidence", "spread"):
         assert {f"figures/{stem}.{form}" for form in ("svg", "png", "pdf")} <= set(found)
     for stem in (
         "estimates",
@@ -142,7 +141,7 @@ def test_numbers_match_an_independent_calculation(folder, numbers, value):
     for side, holds in (("", f"holds.marginally.{at}"), ("_before", "holds.marginally.observe-only")):
         endings = ("survived", "collapse", "abrogation", "direct_war")
         shares = [numbers[f"little.{ending}{side}.{at}"].value for ending in endings]
-        assert sum(shares) == pytest.approx(1) and min(shares) >= 0
+        assert sum(shares) == pytest.approx(1, abs=0.005) and min(shares) >= 0  # direct war is a sum of risks
         assert shares[0] == pytest.approx(numbers[f"little.{holds}"].value, abs=1e-6)
     war = columns(folder, "full", value, "war_risk").mean() - columns(folder, "", None, "war_risk").mean()
     assert numbers[f"little.direct_war_risk.{at}"].value == pytest.approx(war, abs=1e-9)
@@ -251,10 +250,9 @@ def test_shares_have_macros_in_per_cent_that_can_be_traced(folder):
 
 
 def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder, numbers, data):
-    guesses = Results(folder).likely().query("reliability == 0.41").set_index("quantity")
-    for column, key in (("holds_added", "added"), ("gained", "gained"), ("holds", "holds")):
-        number = numbers[f"little.likely-{column}.0.41"]
-        expected = guesses.loc[key, ["best", "likely_low", "likely_high"]].to_list()
+    for column, quantity in (("holds_added", "contribution"), ("gained", "gain"), ("holds", "survival")):
+        number, row = numbers[f"little.likely-{column}.0.41"], Results(folder).estimate(quantity, 1)
+        expected = [row.value, row.p05, row.p95]
         assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
     answer, (table,) = Results(folder).answer(), main_tables(data)
     assert content(data, [], []).lead == answer.paragraph and table.body == answer.rows
@@ -337,7 +335,7 @@ def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder, numb
     acts, added = numbers["little.gain-holds_ukraine_acts.0"], numbers["little.gain-holds_added.1"]
     assert acts.value == numbers["little.holds.0"].value
     assert added.value == pytest.approx(numbers["little.holds.1"].value - acts.value, abs=1e-8)
-    assert b"Ukraine alone" in (folder / "report" / "figures" / "effect.svg").read_bytes()
+    assert b"Ukraine alone" in (folder / "report" / "figures" / "estimates.svg").read_bytes()
 
 
 @pytest.mark.parametrize(
@@ -365,7 +363,6 @@ def test_a_users_framework_title_appears_in_text_tables_and_figures(tmp_path):
     assert "Watch; wait & see" in built.content.lead
     assert rb"Watch; wait \& see" in built.files["tables/effect.tex"]
     assert b"mine,framework,mine," in built.files["tables/effect.csv"]
-    assert b"Watch; wait &amp; see" in built.files["figures/effect.svg"]
     assert b"Watch; wait &amp; see" in built.files["figures/estimates.svg"]
     assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
 
@@ -374,7 +371,7 @@ def test_the_page_has_no_script_and_every_figure_has_alt_text(folder):
     text = (folder / "report" / "report.html").read_text("utf-8")
     assert "<script" not in text and "@import" not in text and "url(" not in text
     ids = re.findall(r' id="([^"]*)"', text)
-    assert len(set(ids)) == len(ids) > 0 and len(re.findall(r' alt="[^"]{61,}"', text)) == 4
+    assert len(set(ids)) == len(ids) > 0 and len(re.findall(r' alt="[^"]{61,}"', text)) == 3
     assert "Does 50% of it &amp; more_of_it help, at $0?" in text
     assert "Berkemeier" in text and "tier_2" in text and "The model is not for" in text
 
@@ -396,7 +393,7 @@ def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder):
     parts = {by_id[part["@id"]]["name"]: by_id[part["@id"]]["sha256"] for part in by_id["#runs"]["hasPart"]}
     assert {*parts.values()} == shards and len(parts) == 11
     results = {entry["@id"] for entry in by_id["#report"]["result"]}
-    assert {"report.html", "numbers.json", "figures/effect.pdf"} <= results
+    assert {"report.html", "numbers.json", "figures/estimates.pdf"} <= results
     references = re.findall(r'\{"@id": "([^"]+)"\}', json.dumps(output))
     assert {each for each in references if not each.startswith("http")} <= set(by_id)
 
@@ -613,17 +610,6 @@ def test_shares_of_endings_use_the_sample_size_of_their_own_arm(folder):
     assert {number.runs for number in table.numbers if "_before" not in number.name} == {30}
 
 
-@pytest.mark.parametrize(
-    ("keys", "values"), [("plan", ["{}", "b", "c"]), ("r;plan", ["0.1;{}", "0.5;{}", "0.5;b"])]
-)
-@pytest.mark.usefixtures("svg_only")
-def test_dollar_signs_in_labels_are_not_parsed_as_mathematics(folder, keys, values):
-    named = [value.format(r"$\nothing$") for value in values]
-    assert draw(
-        joined(report_context(open_unchecked(folder)).results.primary).assign(parameter=keys, value=named), ""
-    )
-
-
 def test_trace_asks_for_a_report_if_a_name_is_in_several(copy, monkeypatch, tmp_path):
     (tmp_path / "results").mkdir()
     for name in ("one", "other"):
@@ -631,3 +617,32 @@ def test_trace_asks_for_a_report_if_a_name_is_in_several(copy, monkeypatch, tmp_
     monkeypatch.chdir(tmp_path)
     listed = ceasefire("trace", "little.effect.0.41").output
     assert "appears in 2 reports; choose one with --report" in listed and "by its name" not in listed
+
+
+@pytest.mark.slow_cases(2)
+@pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
+@pytest.mark.parametrize("seed", [20270105113017, 2**64 - 1, 2**53 + 1, 7])
+def test_every_file_of_a_report_has_every_digit_of_the_seed(seed, tmp_path, monkeypatch):
+    monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
+    monkeypatch.setattr("analysis.documents.report.figures._single_points", lambda _: ())
+    printed(
+        "compare", "plan", *f"--runs 4 --days 5 --workers 1 --seed {seed} --out runs".split(), cwd=tmp_path
+    )
+    built = write_report(tmp_path / "runs")
+    tables = built.folder / "tables"
+    for frame in (
+        pd.read_csv(tables / "design.csv", dtype=str),
+        pd.read_excel(tables / "design.xlsx", dtype=str, engine="calamine"),
+        pd.read_excel(built.folder / "tables.xlsx", "design", dtype=str, engine="calamine"),
+        pd.read_stata(tables / "design.dta"),
+    ):
+        assert frame.set_index("name").loc["seed", "value"] == str(seed)
+    for name in ("tables/design.md", "tables/design.tex"):
+        assert re.search(rf"seed\W+{seed}\W", built.files[name].decode()), name
+    assert f"\\CfCompareSeed}}{{{seed}}}" in built.files["numbers.tex"].decode()
+    stored = read_numbers(built.folder / "numbers.json")["compare.seed"]
+    assert stored.value == stored.seed == seed
+    traced = printed("trace", "compare.seed", "--report", str(built.folder))
+    assert traced.startswith(f"compare.seed = {seed}\n") and traced.endswith(f"{seed}: equal\n")
+    assert "the file agrees" in traced

@@ -10,10 +10,8 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.documents.printed_sweep import effect_table, foot_lines, head_lines
 from analysis.effects.deterrence import COLUMNS, mean_difference
 from analysis.estimation.paired_runs import relative_fall
-from analysis.figures.sweep import Line, draw
 from environment.errors import BadInput
 from tests.support.effect_tables import effect_csv, estimate_effects
 
@@ -164,45 +162,6 @@ def test_an_unknown_outcome_is_refused_with_a_suggestion():
     with pytest.raises(BadInput) as caught:
         estimate_effects(runs_frame(SWEEP), ["reliability"], ["violense"])
     assert caught.value.nearest == "violence"
-
-
-def test_the_printed_table_shows_effects_strengths_and_notes():
-    table = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"])
-    text = effect_table(table, {0: (0.1, 0.2, 0.3), 1: (0.4, 0.5, 0.6), 2: (0.7, 0.8, 0.9)})
-    lines = text.splitlines()
-    assert "\x1b" not in text and max(map(len, lines)) <= 160
-    assert "R2" in lines[0] and "0.50" in lines[-2] and "0.000 [" in lines[-3]
-    assert "Primary outcome: violence" in head_lines(table, "t", "q")
-    foot = foot_lines(5, 40, 2, "Closed form: from r* = 0.437 on.")
-    assert "Seed 5" in foot and "0.437" in foot and "2 runs failed" in foot
-    assert foot_lines(5, 40, 0).count("\n") == 0
-
-
-@pytest.mark.slow
-def test_figures_are_the_same_bytes_each_time():
-    table = effects_of(runs_frame(SWEEP))
-    extras = {
-        "marks": [Line(0.22, "low"), Line(0.25, "near")],
-        "threshold": 0.4,
-        "strengths": [(0, 0), (1, 1)],
-    }
-    first = draw(table, "caption", **extras)
-    assert first == draw(table, "caption", **extras)
-    assert set(first) == {"effect.svg", "effect.png", "effect.pdf"} and b"near" in first["effect.svg"]
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("svg_only")
-def test_every_kind_of_design_is_drawn_or_left_out():
-    frame = runs_frame(SWEEP)
-    base = estimate_effects(frame, ["reliability"], ["violence"])
-    named = base.assign(parameter="framework", value=["a", "b", "c"])
-    crossed = pd.concat([base, base]).assign(
-        parameter="reliability;stance", value=[f"{r};{s}" for s in "xy" for r in (0, 0.5, 1)]
-    )
-    many = pd.concat([named] * 30).assign(value=[f"name{i}" for i in range(90)])
-    assert draw(named, "c") and draw(crossed, "c")
-    assert draw(many, "c") == {}
 
 
 def test_an_interval_that_is_cut_at_a_bound_keeps_its_ends_in_order():

@@ -8,12 +8,11 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.documents.printed_sweep import effect_table, headline_lines
+from analysis.documents.effect_sections import build_sections, parts_section
 from analysis.effects.deterrence import as_improvements
 from analysis.estimation.arms import Arm
 from analysis.estimation.estimates import rate
 from analysis.estimation.quantities import HEADLINE
-from analysis.estimation.quantity_estimates import headline_estimates as measures
 from analysis.estimation.quantity_text import format_quantity
 from analysis.estimation.single_run import single_run_values
 from environment.parameters import BESIDE, VIOLATORS
@@ -24,7 +23,8 @@ from experiments.settings.violators import LOSS, describe_violator, violator_at
 from experiments.sweep import design_of
 from tests.analysis.effects.test_effects import SWEEP, runs_frame
 from tests.support.command_line import printed, table_in
-from tests.support.effect_tables import effect_csv, estimate_effects, headline_table
+from tests.support.effect_tables import effect_csv, estimate_effects, headline_table, measures
+from tests.support.toy_designs import toy_results
 
 ARMS = ("observe-only", "full", "observe-only-strongly", "full-strongly")
 
@@ -96,21 +96,12 @@ def test_every_incentive_has_rows_for_the_framework_and_monitoring_only():
     assert list(zip(table["violator"], table["arm"], strict=True)) == [
         ("marginally", "observe-only"), ("marginally", "full"), ("strongly", "observe-only"), ("strongly", "full"),
     ]  # fmt: skip
-    text = headline_lines(table)
-    assert text.index("medium incentive") < text.index("high incentive")
-    assert "50% [15, 85]" in text
-
-
-def test_the_main_arm_has_the_calibrated_incentive_unless_the_study_sets_one():
-    table = headline_table(runs_of(ARMS[:2]), ["reliability"])
-    for settings, name in (({}, "calibrated incentive"), ({"violator": "marginally"}, "medium incentive")):
-        study = parse_study({"parameters": {"reliability": [0.5]}, "settings": settings}, "test")
-        assert name in headline_lines(table, study.fixed_parameters, study.sets_violator())
+    assert table[["holds", "holds_low", "holds_high"]].round(2).iloc[0].tolist() == [0.5, 0.15, 0.85]
 
 
 def test_a_shorter_horizon_is_not_called_a_year():
-    runs = runs_of(ARMS[:2], days_survived=60.0, ending="survived")
-    assert "60 days" in headline_lines(headline_table(runs, ["reliability"]))
+    results = toy_results({"parameters": {"reliability": [0.5]}, "days": 60}, lambda values: 10)
+    assert "lasts 60 days" in build_sections(results, ["headline"])[0].text()
 
 
 def test_further_incentives_are_simulated_last():
@@ -149,7 +140,7 @@ def test_a_longer_cease_fire_is_shown_as_an_improvement_and_stored_as_before():
     shown = as_improvements(table)
     assert shown["effect"].iloc[0] == pytest.approx(0.5)
     assert (shown["low"] <= shown["effect"]).all() and (shown["effect"] <= shown["high"]).all()
-    assert "0.500 [0.388, 0.613]" in effect_table(table)
+    assert "0.500 [0.388, 0.613]" in parts_section(table, "days_survived").text()
 
 
 def test_a_share_is_not_rounded_to_all_or_nothing_and_an_unknown_one_is_a_dash():

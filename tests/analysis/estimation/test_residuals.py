@@ -18,7 +18,6 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.paired_runs import effect_on
 from analysis.estimation.quantities import HEADLINE_COLUMNS as MEASURED
-from analysis.estimation.quantity_estimates import headline_estimates as measures
 from analysis.estimation.residuals import (
     RESIDUAL_COLUMNS,
     RESIDUALS,
@@ -33,7 +32,7 @@ from experiments.compiled import simulate_many
 from experiments.designs.design import round_bounds
 from experiments.designs.study import load_study, override
 from experiments.settings.scenario import Scenario, resolve, without_response
-from tests.support.effect_tables import estimate_effects
+from tests.support.effect_tables import estimate_effects, measures
 from tests.support.tiers import long_except
 
 pytestmark = pytest.mark.long_fixtures("population")

@@ -1,6 +1,5 @@
 """A chart has a short title, its data and then its notes, and it marks what a reader should take from it."""
 
-import numpy as np
 import pytest
 from matplotlib.figure import Figure
 from matplotlib.text import Text
@@ -11,7 +10,6 @@ from analysis.figures.case_chart import plot_cases
 from analysis.figures.case_rows import Case, End
 from analysis.figures.change_rows import ChangeRow, Forest
 from analysis.figures.heading import NOTES, WIDTH, Heading, add_heading
-from analysis.figures.maps import undecided
 from tests.support.toy_designs import toy_results, with_outcomes
 
 
@@ -87,9 +85,3 @@ def test_only_an_undecided_change_is_hollow(verdict):
     forest.draw(axes, 8, 0, 0)
     is_hollow = axes.lines[0].get_markerfacecolor() == "white"
     assert is_hollow == ("cannot tell" in forest.key[-1]) == (verdict is Verdict.UNDECIDED)
-
-
-def test_a_map_hatches_a_missing_interval_but_not_a_small_change():
-    low = np.array([[np.nan, -0.004, -0.004]])
-    high = np.array([[np.nan, 0.006, 0.03]])
-    assert undecided(low, high).tolist() == [[True, False, True]]

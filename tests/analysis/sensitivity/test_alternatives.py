@@ -25,6 +25,7 @@ from experiments.designs.design import build_design
 from experiments.designs.study import load_study
 from experiments.settings.scenario import resolve, without_response
 from tests.support.command_line import printed
+from tests.support.effect_tables import estimates_of
 
 STUDY = """
 name = "two"
@@ -71,7 +72,7 @@ def table():
 
 
 def test_a_finding_stands_is_reversed_or_is_inconclusive(table):
-    found = compare_alternatives(table, "violence").set_index(["assumption", "case"])
+    found = compare_alternatives(table, estimates_of(table)).set_index(["assumption", "case"])
     assert [found.loc[(each, "better"), "finding"] for each in ASSUMPTIONS] == [STANDS, REVERSED, OPEN]
     assert (found.loc[(slice(None), ["plain", "idle"]), "finding"] == NOTHING).all()
     assert found.loc[("as it is", "better"), "change"] == pytest.approx(0.2, abs=1e-9)
@@ -88,7 +89,10 @@ def test_the_order_of_the_rows_does_not_matter(table):
         treated={"violence": table.treated["violence"][:, order]},
         control={"violence": table.control["violence"][:, order]},
     )
-    first, second = compare_alternatives(table, "violence"), compare_alternatives(shuffled, "violence")
+    first, second = (
+        compare_alternatives(table, estimates_of(table)),
+        compare_alternatives(shuffled, estimates_of(shuffled)),
+    )
     keys = ["assumption", "case"]
     pd.testing.assert_frame_equal(
         first.set_index(keys).sort_index(), second.set_index(keys).sort_index(), check_exact=False
@@ -96,14 +100,14 @@ def test_the_order_of_the_rows_does_not_matter(table):
 
 
 def test_the_sentences_name_the_assumptions_under_which_a_finding_fails(table):
-    better, idle = describe_findings(compare_alternatives(table, "violence"))
+    better, idle = describe_findings(compare_alternatives(table, estimates_of(table)))
     assert "stands under 0 of 2 other assumptions" in better and "reversed under other (-0.20)" in better
     assert "inconclusive under doubtful" in better
     assert "less than five percentage points" in idle and "; they clearly differ under other (+0.10)" in idle
 
 
 def test_a_table_without_intervals_says_that_the_runs_are_too_few(table):
-    compared = compare_alternatives(table, "violence").assign(change_low=np.nan, change_high=np.nan)
+    compared = compare_alternatives(table, estimates_of(table)).assign(change_low=np.nan, change_high=np.nan)
     assert alternatives_text(compared, "violence").count("too few runs for an interval") == 2
 
 
@@ -126,6 +130,6 @@ def test_a_sweep_of_alternatives_verifies_and_matches_its_effects(tmp_path):
     assert "against 'plain'" in text and "violator by reason" in text
     printed("verify", str(folder))
     results = Results(folder)
-    rows = alternatives_table(results.study, results.core_runs)
+    rows = alternatives_table(results.study, results.core_runs, results.table)
     effects = results.effects().query("outcome == 'violence'")
     assert np.allclose(rows["effect"], effects["effect"])

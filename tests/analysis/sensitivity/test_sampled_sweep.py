@@ -15,8 +15,9 @@ import pytest
 
 from analysis.conclusions.sample import Concluded, _regions
 from analysis.documents.stored_answer.answer_files import store_answer
+from analysis.estimation.paired_runs import relative_fall
 from analysis.sensitivity.outputs import Outputs, outputs, relative
-from analysis.sensitivity.over_draws import clustered_fall, spread
+from analysis.sensitivity.over_draws import spread
 from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
@@ -196,8 +197,8 @@ def test_clustered_intervals_have_nominal_coverage():
         share = np.repeat(rng.uniform(0.2, 0.8, 25), 8)
         control = rng.gamma(20, 0.5, 200)
         treated = control * (1 - share) + rng.normal(0, 0.1, 200)
-        found = clustered_fall(treated, control, np.repeat(np.arange(25), 8))
-        alone = clustered_fall(treated, control, np.arange(200))
+        found = relative_fall(treated, control, blocks=np.repeat(np.arange(25), 8))
+        alone = relative_fall(treated, control)
         held += found.low <= 0.5 <= found.high
         plain += alone.low <= 0.5 <= alone.high
     assert 0.91 <= held / 300 <= 0.98

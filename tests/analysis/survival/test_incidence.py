@@ -11,7 +11,7 @@ from scipy import stats
 
 from analysis.estimation.estimates import wilson_interval
 from analysis.figures.survival import draw_incidence
-from analysis.survival.curves import CAUSES, MOST_STEPS, incidence, incidence_table, restricted_mean
+from analysis.survival.curves import CAUSES, MOST_STEPS, incidence, incidence_table
 
 ENDINGS = ("survived", *CAUSES)
 HORIZON = 100.0
@@ -70,25 +70,6 @@ def test_pointwise_intervals_have_nominal_coverage():
         place = int(np.searchsorted(curve.days, 50.0, side="right")) - 1
         held += curve.low[place] <= truth <= curve.high[place]
     assert 0.92 <= held / trials <= 0.98
-
-
-def test_restricted_mean_is_the_area_under_survival():
-    how, when = ended(300, 2)
-    found = incidence(how, when, HORIZON)
-    survival = 1 - sum(found[cause].share for cause in CAUSES)
-    area = float(np.sum(survival[:-1] * np.diff(found["collapse"].days)))
-    estimate = restricted_mean(when)
-    assert estimate.value == pytest.approx(area)
-    assert estimate.error == pytest.approx(stats.sem(when))
-    low, high = stats.t.interval(0.95, len(when) - 1, np.mean(when), stats.sem(when))
-    assert estimate.high - estimate.low == pytest.approx(high - low, rel=0.02)  # shifted for skewness
-
-
-def test_restricted_mean_has_an_interval_even_if_no_run_ended():
-    found = restricted_mean(np.full(20, HORIZON))
-    assert found.value == found.high == HORIZON
-    truth = HORIZON * (1 - 0.02)  # one run in fifty ends at once: twenty show none of it two times in three
-    assert found.low < truth and found.low > 0.8 * HORIZON
 
 
 def test_the_table_has_every_point_of_every_curve():

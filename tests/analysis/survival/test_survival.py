@@ -22,13 +22,10 @@ from analysis.survival.curves import (
     survival,
 )
 from analysis.survival.hazards import clustered_errors, hazard_ratios, hazard_table, survival_records
-from analysis.survival.restraint import daily_counts, estimate_restraint, expected_count
 from analysis.survival.weibull import fit_weibull, weibull_shape
 from environment.errors import BadInput
 from environment.log import Event, Row
 from environment.rules.draws import DAY
-from experiments.compiled import run as simulate
-from experiments.settings.scenario import resolve
 from tests.support.tiers import long_except
 
 HORIZON = 365.0
@@ -272,66 +269,6 @@ def test_a_long_sample_gives_the_shape_to_two_per_cent():
     assert math.isnan(weibull_shape(np.array(["collapse", "survived"]), np.array([3.0, 9.0])).value)
 
 
-def truces(half_life: float, number: int, random: np.random.Generator, shared: float = 0.0) -> list[Any]:
-    """Return overdispersed daily counts of cease-fires that are observed for different lengths of time."""
-    found = []
-    for _ in range(number):
-        mean = expected_count(np.arange(40.0), 200.0, 0.75, half_life) * random.gamma(20, 1 / 20)
-        found.append(random.poisson(mean)[: random.integers(25, 41)].astype(float))
-    return found
-
-
-@pytest.mark.long
-def test_a_known_half_life_is_recovered_and_covered():
-    random, inside, trials = np.random.default_rng(16), 0, 8
-    for _ in range(trials):
-        found = estimate_restraint(truces(8.0, 40, random))
-        inside += found.half_life.low <= 8 <= found.half_life.high
-    assert inside >= 6  # of 8 at 95%: fewer has a chance of one in two hundred
-    many = estimate_restraint(truces(8.0, 1500, random))
-    assert many.half_life.value == pytest.approx(8, rel=0.06) and many.share.value == pytest.approx(
-        0.75, rel=0.03
-    )
-
-
-def settings(half_life: float, share: float) -> dict[str, Any]:
-    """Unauthorised fire alone: nothing is ordered and nothing flares up, so only restraint moves the count."""
-    return {
-        "truce.recommitments_per_year": 0.0, "truce.restraint": share, "truce.restraint_half_life_days": half_life,
-        "scenario.days": 60.0, "opportunities.russia_per_day": 0.0, "opportunities.ukraine_per_day": 0.0,
-        "background.flare_up_events": 400, "endings.review_days": 90.0,
-    }  # fmt: skip
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("half_life", long_except([10.0, 25.0], 10.0))
-def test_the_half_life_of_the_model_is_recovered_from_its_logs(half_life):
-    with_it = resolve("observe-only", settings=settings(half_life, 0.9))
-    without = resolve("observe-only", settings=settings(half_life, 0.0))
-    counts, others = (
-        [daily_counts(simulate(each, 1, k)[0]) for k in range(400)] for each in (with_it, without)
-    )
-    found = estimate_restraint(counts, others)
-    assert found.days == 60 and found.truces == 400
-    assert found.half_life.value == pytest.approx(half_life, rel=0.06)
-    assert found.share.value == pytest.approx(0.9, rel=0.03) and found.level.value == pytest.approx(
-        1, rel=0.03
-    )
-
-
 def row(event: Event, day: float, x: float = 0.0) -> Row:
     blank = dict.fromkeys(Row._fields, 0)
     return Row(**(blank | {"event": event, "time": int(day * DAY), "x": x}))
-
-
-def test_daily_counts_stop_at_the_first_recommitment():
-    log = [row(Event.BACKGROUND, day, 100 + day) for day in (1, 2, 3)]
-    log += [row(Event.RECOMMITMENT, 3.5)] + [row(Event.BACKGROUND, day, day) for day in (4, 5, 6)]
-    log += [
-        row(Event.RECOMMITMENT, 6.5),
-        row(Event.BACKGROUND, 7, 7),
-        row(Event.BACKGROUND, 8, 8),
-        row(Event.ENDING, 8),
-    ]
-    assert daily_counts(log).tolist() == [101, 102, 103]
-    assert math.isnan(estimate_restraint([np.ones(3)] * 5).half_life.value)

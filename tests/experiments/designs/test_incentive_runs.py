@@ -20,6 +20,7 @@ from experiments.storage.checksums import read_ledger
 from experiments.storage.integrity import inspect_folder
 from experiments.sweep import compare_study
 from tests.support.command_line import printed
+from tests.support.effect_tables import headline_of
 from tests.support.toy_engines import resolve
 
 LIMITED = Study(parameters={"reliability": [0.5]}, violators=["high"], runs=4100, incentive_runs=250)
@@ -68,7 +69,7 @@ def test_a_limited_folder_is_complete_and_reported_and_can_only_grow(tmp_path, m
     monkeypatch.setattr("experiments.designs.design.SHARD_RUNS", 8)
     study, folder = LIMITED.replace(runs=12, incentive_runs=4, days=20), tmp_path / "out"
     run = partial(sweep, workers=1, progress=False, resume=True)
-    levels = run(study, folder).headline()
+    levels = headline_of(run(study, folder))
     assert dict(zip(levels["violator"], levels["runs"], strict=True)) == {"marginally": 12, "strongly": 4}
     assert inspect_folder(folder).complete
     printed("report", "out", cwd=tmp_path)

@@ -15,7 +15,7 @@ from typing import Any
 import pyarrow.parquet as pq
 import pytest
 
-from analysis.documents.printed_sweep import effect_table
+from analysis.documents.effect_sections import parts_section
 from analysis.documents.stored_answer.answer_files import store_answer
 from analysis.formats.named_numbers import Selector
 from analysis.formats.point_columns import varied, with_cells
@@ -259,11 +259,11 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
     study = parse_study({"parameters": {"reliability": [0.5], "stance": stances}}, "test")
     folder = sweep(tmp_path / "out", study, runs=20)
     results = Results.from_folder(open_unchecked(folder))
-    table, stored = with_cells(results.all_effects), results.effects().astype(str).head(2)
+    table, stored = with_cells(results.primary), results.effects().astype(str).head(2)
     assert list(stored["value"]) == ["0.5;firm;late", "0.5;loose"]
     for rows in (table.head(2), stored):
         assert varied(rows).to_dict("list") == {"reliability": ["0.5", "0.5"], "stance": stances}
-    assert "firm;late" in effect_table(table).split()
+    assert "firm;late" in parts_section(results.primary, "violence").text()
     assert "firm;late" in results.figure_files(["svg"]).popitem()[1].decode()
     source = Selector("effect.csv", (("reliability", "0.5"), ("stance", stances[0])), "value")
     assert source.find(stored[["parameter", "value"]].to_dict("records")) == "0.5;firm;late"
