@@ -1,7 +1,6 @@
 """Compare the speed of this checkout with another. Each ratio is this checkout's figure divided by the other's.
 
 Both run in this Python environment. Caches are filled before anything is timed.
-Their programs import modules by the former names, which both checkouts know.
 
 Most figures are wall time, so this needs idle cores, as well as the extra ``cluster``.
 """
@@ -39,7 +38,7 @@ SAMPLED = 0.25
 SIMULATE = """
 import sys, time
 from experiments.compiled import results
-from experiments.scenario import resolve
+from experiments.settings.scenario import resolve
 scenario = resolve()
 results(scenario, 1, range(1))
 for runs in map(int, sys.stdin):

@@ -1,1 +1,1 @@
-"""Import support that every other package needs: the version, and module names in wheels and earlier releases."""
+"""Import support that every other package needs: the version, and module names in wheels."""

@@ -29,9 +29,8 @@ from experiments.settings.keys import rule_file
 from experiments.settings.plain_names import ARRIVAL, UNDERLYING
 from experiments.settings.scenario import read_patch, shipped
 from experiments.settings.table import parameters_of
+from experiments.storage.old_formats import origin_of
 from experiments.versioning.identity import (
-    describe_other_version,
-    is_reproducible,
     version_provenance,
 )
 from packaging_support.names import VERSION
@@ -140,8 +139,9 @@ class Reproduction:
 
     def instructions(self) -> str:
         """Return the sentences that tell a reader what to do. They end with the command, so that it is easy to copy."""
-        if self.provenance and not is_reproducible(self.provenance):
-            return describe_other_version(self.provenance)
+        origin = origin_of(self.provenance)
+        if self.provenance and not origin.is_repeatable:
+            return origin.note
         if not self.command:
             return UNKNOWN
         steps = []

@@ -30,7 +30,7 @@ from analysis.wording.notes import NO_FORECAST, definitions, quantity_notes
 from analysis.wording.phrases import capital
 from analysis.wording.setting_words import describe_study, setting_label, setting_name, value_words
 from environment.support.formatting import BARE, PARENTHESES, between, counted, fixed, listed
-from experiments.versioning.identity import describe_other_version
+from experiments.storage.old_formats import origin_of
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -361,4 +361,4 @@ class SensitivityResults(Result):
 
     @property
     def _origin_note(self) -> str:
-        return describe_other_version(self._stored.provenance)
+        return origin_of(self._stored.provenance).note

@@ -44,18 +44,23 @@ from experiments.storage.layout import (
     FAILURES,
     LEDGER,
     RUNS,
-    UKRAINE_ACTS_RUNS,
     is_derived,
     is_shard,
     run_file,
 )
 from experiments.storage.lock import describe_holder
 from experiments.storage.manifest import REPORT
-from experiments.storage.old_formats import migrate
+from experiments.storage.old_formats import (
+    StoredMean,
+    file_of_means,
+    is_copy_of_runs,
+    migrate_runs,
+    origin_of,
+    stored_means,
+)
 from experiments.storage.points import drawn_again
 from experiments.storage.store import OpenedFiles
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.versioning.identity import is_reproducible
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -93,7 +98,7 @@ class ResultsFolder(OpenedFiles):
         changed: tuple[str, ...] = (),
     ) -> None:
         super().__init__(folder, entries)
-        self.provenance, self.entries, self._in_memory = migrate(OpenedFiles(folder, entries), provenance)
+        self.provenance, self.entries, self._in_memory = migrate_runs(provenance, entries, super().read)
         self.study, self.missing, self.changed = study, missing, changed
 
     def read(self, name: str) -> bytes:
@@ -140,6 +145,16 @@ class ResultsFolder(OpenedFiles):
     def had_intact(self, name: str) -> bool:
         """Return whether the folder had a file when it was opened, and no change to it was noted."""
         return name in self.entries and name not in self.changed
+
+    @property
+    def means_file(self) -> str | None:
+        """The unchanged file with posterior means from runs that the folder lacks; None if it has none."""
+        name = file_of_means(self.study, self.entries)
+        return None if name in self.changed else name
+
+    def means_of_other_runs(self) -> list[StoredMean]:
+        """Return the posterior means in the `means_file`, if there is one."""
+        return stored_means(self.read(self.means_file)) if self.means_file else []
 
     def points(self) -> pd.DataFrame:
         """Return the table of points.csv, with one row per sampled point."""
@@ -306,7 +321,7 @@ def tiers_of_partners(study: Study, provenance: Mapping[str, Any], point: int) -
     if clauses and own == first:
         asked = {int(found[1]): states for key, states in clauses.items() if (found := CALLED.fullmatch(key))}
         return sorted(number for number, states in asked.items() if asks_partners(states))
-    if not is_reproducible(provenance):
+    if not origin_of(provenance).is_repeatable:
         return None
     try:
         return partner_tiers(scenario_at(study, point).framework)
@@ -355,9 +370,9 @@ def open_results(
     if report.being_written:
         raise FolderInUse(describe_holder(folder))
     faults = [fault for fault in report.faults if _matters(fault)]
-    # In model version 7 this file had the only runs of Ukraine alone. Beside baselines/ it is a copy.
-    copies = {UKRAINE_ACTS_RUNS} if (folder / BASELINES).is_dir() else set()
-    needed = [fault for fault in faults if not is_derived(fault.file) and fault.file not in copies]
+    needed = [
+        fault for fault in faults if not (is_derived(fault.file) or is_copy_of_runs(folder, fault.file))
+    ]
     _refuse_damage(folder, faults if strict else needed)
     stored = open_unchecked(folder, _describe_missing(folder, report, partial, runs_alone))
     if stored.study.comparison == NO_BASELINE:

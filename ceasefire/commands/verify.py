@@ -10,7 +10,7 @@ from ceasefire.commands.output import print_json
 from environment.errors import CeasefireError
 from environment.support.formatting import for_terminal
 from experiments.storage.folder import read_provenance
-from experiments.versioning.identity import describe_model_version
+from experiments.storage.old_formats import origin_of
 
 if TYPE_CHECKING:
     from experiments.storage.integrity import Report
@@ -26,7 +26,7 @@ def verify_command(folder: str, form: str = "text") -> None:
 
     report = inspect_with_changes(Path(folder))
     provenance = read_provenance(Path(folder))
-    origin = describe_model_version(provenance) if provenance else None
+    origin = origin_of(provenance).made_by if provenance else None
     if form == "json":
         values = {"folder": folder, "verdict": _verdict(report), **asdict(report), "made_by": origin}
         print_json(values)

@@ -53,7 +53,8 @@ from experiments.storage.checksums import LedgerEntry, describe_damage, read_led
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import CHANGED, LEDGER, RUNS, is_shard
 from experiments.storage.manifest import REPORT
-from experiments.versioning.identity import SEMANTICS, describe_model_version, is_reproducible
+from experiments.storage.old_formats import origin_of
+from experiments.versioning.identity import SEMANTICS
 
 CALCULATIONS: Mapping[str, Mapping[str, str]] = tomllib.loads(
     Path(__file__).with_name("calculations.toml").read_text("utf-8")
@@ -224,8 +225,8 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
         shards,
         scenarios,
         sweep,
-        describe_model_version(stored.provenance),
-        is_reproducible(stored.provenance),
+        origin_of(stored.provenance).made_by,
+        origin_of(stored.provenance).is_repeatable,
         _recalculate(inputs, number) if inputs else None,
     )
 
@@ -422,8 +423,8 @@ def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
         shards,
         {},
         command,
-        describe_model_version(provenance),
-        is_reproducible(provenance) if provenance else True,
+        origin_of(provenance).made_by,
+        origin_of(provenance).is_repeatable if provenance else True,
         again,
     )
 

@@ -16,8 +16,9 @@ from experiments.engines import DEFAULT_ENGINE, ENGINES
 from experiments.running.plan import PROVENANCE, STUDY_FILE, library_versions
 from experiments.storage.folder import part_folders, read_provenance
 from experiments.storage.layout import RUNS, VARIED_FOLDERS, is_derived
+from experiments.storage.old_formats import origin_of
 from experiments.storage.stated_version import stated_version
-from experiments.versioning.identity import SEMANTICS, is_reproducible
+from experiments.versioning.identity import SEMANTICS
 
 RESTORE = "restore {} from a backup or another copy of the folder"
 
@@ -77,7 +78,7 @@ def _run(*words: str) -> str:
 
 def _version_obstacle(provenance: Mapping[str, Any]) -> str:
     """Return why the installed versions cannot resume a folder; empty if they can."""
-    if not is_reproducible(provenance):
+    if not origin_of(provenance).is_repeatable:
         version = provenance["semantics"]
         return f"only model version {version} can resume this folder, and this is version {SEMANTICS}"
     stored = provenance.get("versions")

@@ -10,10 +10,10 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from experiments.designs.design import SHARD_RUNS, shard_name
+from experiments.designs.design import SHARD_RUNS
 from experiments.running.shards import Fixed, constant_arrays, read_shard, shard_bytes
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import run_file
+from experiments.storage.layout import run_file, shard_name
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:

@@ -41,8 +41,8 @@ from experiments.storage.lock import (
     is_locked,
     lease_is_ours,
 )
+from experiments.storage.old_formats import origin_of
 from experiments.storage.quarantine import rescue
-from experiments.versioning.identity import is_reproducible
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study
@@ -128,7 +128,9 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
         raise BadInput("--out", str(folder), allowed + " (this one holds other files; nothing was written)")
     if not resume:
         provenance = read_provenance(folder)
-        advice = "; --resume continues it" if provenance is None or is_reproducible(provenance) else ""
+        advice = (
+            "; --resume continues it" if provenance is None or origin_of(provenance).is_repeatable else ""
+        )
         hint = f" (this one holds files of a sweep; nothing was written{advice})"
         raise BadInput("--out", str(folder), allowed + hint)
 

@@ -9,7 +9,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any
 
 from environment.errors import BadInput, CeasefireError
-from experiments.designs.design import pieces, round_bounds, runs_of_arm, shard_name
+from experiments.designs.design import pieces, round_bounds, runs_of_arm
 from experiments.designs.study import Study, stored_study
 from experiments.designs.study_model import NO_BASELINE
 from experiments.running.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
@@ -32,6 +32,7 @@ from experiments.storage.layout import (
     is_safe,
     is_shard,
     run_file,
+    shard_name,
 )
 from experiments.storage.lock import LEASE, is_locked
 from experiments.storage.manifest import REPORT, UNLISTED, manifest_flaws, results_digest

@@ -17,7 +17,7 @@ TABLES = (
 ASSESSMENT = "assessment.json"
 """File with the parts of a briefing that are not computed from its stored runs."""
 LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
-"""Files with a sweep's posterior estimates and with its Ukraine-alone runs."""
+"""Files of release 1, with means per parameter set and with the runs of Ukraine alone."""
 BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
 ANSWER_WORDS, ANSWER_NUMBERS = ANSWER_FILES = ("answer.md", "answer.csv")
 """Files with the printed answer."""
@@ -65,6 +65,11 @@ VARIED_FOLDERS = (*SET_FOLDERS, *END_FOLDERS)
 """Subfolders of `CHANGED` that repeat the what-if under other assumptions. They are results folders without tables."""
 SHARD_FOLDERS = (RUNS, BASELINES)
 SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
+
+
+def shard_name(group: int, arm: str, first: int) -> str:
+    """Return the name of a shard, built from its group, arm and first replication."""
+    return f"{group:06d}-{arm}-{first:08d}"
 
 
 def run_file(shard: str) -> str:

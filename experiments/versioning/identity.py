@@ -7,7 +7,6 @@ storage do not count. Every shard records the version, and a folder is resumed o
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 SEMANTICS = 13
@@ -17,7 +16,6 @@ SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
 ESTIMATOR = 3
 """The version of the estimators. Increment it whenever the same runs can give other published estimates."""
-UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
 LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row
 SHARD_FORMAT = 2
@@ -52,36 +50,3 @@ def version_of(scenario: object) -> int | None:
 def version_provenance(model_version: int | None) -> dict[str, Any]:
     """Return the entries of provenance.json that state the model version; None stands for the current one."""
     return {"semantics": model_version, SELECTED: True} if model_version else {"semantics": SEMANTICS}
-
-
-def is_reproducible(provenance: Mapping[str, Any]) -> bool:
-    """Return whether this release includes the model version that made a results folder.
-
-    Parameters
-    ----------
-    provenance
-        Content of the folder's provenance.json.
-    """
-    return provenance.get("semantics") in (*SELECTABLE, SEMANTICS)
-
-
-def describe_other_version(provenance: Mapping[str, Any]) -> str:
-    """Describe the model version of a results folder unless it is the current one; otherwise empty."""
-    return "" if provenance.get("semantics") == SEMANTICS else describe_model_version(provenance)
-
-
-def describe_model_version(provenance: Mapping[str, Any]) -> str:
-    """Describe the model version of a results folder, and whether this version reproduces its runs."""
-    version = provenance.get("semantics", "unknown")
-    package = (provenance.get("versions") or {}).get("ceasefire")
-    commit = (provenance.get("git") or {}).get("commit")
-    details = [f"ceasefire {package}"] if package else []
-    details += [f"commit {str(commit)[:12]}"] if commit else []
-    text = f"Made by model version {version}" + (f" ({', '.join(details)})" if details else "")
-    if version == SEMANTICS:
-        return f"{text}, the current one."
-    if not is_reproducible(provenance):
-        return f"{text}. Only that version reproduces these runs; this is model version {SEMANTICS}."
-    if provenance.get(SELECTED):
-        return f"{text}, which the study selects. The current model version is {SEMANTICS}."
-    return f"{text}, whose rules the folder keeps. The current model version is {SEMANTICS}."

@@ -3,9 +3,8 @@
 import pytest
 from click.testing import CliRunner
 
-from analysis.answers.changes import ChangeResults
 from analysis.estimation.reported import Estimate
-from ceasefire import BadInput, Results, compare, main, sweep
+from ceasefire import BadInput, Results, compare, load, main, sweep
 from ceasefire.api.margin import _margin_of
 from tests.support.command_line import printed
 
@@ -41,7 +40,7 @@ def test_in_a_what_if_the_margin_is_that_of_the_change():
     assert change.runs > 400 and f"--runs {change.runs} " in what_if.command
     words = "compare plan --change reliability=0.5 --margin 0.9 --days 60 --workers 1 --out typed"
     assert str(what_if) in printed(*words.split())
-    assert str(ChangeResults.load("typed")) == str(what_if)
+    assert str(load("typed")) == str(what_if)
 
 
 @pytest.mark.slow

@@ -43,7 +43,7 @@ def test_a_comparison_without_figures_imports_nothing_for_them_or_for_regression
 @pytest.mark.slow
 def test_the_web_app_words_its_first_page_without_numpy():
     program = (
-        "import sys, page.server.routes, page.document; page.document.served_page(); "
+        "import sys, ceasefire.page.server.routes, ceasefire.page.document; ceasefire.page.document.served_page(); "
         "print('numpy' in sys.modules)"
     )
     # Solara sets this variable in an earlier test, and Matplotlib is then imported to check it.

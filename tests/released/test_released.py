@@ -19,17 +19,18 @@ from typing import Any
 
 import pytest
 
-from analysis.answers.changes import ChangeResults
 from analysis.closed_forms import ClosedForms
 from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import likely_tables
 from analysis.results import Results
 from analysis.storage.results_folder import open_unchecked
+from ceasefire import load
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from environment.frameworks import framework as frameworks
 from environment.talks import parameters as talks
 from experiments.designs.study import parse_study
 from experiments.settings.scenario import resolve
+from experiments.storage.resume import keep_intact_files
 from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from packaging_support.names import VERSION
 from tests.released import inventory as today
@@ -223,13 +224,24 @@ def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path)
         assert re.search(version_pattern(stored), found), found[:500]
 
 
+def test_resuming_leaves_the_tables_of_release_1_in_place_until_new_runs_outdate_them(tmp_path: Path) -> None:
+    with tarfile.open(HERE / "results" / "semantics-13.tar.xz") as archive:
+        archive.extractall(tmp_path, filter="data")
+    folder = tmp_path / "semantics-13"
+    shards = [path.stem for path in folder.glob("*/*.parquet")]
+    keep_intact_files(folder, shards)
+    assert (folder / "effect.csv").is_file() and not (folder / "quarantine").exists()
+    keep_intact_files(folder, [*shards, "000099-full-00000000"])
+    assert (folder / "quarantine" / "effect.csv").is_file() and not (folder / "effect.csv").exists()
+
+
 @pytest.mark.slow
 def test_a_stored_what_if_with_a_range_opens_whole(tmp_path: Path) -> None:
     """The numbers are those that release 0.5.0 printed."""
     with tarfile.open(HERE / "0.5.0" / "what-if.tar.xz") as archive:
         archive.extractall(tmp_path, filter="data")
     printed("verify", str(tmp_path / "what-if"))
-    results = ChangeResults.load(tmp_path / "what-if")
+    results = load(tmp_path / "what-if")
     survival = results.tidy("survival").set_index("case")["estimate"].round(2)
     assert survival.to_dict() == {"before": 0.85, "after": 0.76, "difference": -0.09}
     assert "between 20% and 60%" in " ".join(str(results).split())

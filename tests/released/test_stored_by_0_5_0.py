@@ -14,8 +14,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from analysis.answers.changes import ChangeResults
-from ceasefire import Game, Results, TalksGame, main
+from ceasefire import Game, Results, TalksGame, load, main
 from ceasefire.game import crises
 from ceasefire.page.exercise import Parts
 from tests.support.command_line import printed
@@ -115,7 +114,7 @@ def test_a_sweep_opens(tmp_path):
 @pytest.mark.usefixtures("svg_only")
 def test_a_what_if_opens_and_is_reported(tmp_path):
     folder, expected = unpacked("what-if", tmp_path), EXPECTED["what-if.tar.xz"]
-    results = ChangeResults.load(folder)
+    results = load(folder)
     assert list(results.changes) == expected["changes"]
     check_rows(results.tidy(), expected["tidy"])
     printed("report", str(folder))

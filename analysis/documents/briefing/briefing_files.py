@@ -42,6 +42,7 @@ from environment.frameworks.framework import short_title
 from environment.support.formatting import PARENTHESES, between, fixed, format_percent
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.manifest import REPORT
+from experiments.storage.old_formats import origin_of
 from experiments.versioning.identity import SEMANTICS
 
 HTML, PDF = "brief.html", "brief.pdf"
@@ -85,7 +86,9 @@ def write_briefing(folder: Path, annexes: Mapping[str, Path]) -> BriefingFiles:
         place_report(annex, _number_files(measurements.numbers))
         tables.append(annex_table(key, measurements))
         numbers |= measurements.numbers
-    files = briefing_files(briefing, tables, numbers, model=stored.provenance.get("semantics", SEMANTICS))
+    files = briefing_files(
+        briefing, tables, numbers, model=origin_of(stored.provenance).model_version or SEMANTICS
+    )
     place_report(stored, files)
     return BriefingFiles(folder / REPORT, briefing, tables, numbers, files)
 

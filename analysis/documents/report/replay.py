@@ -10,7 +10,7 @@ from environment.frameworks.names import UKRAINE_ACTS
 from environment.support.platforms import shell_join
 from experiments.designs.design import OBSERVE_ONLY, Design, replay, run_again
 from experiments.designs.study_commands import FROM_FILE, sweep_again, without_folders
-from experiments.versioning.identity import is_reproducible
+from experiments.storage.old_formats import origin_of
 
 MOST_RESOLVED = 1000
 """The maximum number of scenarios that are rebuilt to derive replay commands. Each takes about 10 ms."""
@@ -50,7 +50,7 @@ class ReplayCommands:
 
 def replay_commands(stored: ResultsFolder) -> ReplayCommands:
     """Return the commands that reproduce a results folder's sweep, report and single runs."""
-    if not is_reproducible(stored.provenance):
+    if not origin_of(stored.provenance).is_repeatable:
         return ReplayCommands("", shell_join(["ceasefire", "report", "DIR"]), {}, None)
     few = len(stored.groups) <= MOST_RESOLVED and not stored.sampled
     design = same_design(stored) if few else None

@@ -21,7 +21,7 @@ from experiments.designs.study_model import CHANGE
 from experiments.running.plan import PROVENANCE, STUDY_FILE
 from experiments.storage.checksums import scan_ledger
 from experiments.storage.layout import CHANGED, LIKELY, is_shard
-from experiments.versioning.identity import describe_model_version
+from experiments.storage.old_formats import origin_of
 
 CRATE = "ro-crate-metadata.json"
 VERSION = "1.2"
@@ -100,7 +100,7 @@ def crate_json(data: ReportContext, text: Content, files: Mapping[str, bytes]) -
         about |= {"sha256": hashlib.sha256(written).hexdigest(), "contentSize": str(len(written))}
         crate.add_file(dest_path=name, properties=about | {"wasDerivedFrom": {"@id": STORED}})
     study, origin = ids[STUDY_FILE], ids[PROVENANCE]
-    sweep = data.commands.sweep or describe_model_version(provenance)
+    sweep = data.commands.sweep or origin_of(provenance).made_by
     _add(
         crate,
         SWEEP,

@@ -17,8 +17,9 @@ from environment.errors import BadInput
 from experiments.compiled import simulate_many
 from experiments.designs.study import Study
 from experiments.running.plan import CLASSES
+from experiments.storage.old_formats import origin_of
 from experiments.uncertainty.parameter_sets import calibrated_digest
-from experiments.versioning.identity import SHORT, is_reproducible
+from experiments.versioning.identity import SHORT
 
 MOST_POINTS = 500
 
@@ -33,7 +34,7 @@ def watchable_cases(results: ExperimentResults, provenance: Mapping[str, Any]) -
     departures = []
     for is_changed, part in _parts(results).items():
         study = part.study
-        if not is_reproducible(provenance) or part.source.provenance.get(CLASSES):
+        if not origin_of(provenance).is_repeatable or part.source.provenance.get(CLASSES):
             continue
         ranges = study.ranges()
         for point, values in enumerate(study.rows()[:MOST_POINTS]):

@@ -24,8 +24,8 @@ from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance
 from experiments.storage.layout import FAILURES, LEDGER, SHARD_FOLDERS
+from experiments.storage.old_formats import origin_of
 from experiments.storage.quarantine import rescue_others, unchanged_files
-from experiments.versioning.identity import describe_model_version
 
 MANIFEST, MARK = "manifest.json", "ceasefire paper"
 NAME = re.compile(r"(?:\w[\w.-]*/)*\w[\w.-]*")
@@ -97,7 +97,7 @@ def write_archive(results: PaperResults, file: Path) -> int:
     file.parent.mkdir(parents=True, exist_ok=True)
     home = results.at_default().home.as_posix()
     provenance = read_provenance(results.folder(next(iter(results.plan.studies)))) or {}
-    model, size = describe_model_version(provenance), f" --runs {results.runs}" if results.runs else ""
+    model, size = origin_of(provenance).made_by, f" --runs {results.runs}" if results.runs else ""
     readme = README.format(title=results.plan.title, model=model, folder=home, size=size)
     with replacing(file) as packed, zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, data in [("README.txt", readme.encode()), *_archived(results)]:

@@ -46,6 +46,7 @@ from experiments.designs.design import Design
 from experiments.storage.folder import (
     read_provenance,
 )
+from experiments.storage.old_formats import origin_of
 from experiments.sweep import design_of
 from experiments.versioning.identity import SEMANTICS
 
@@ -269,7 +270,7 @@ def refuse_other_model(results: PaperResults, name: str, design: Design | None =
     then = [group["digest"] for group in provenance["scenarios"]]
     now = [group.recipe.digest for group in design.groups] if design else then
     differing = abs(len(then) - len(now)) + sum(one != other for one, other in zip(then, now, strict=False))
-    if differing or provenance.get("semantics") != SEMANTICS:
+    if differing or origin_of(provenance).model_version != SEMANTICS:
         received = "runs from another model version"
         if differing:
             received = f"{differing} of {len(now)} scenarios that were simulated with other values"

@@ -6,7 +6,7 @@ import pytest
 from docx import Document
 
 import ceasefire
-from analysis.answers.changes import ChangeResults, open_answer
+from analysis.answers.changes import open_answer
 from analysis.answers.study_notes import early_period_notes
 from analysis.estimation.quantity_text import UNMEANT
 from analysis.results import WHAT_IF
@@ -21,7 +21,7 @@ SMALL = {"runs": 4, "days": 10, "workers": 1, "progress": False}
 def test_every_route_to_a_reopened_what_if_shows_it_or_says_how_to_open_it(tmp_path, capsys):
     folder = tmp_path / "exit"
     changed = ceasefire.compare(changes={"state.USA.withdrawal_day": 3}, out=folder, **SMALL)
-    assert str(open_answer(folder)) == str(ChangeResults.load(folder)) == str(changed)
+    assert str(open_answer(folder)) == str(ceasefire.load(folder)) == str(changed)
     assert "what-if" not in capsys.readouterr().err
     reopened = ceasefire.Results(folder)
     memo = Document(str(reopened.memo(tmp_path / "memo.docx")))

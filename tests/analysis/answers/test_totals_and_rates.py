@@ -5,7 +5,6 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.answers.changes import ChangeResults
 from analysis.answers.words.totals import format_rate, yearly_rate
 from analysis.documents.effect_sections import build_sections
 from analysis.estimation.quantities import QUANTITIES
@@ -93,4 +92,4 @@ def test_the_typical_failure_of_a_what_if_is_a_changed_run(tmp_path):
     what_if = ceasefire.compare(changes={"bad_faith": 1}, runs=8, days=30, workers=1, out=tmp_path / "out")
     failure = what_if.typical()
     assert failure.outcomes["ending"] == "abrogation" and "--set" in failure.command
-    assert ChangeResults.load(tmp_path / "out").typical().command == failure.command
+    assert ceasefire.load(tmp_path / "out").typical().command == failure.command

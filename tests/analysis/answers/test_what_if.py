@@ -14,12 +14,13 @@ import pytest
 from docx import Document
 from matplotlib.figure import Figure
 
-from analysis.answers.changes import ChangeResults, open_answer
+from analysis.answers.changes import open_answer
 from analysis.estimation.over_assumptions import OverAssumptions
 from analysis.results import Results
 from analysis.wording.setting_words import describe_settings
+from ceasefire import load
 from ceasefire.api.sweeps import compare
-from environment.errors import BadInput, CeasefireError
+from environment.errors import CeasefireError
 from tests.support.command_line import ceasefire, printed
 
 pytestmark = pytest.mark.slow
@@ -41,7 +42,7 @@ def test_the_answer_names_changes_and_settings_and_can_be_reopened(what_if, fold
     answer = what_if.answer()
     assert describe_settings(CHANGES) in answer.sentences[0]
     assert answer.settings == describe_settings({"violator": "strongly"})
-    assert ChangeResults.load(folder).answer() == answer
+    assert load(folder).answer() == answer
     before, after, difference = what_if.tidy("cost")["estimate"]
     assert before > after and difference == pytest.approx(after - before)
     stored = [Results(each).tidy("cost")["estimate"].item() for each in (folder, folder / "changed")]
@@ -68,7 +69,7 @@ def test_report_trace_and_verify_read_the_changed_runs(what_if, folder, tmp_path
     done = ceasefire("verify", "out", cwd=tmp_path)
     assert done.exit_code == 1 and "changed/runs/" in done.output
     with pytest.raises(CeasefireError, match="damaged"):
-        ChangeResults.load(folder)
+        load(folder)
     shutil.rmtree(folder / "changed")
     assert "describes different runs" in ceasefire("verify", "out", cwd=tmp_path).output
 
@@ -90,7 +91,7 @@ def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
 @pytest.mark.usefixtures("unrendered")
 def test_another_what_if_replaces_the_first_and_more_runs_extend_it(folder, tmp_path):
     other = compare(changes={"incentive": "calibrated"}, out=folder, resume=True, **SIZE)
-    assert ChangeResults.load(folder).answer() == other.answer()
+    assert load(folder).answer() == other.answer()
     assert Results(folder / "quarantine" / "changed").study.settings["reliability"] == 0.1
     shutil.copytree(folder / "changed", tmp_path / "fewer runs")
     compare(out=folder, resume=True, **SIZE | {"runs": 84})
@@ -98,8 +99,7 @@ def test_another_what_if_replaces_the_first_and_more_runs_extend_it(folder, tmp_
     assert extended.changes == other.changes and extended.changed.study.runs == 84
     shutil.rmtree(folder / "changed")
     shutil.copytree(tmp_path / "fewer runs", folder / "changed")  # as release 1 left an extended folder
-    with pytest.raises(BadInput, match="a comparison with changes"):
-        ChangeResults.load(folder)
+    assert type(ceasefire.load(folder)) is Results
 
 
 def test_the_curves_end_at_survival_before_and_after(what_if):

@@ -215,8 +215,8 @@ def test_precompiled_decisions_need_no_compilation_when_called_from_python():
 
 READ_ONLY = """
 import os, pathlib, stat, sys
-from environment import sources
-from environment.compiler import code_cache
+from environment.engine import sources
+from environment.engine.compiler import code_cache
 shared, check = pathlib.Path(os.environ[code_cache.VARIABLE]), code_cache.check_writable
 def check_even_for_root(folder):
     if not folder.stat().st_mode & stat.S_IWUSR:

@@ -9,7 +9,7 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
-from analysis.answers.changes import ChangeResults
+from ceasefire import load
 from ceasefire.api.run_study import run_study
 from ceasefire.api.running import Execution, configured
 from ceasefire.commands.stopping import guarded
@@ -130,7 +130,7 @@ def test_the_answer_comes_before_its_files(pool, tmp_path):
     final = what_if(tmp_path, lambda answer: seen.append((str(answer), "answer.md" in read_ledger(tmp_path))))
     assert seen == [(str(final), False)] and "answer.md" in read_ledger(tmp_path)
     assert pool.runs.total() == 8 * RUNS and inspect_with_changes(tmp_path).complete
-    assert str(ChangeResults.load(tmp_path)) == str(final)
+    assert str(load(tmp_path)) == str(final)
 
 
 @pytest.mark.slow_cases(1)
