@@ -78,14 +78,14 @@ def spreadsheet_text(value: Any) -> Any:
     return value
 
 
-def read_table(source: Path | bytes, text_columns: Collection[str | int] = NAME_COLUMNS) -> pd.DataFrame:
-    """Read one of our own CSV files. The `text_columns`, given by name or position, have the text that was written.
+def read_table(source: Path | bytes, text_columns: Collection[str] = NAME_COLUMNS) -> pd.DataFrame:
+    """Read one of our own CSV files. The `text_columns` have the text that was written.
 
     A name such as ``1.10``, ``NA`` or ``-5%`` thus comes back as it was. Elsewhere, only an empty cell is missing.
     """
     content = source if isinstance(source, bytes) else source.read_bytes()
     columns = pd.read_csv(io.BytesIO(content), nrows=0).columns
-    texts = [name for place, name in enumerate(columns) if name in text_columns or place in text_columns]
+    texts = [name for name in columns if name in text_columns]
     return pd.read_csv(
         io.BytesIO(content),
         converters=dict.fromkeys(texts, _written_text),

@@ -11,17 +11,13 @@ from environment.errors import RunFailed
 from environment.support.spellings import CLASS_REFERENCE
 from experiments.designs.design import OBSERVE_ONLY, replay, replay_in_python
 from experiments.designs.study import stored_study
-from experiments.storage.checksums import read_ledger
 from experiments.storage.layout import BASELINES
 from experiments.storage.store import OpenedFiles, load
 from experiments.sweep import design_of
 
 
-def stored_runs(folder: Path | OpenedFiles, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
+def stored_runs(files: OpenedFiles, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
     """Return the runs of a results folder and the number that failed. Raise `RunFailed` if all did."""
-    files = (
-        folder if isinstance(folder, OpenedFiles) else OpenedFiles(Path(folder), read_ledger(Path(folder)))
-    )
     runs = files.load(None if columns is None else tuple(dict.fromkeys(columns)), categories=True)
     failed = int((runs["status"] == "failed").sum())
     refuse_all_failed(files.folder, failed, len(runs))

@@ -12,6 +12,7 @@ import pytest
 import ceasefire
 from analysis.documents.stored_answer import runs_file
 from experiments.storage.checksums import ledger_text, scan_ledger
+from experiments.storage.finishing import mark_finished
 from tests.support.command_line import ROOT, printed
 from tests.support.folder_checks import assert_has_runs_and_key
 from tests.support.markdown import fences
@@ -128,6 +129,7 @@ def test_a_folder_without_the_file_verifies_and_the_users_own_is_kept(folder, sw
     entries = scan_ledger(folder).entries
     del entries["runs.csv"]
     (folder / "ledger").write_bytes(ledger_text(entries.values()))
+    mark_finished(folder)
     (tmp_path / "export").mkdir()
     for place in (folder, tmp_path / "export"):
         (place / "runs.csv").write_text("mine", "utf-8")

@@ -20,6 +20,7 @@ from analysis.documents.stored_answer.answer_table import NUMBERS, RELATIVE
 from ceasefire.api.thresholds import threshold_study
 from experiments.designs.toml_text import study_toml
 from experiments.storage.checksums import ledger_text, scan_ledger
+from experiments.storage.finishing import mark_finished
 from experiments.storage.layout import ANSWER_FILES
 from tests.support import negotiators
 from tests.support.command_line import printed
@@ -207,6 +208,7 @@ def test_a_folder_without_an_answer_verifies_and_gains_one_beside_the_users_own(
     for name in ANSWER_FILES:
         (folder / entries.pop(name)["name"]).unlink()
     (folder / "ledger").write_bytes(ledger_text(entries.values()))
+    mark_finished(folder)
     printed("verify", str(folder))
     (folder / "answer.md").write_text("my draft", "utf-8")
     ceasefire.sweep(TWO, out=folder, resume=True, **SMALL)

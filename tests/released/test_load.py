@@ -3,6 +3,7 @@
 import io
 import pickle
 import tarfile
+from io import BytesIO
 from pathlib import Path
 
 import pandas as pd
@@ -10,6 +11,7 @@ import pytest
 
 import ceasefire
 from analysis.documents.stored_answer.answer_files import answer_files
+from ceasefire.publishing.paper.step_tables import computed_tables
 from tests.support.command_line import printed
 
 HERE = Path(__file__).parent
@@ -155,3 +157,13 @@ def test_a_stored_explanation_keeps_its_question_and_its_numbers(tmp_path):
     assert answer.question.startswith("Why does the number of major attacks under the plan fall")
     assert "run `ceasefire effects sweep --why --quantity major_attacks --runs 8`. " in answer.paragraph
     assert results.chosen.tidy()["estimate"].head(2).tolist() == pytest.approx([1.64, 1.55], abs=0.005)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "file"), [("sobol", "indices.csv"), ("pressure", "talks.csv")])
+def test_the_paper_computes_the_tables_that_release_1_stored(tmp_path, name, file):
+    folder = unpacked(name, tmp_path)
+    computed, stored = pd.read_csv(BytesIO(computed_tables(folder)[file])), pd.read_csv(folder / file)
+    main = "estimate" if name == "sobol" else "agreed"
+    assert {*stored} <= {*computed}
+    assert computed[main].tolist() == pytest.approx(stored[main].clip(upper=1).tolist(), abs=1e-6)

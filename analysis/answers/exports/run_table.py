@@ -273,5 +273,5 @@ def _adjusted(runs: pd.DataFrame) -> dict[str, np.ndarray]:
 
 def _endings(runs: pd.DataFrame) -> pd.Series:
     endings = runs["ending"].fillna("").astype(str).replace(ENDINGS)
-    sides = runs["abrogated_by"].fillna("").astype(str)
+    sides = runs["abrogated_by"].astype(object).fillna("").astype(str)
     return endings.where(sides == "", endings + " by " + sides)

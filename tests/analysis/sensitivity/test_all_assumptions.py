@@ -111,7 +111,7 @@ def test_the_chart_counts_failed_runs(monkeypatch) -> None:
 def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) -> None:
     found, _ = synthetic(0.1, sets, each)
     assert "too few for a spread" in repr(found) and found.summary()["median"].isna().all()
-    assert len(found.files()) == 3
+    assert len(found.tables()) == 3
 
 
 @pytest.mark.long

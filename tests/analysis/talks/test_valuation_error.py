@@ -71,7 +71,9 @@ def test_a_sweep_of_talks_has_wider_intervals_than_its_runs_alone_give(tmp_path)
         "talks.on_the_table": "line deployment army reconstruction sanctions sequence",
         "talks.meetings": 1,
     }
-    study = ceasefire.Study(kind="talks", parameters={"reliability": [0.0]}, settings=settings, runs=200, days=365)
+    study = ceasefire.Study(
+        kind="talks", parameters={"reliability": [0.0]}, settings=settings, runs=200, days=365
+    )
     results = ceasefire.sweep(study, out=tmp_path / "talks", workers=1, figures=False, progress=False)
     answered = results.about("agreed").tidy().iloc[0]
     tabulated = results.summary().query("quantity == 'agreed'").iloc[0]

@@ -285,7 +285,7 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
     with pytest.raises(
         RunFailed, match=r"all 56 runs failed.*\n?.*ArithmeticError: luck never came\n  ceasefire"
     ):
-        stored_runs(folder, None)
+        stored_runs(open_unchecked(folder), None)
     study = STUDY.model_copy(update={"precision": 0.1})
     assert PrecisionRule(study)(load(folder)) == set(), "more runs would not help"
 
