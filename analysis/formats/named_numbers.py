@@ -11,7 +11,7 @@ import json
 import math
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -36,7 +36,7 @@ SPELLED = {**{str(number): word for number, word in enumerate(DIGITS)}, "|": "Or
 NUMERAL = re.compile(r"-?\d+(\.\d+)?(e[+-]?\d+)?")
 JSON_FIELDS = (
     "name", "value", "low", "high", "digits", "unit", "what", "study", "seed", "runs", "source", "replay",
-    "in_percent", "same_as",
+    "in_percent",
 )  # fmt: skip
 """The fields of a number in ``numbers.json``, in order."""
 
@@ -65,10 +65,6 @@ class NamedEstimate(Estimate):
         Commands that replay its runs or simulate them again.
     in_percent
         Whether tables show this share in per cent.
-    former
-        Names that earlier releases gave it; a registry has an entry for each.
-    same_as
-        If this entry is an alias under a former name, the current name.
     """
 
     name: str
@@ -80,8 +76,6 @@ class NamedEstimate(Estimate):
     source: str = ""
     replay: tuple[str, ...] = ()
     in_percent: bool = False
-    former: tuple[str, ...] = field(default=(), compare=False)
-    same_as: str = ""
 
     @property
     def text(self) -> str:
@@ -248,7 +242,7 @@ def macros(names: Iterable[str]) -> dict[str, str]:
 
 
 def registry(numbers: Iterable[NamedEstimate]) -> dict[str, NamedEstimate]:
-    """Return a dictionary of numbers by name, followed by aliases under their former names.
+    """Return a dictionary of numbers by name.
 
     Raises
     ------
@@ -256,17 +250,10 @@ def registry(numbers: Iterable[NamedEstimate]) -> dict[str, NamedEstimate]:
         If two different numbers have one name.
     """
     by_name: dict[str, NamedEstimate] = {}
-
-    def enter(number: NamedEstimate) -> None:
+    for number in numbers:
         known = by_name.setdefault(number.name, number)
         if known is not number and known != number:
             raise BadInput("name", number.name, "a unique name for each number")
-
-    for number in numbers:
-        enter(number)
-    for number in [*by_name.values()]:
-        for name in number.former:
-            enter(replace(number, name=name, former=(), same_as=number.name))
     return by_name
 
 
@@ -328,11 +315,13 @@ def read_numbers(path: Path) -> dict[str, NamedEstimate]:
     BadInput
         If the file is unreadable or malformed.
     """
-    later = {"in_percent": False, "same_as": ""}  # files of earlier releases lack them
+    defaults = {"in_percent": False}
     try:
         numbers = {}
         for name, entry in json.loads(path.read_text("utf-8")).items():
-            values = {key: (later | entry)[key] for key in JSON_FIELDS} | {"replay": tuple(entry["replay"])}
+            values = {key: (defaults | entry)[key] for key in JSON_FIELDS} | {
+                "replay": tuple(entry["replay"])
+            }
             values |= {key: math.nan for key in ("value", "low", "high") if entry[key] is None}
             numbers[name] = NamedEstimate(**values)
     except OSError as error:

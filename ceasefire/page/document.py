@@ -198,7 +198,6 @@ def _findings_html() -> str:
     for page in pages:
         text = text.replace(f"]({page.name}#", "](#")
     text = re.sub(r"(?<!!)\[([^]]+)\]\([^):]+\.md[^)]*\)", r"\1", text)
-    text = re.sub(r'(?m)^- (?:<a id="[^"]+"></a>)+', "- ", text)  # the headings get these anchors
     body = MarkdownIt("commonmark").enable("table").render(text)
     return re.sub(
         r"<(h[12])>(.+)</\1>", lambda head: f'<{head[1]} id="{anchor(head[2])}">{head[2]}</{head[1]}>', body

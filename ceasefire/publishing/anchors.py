@@ -3,17 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
 
 
 def anchor(heading: str) -> str:
     """Return the anchor that GitHub and the documentation site give to a heading."""
     return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
-
-
-def targets(anchors: Iterable[str]) -> str:
-    """Return the empty HTML elements to which links with these anchors lead."""
-    return "".join(f'<a id="{each}"></a>' for each in anchors)
 
 
 def with_links_to(other: str, address: str, page: str) -> str:

@@ -26,8 +26,6 @@ from experiments.sweep import design_of
 
 DECIMALS = 5
 """Decimals in the files that no document is written from, which is well beyond the precision of any estimate."""
-FORMERLY_CITED = Path(__file__).with_name("formerly_cited.txt").read_text("utf-8").split()
-"""Names that a released numbers.csv has, and that it keeps even if the page no longer prints them."""
 SUPPLEMENT = "supplement"
 """The folder, beside the paper, that has its tables."""
 
@@ -111,9 +109,9 @@ def _violence_prevented(stored: Results) -> pd.DataFrame:
 
 
 def _cited_table(paper: Paper, results: PaperResults) -> pd.DataFrame:
-    """Return every number that the page cites or has cited, with its interval and the command that simulates it."""
+    """Return every number that the page cites, with its interval and the command that simulates it."""
     rows = []
-    for name in sorted({*cited_numbers(paper), *(paper.numbers.keys() & FORMERLY_CITED)}):
+    for name in sorted({*cited_numbers(paper)}):
         number, (study, kind, *_) = paper.numbers[name], name.split(".")
         interval = "90% over parameter sets" if kind in (POSTERIOR, "range") else "95% Monte Carlo"
         rows.append(

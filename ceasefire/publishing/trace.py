@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import math
 import tomllib
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,6 @@ from analysis.documents.report.report_data import ReportContext, baseline_shards
 from analysis.documents.report.report_tables import (
     GAIN,
     POSTERIOR_TABLE,
-    RESTS_ON,
     design_table,
     gain_tables,
     likely_tables,
@@ -42,8 +41,8 @@ from analysis.formats.tables import Table
 from analysis.storage.results_folder import ResultsFolder, group_of, open_unchecked
 from ceasefire.publishing.paper.archive import files_of_paper
 from ceasefire.publishing.paper.earlier_results import EARLIER, count_verdicts
-from ceasefire.publishing.paper.paper_numbers import closed_forms, likely_numbers, study_numbers
-from ceasefire.publishing.paper.plan import LIKELY, PaperResults, load_plan
+from ceasefire.publishing.paper.paper_numbers import closed_forms, study_numbers
+from ceasefire.publishing.paper.plan import PaperResults, load_plan
 from ceasefire.publishing.paper.questions import answers_file
 from ceasefire.publishing.paper.table_numbers import other_numbers
 from ceasefire.publishing.paper.working_paper import read_studies, theory_beside
@@ -66,10 +65,9 @@ PAPER = "paper"
 """The name of the subfolder in which the working paper is built, next to its results."""
 FILES_BY_POINT = ("effect.csv", "talks.csv")
 """The CSV files with one row per design point that the reports of release 1 cite."""
-WITH_UKRAINE_ALONE = (ESTIMATES_FILE, CHANGE_FILE, *RESTS_ON, f"{OWN}design.csv", f"{OWN}brief.csv")
+SURVIVAL_FILES = (f"{OWN}{POSTERIOR_TABLE}.csv", f"{OWN}{GAIN}.csv")
+WITH_UKRAINE_ALONE = (ESTIMATES_FILE, CHANGE_FILE, *SURVIVAL_FILES, f"{OWN}design.csv", f"{OWN}brief.csv")
 """The report tables that also need the runs of the baseline "Ukraine alone"."""
-PREFIXES_WITHOUT_FOLDER = (LIKELY, EARLIER)
-"""The prefixes of the paper's numbers that have no results folder of their own."""
 
 
 @dataclass(frozen=True)
@@ -161,7 +159,7 @@ def candidates(numbers: Mapping[str, NamedEstimate], text: str) -> list[NamedEst
     for word in (plain, *map(plain.removesuffix, ENDINGS)):
         if word in named:
             return [numbers[named[word]]]
-    return [number for number in numbers.values() if not number.same_as and text in _printed_forms(number)]
+    return [number for number in numbers.values() if text in _printed_forms(number)]
 
 
 def _printed_forms(number: NamedEstimate) -> tuple[str, ...]:
@@ -202,8 +200,8 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
     point, baselines = _point(stored, selector), selector.file in WITH_UKRAINE_ALONE
     other_runs = _is_of_other_runs(stored, selector)
     shards, scenarios = ((), {}) if other_runs else _runs_behind(stored, point, baselines)
-    if other_runs:
-        shards += _shards(folder, stored.entries, [RESTS_ON[selector.file]])
+    if other_runs and stored.means_file:
+        shards += _shards(folder, stored.entries, [stored.means_file])
     if selector.file == CHANGE_FILE:
         changed, _ = _runs_behind(open_unchecked(folder / CHANGED), None, baselines=True)
         shards += tuple(replace(shard, name=f"{CHANGED}/{shard.name}") for shard in changed)
@@ -242,7 +240,7 @@ def _point(stored: ResultsFolder, selector: Selector) -> int | None:
 
 
 def _is_of_other_runs(stored: ResultsFolder, selector: Selector) -> bool:
-    """Return whether a number is a posterior mean that model version 7 stored without its runs."""
+    """Return whether a number is a posterior mean that the folder stores without its runs."""
     return selector.file == f"{OWN}{POSTERIOR_TABLE}.csv" and stored.study.fixed_parameters
 
 
@@ -289,12 +287,25 @@ def _recalculate(inputs: ReportContext, number: NamedEstimate) -> NamedEstimate 
     }
     selector = Selector.parse(number.source)
     tables = makers.get(selector.file, measured_tables)(inputs)
-    again = registry(each for table in tables for each in table.numbers).get(number.same_as or number.name)
+    again = _counterpart(number, [each for table in tables for each in table.numbers])
     if (
         again and selector.column in PARTS and math.isnan(number.low)
     ):  # earlier reports gave parts no interval
         return replace(again, low=math.nan, high=math.nan)
     return again
+
+
+def _counterpart(number: NamedEstimate, numbers: Sequence[NamedEstimate]) -> NamedEstimate | None:
+    """Return the number of the same name or, since a stored report may use other names, of the same cell.
+
+    A baseline that all rows share is the only number in its column.
+    """
+    if named := registry(numbers).get(number.name):
+        return named
+    cell = Selector.parse(number.source)
+    by_cell = {Selector.parse(each.source): each for each in numbers}
+    in_column = [each for own, each in by_cell.items() if (own.file, own.column) == (cell.file, cell.column)]
+    return in_column[0] if len(in_column) == 1 else by_cell.get(cell)
 
 
 def _cell(report: Path, selector: Selector) -> str:
@@ -310,8 +321,8 @@ def _cell(report: Path, selector: Selector) -> str:
 
 def _function(stored: ResultsFolder, selector: Selector) -> str:
     file = Path(selector.file).name
-    if selector.file in RESTS_ON:
-        table = "likely-version-7" if _is_of_other_runs(stored, selector) else Path(file).stem
+    if selector.file in SURVIVAL_FILES:
+        table = "likely-other-runs" if _is_of_other_runs(stored, selector) else Path(file).stem
         return str(DECLARED["tables"][table]["calculation"])
     if stored.sampled and file != "design.csv":
         return CALCULATIONS["sample"]["other"]
@@ -350,12 +361,11 @@ def as_text(traced: Traced) -> list[str]:
     """Return the lines that ``ceasefire trace`` prints for one number."""
     number = traced.number
     in_file = "the file agrees" if traced.in_file else f"the file has {traced.cell or 'no readable value'}"
-    other_runs = [shard.name for shard in traced.shards] == [RESTS_ON[f"{OWN}{POSTERIOR_TABLE}.csv"]]
+    other_runs = number.source.startswith(SURVIVAL_FILES) and not any(shard.rows for shard in traced.shards)
     unit, stored = ("parameter sets", "means") if other_runs else ("replications", "runs")
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
         f"  {number.what}",
-        *([f"  now called      {number.same_as}"] if number.same_as else []),
         f"  all digits      {full(number)}",
         f"  macro           \\{traced.macro}",
         f"  made from       {number.source}"
@@ -385,8 +395,10 @@ def as_text(traced: Traced) -> list[str]:
             *lines,
             "  cannot be recalculated: this closed-form result needs the model version that made it",
         ]
-    if traced.recalculated is None:
+    if traced.recalculated is None and any(shard.fault for shard in traced.shards):
         return [*lines, "  recalculation is not possible, because an input file is damaged"]
+    if traced.recalculated is None:
+        return [*lines, "  recalculation is not possible, because this release calculates no such number"]
     read, verdict = traced.function == READ, "equal" if traced.equal else "NOT EQUAL"
     if traced.equal and full(traced.recalculated) != full(traced.number):
         verdict = "equal, apart from the interval, whose method has been corrected since"
@@ -398,8 +410,8 @@ def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
     """Trace a number of the working paper to the results folders next to the paper's folder."""
     known, study = read_numbers(folder / JSON), number.study
     macro, command = macros(known)[number.name], number.replay[0] if number.replay else ""
-    if study in PREFIXES_WITHOUT_FOLDER:
-        again = registry(likely_numbers() if study == LIKELY else count_verdicts(known)).get(number.name)
+    if study == EARLIER:  # these numbers have no results folder
+        again = registry(count_verdicts(known)).get(number.name)
         made = f"Calculated by model version {SEMANTICS}."
         return Traced(number, macro, CALCULATIONS["paper"][study], None, (), {}, command, made, True, again)
     results = PaperResults(load_plan(), folder.absolute().parent, number.runs or None)

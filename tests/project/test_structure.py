@@ -177,7 +177,6 @@ def test_commands_import_no_engine_and_no_estimator() -> None:
     barred = ENGINES | {
         "analysis.estimation.estimates",
         "analysis.estimation.estimators",
-        "analysis.storage.likely",
         "numpy",
         "scipy",
         "statsmodels",
@@ -186,14 +185,58 @@ def test_commands_import_no_engine_and_no_estimator() -> None:
     assert {name: modules for name, modules in files.items() if modules} == {}
 
 
+DOOR = "experiments/storage/old_formats.py"
+RESUMING_AND_VERIFYING = {
+    f"experiments/storage/{name}.py" for name in ("advice", "integrity", "layout", "resume", "stated_version")
+}
+FORMAT_KEYS = {"semantics", "shard_format", "model_version_selected", "fixed_parameters"}
+OLD_NAMES = {
+    "likely.json", "ukraine-acts.parquet", "LIKELY", "UKRAINE_ACTS_RUNS", "SELECTED", "SHARD_FORMAT", "UKRAINE_APART",
+}  # fmt: skip
+
+
+def format_checks(tree: ast.Module) -> Iterator[str]:
+    """Yield the places where a source reads a folder's version or format, or names a file of an old one."""
+    for node in ast.walk(tree):
+        match node:
+            case (
+                ast.Subscript(value=record, slice=ast.Constant(key), ctx=ast.Load())
+                | ast.Call(func=ast.Attribute(value=record, attr="get"), args=[ast.Constant(key), *_])
+                | ast.Compare(left=ast.Constant(key), ops=[ast.In() | ast.NotIn()], comparators=[record])
+            ):
+                if key in FORMAT_KEYS and re.search("provenance|stored|metadata|raw", ast.unparse(record)):
+                    yield ast.unparse(node)
+            case ast.Compare(left=left, comparators=others):
+                sides = [ast.unparse(side) for side in (left, *others)]
+                if any(map(str.isdigit, sides)) and re.search(r"origin.*\.model_version", " ".join(sides)):
+                    yield ast.unparse(node)
+            case ast.Constant(str(name)) | ast.alias(name=name) | ast.Attribute(attr=name) if (
+                name in OLD_NAMES
+            ):
+                yield name
+
+
 @pytest.mark.slow
-def test_only_readers_and_writers_of_released_files_import_the_means_per_parameter_set() -> None:
-    importers = {
-        name
-        for name in import_graph().predecessors("analysis.storage.likely")
-        if not name.startswith("compat")
-    }
-    assert importers == {"analysis.documents.report.report_tables"}
+def test_only_one_module_knows_old_folders_besides_those_that_resume_and_verify() -> None:
+    writer = "experiments/running/plan.py"  # it states the current format
+    checks = {name: [*format_checks(parsed(name))] for name in PRODUCT}
+    assert checks.pop(DOOR) and checks.pop(writer) == ["SHARD_FORMAT"]
+    assert {name: each for name, each in checks.items() if each and name not in RESUMING_AND_VERIFYING} == {}
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        'int(self._provenance.get("semantics") or 0) >= 6',
+        'stored.provenance["shard_format"] == 1',
+        '"fixed_parameters" not in raw',
+        "origin_of(provenance).model_version < 8",
+        'folder.read("likely.json")',
+        "from experiments.storage.layout import UKRAINE_ACTS_RUNS",
+    ],
+)
+def test_a_check_of_a_folders_format_is_recognised(source: str) -> None:
+    assert [*format_checks(ast.parse(source))]
 
 
 def test_only_entry_points_import_the_web_app() -> None:

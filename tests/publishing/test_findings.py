@@ -93,7 +93,7 @@ def test_the_page_opens_with_three_messages_and_one_table_and_then_its_origin():
 
 def test_the_first_page_has_the_papers_findings_and_the_second_the_others():
     figures = {each["figure"]: "a.png" for each in TEXTS["findings"] if "figure" in each}
-    first, second = (re.sub(r"(?m)^<a id=.*\n\n", "", each).split("\n## ") for each in pages(**figures))
+    first, second = (each.split("\n## ") for each in pages(**figures))
     main, further = first[2:-2], second[1:-1]
     in_paper = re.findall(r"(?m)^ *== (.*\?)", (ROOT / "paper/sections/findings.typ").read_text("utf-8"))
     assert [part.partition("\n")[0] for part in main] == in_paper and len(main) <= 6
@@ -107,12 +107,10 @@ def test_the_first_page_has_the_papers_findings_and_the_second_the_others():
         assert "\n**What would change it.** " in part, part
 
 
-def test_the_first_page_keeps_the_anchors_of_the_second_and_leads_there():
+def test_the_first_page_leads_to_each_finding_of_the_second():
     first, _ = pages()
     for finding in (each for each in TEXTS["findings"] if each.get("further")):
-        (entry,) = re.findall(rf"(?m)^- (.+)\[{re.escape(finding['asks'])}\]\((.+)\)$", first)
-        assert re.findall(r'id="(.+?)"', entry[0]) == [anchor(finding["asks"]), *finding.get("formerly", ())]
-        assert entry[1] == f"b.md#{anchor(finding['asks'])}"
+        assert f"\n- [{finding['asks']}](b.md#{anchor(finding['asks'])})\n" in first
 
 
 def test_every_link_between_findings_leads_to_the_page_that_has_its_heading():

@@ -44,7 +44,7 @@ from ceasefire.publishing.paper.claims import (
     load_claims,
     refuse_unsupported,
 )
-from ceasefire.publishing.paper.paper_numbers import likely_numbers, study_numbers
+from ceasefire.publishing.paper.paper_numbers import study_numbers
 from ceasefire.publishing.paper.plan import (
     PRESSURE_CHECKS,
     SOURCES,
@@ -66,7 +66,6 @@ from ceasefire.publishing.paper.working_paper import (
 from ceasefire.publishing.trace import CALCULATIONS
 from ceasefire.solvers.learning.result import LearningResult
 from environment.errors import BadInput, CeasefireError
-from environment.frameworks import framework as frameworks
 from experiments import sweep
 from experiments.designs.study import NESTED, load_study, override
 from experiments.storage.finishing import mark_finished
@@ -228,14 +227,15 @@ def test_gains_equal_the_differences_in_survival_at_every_incentive(built):
             continue  # with four runs, variance reduction can push survival above 100%
         assert alone < plan, head
         assert (partners, whole) == pytest.approx((plan - acts, plan - alone), abs=1), head
-    guess = built.numbers["likely.added.multi-tier"]
+    guess = built.numbers["frameworks.posterior.added.multi-tier"]
     assert table.loc["partners’ contribution, points", "calibrated incentive"] == f"{100 * guess.value:.0f}"
 
 
 def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(built):
     compared = results_in_memory(override(comparison((), {}), "test", runs=RUNS))
     names = (
-        "likely.holds.multi-tier", "likely.holds.us-agreed", "frameworks.holds.marginally.multi-tier",
+        "frameworks.posterior.holds.multi-tier", "united-states.posterior.holds.agreed",
+        "frameworks.holds.marginally.multi-tier",
         "modules.holds.marginally.all-modules", "assumptions.lasts.marginally.as-assumed", "term.holds.marginally.5475",
     )  # fmt: skip
     for name in names:
@@ -244,29 +244,12 @@ def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(
 
 
 def test_the_contribution_at_a_high_incentive_is_the_same_in_every_study(built):
-    names = ("likely.added.us-agreed-strongly", "frameworks.posterior.added.strongly.multi-tier")
+    names = (
+        "united-states.posterior.added.strongly.agreed",
+        "frameworks.posterior.added.strongly.multi-tier",
+    )
     expected = built.numbers["frameworks.partners-add.strongly"].value
     assert [built.numbers[name].value for name in names] == pytest.approx([expected] * 2) and expected > 0
-
-
-def test_every_released_name_of_a_posterior_mean_has_a_number(built, results):
-    cases = [
-        *{*frameworks.shipped()} - {"article-5", "snapback"},
-        "sharing-0",
-        "sharing-1",
-        "denial-low",
-        "denial-high",
-        "collapse-late",
-        "war-unanswered",
-        "bad-faith",
-    ]
-    roles = ("agreed", "without", "never", "disengaged", "unreliable", "committed")
-    roles = [f"us-{role}{end}" for role in roles for end in ("", "-strongly")]
-    keys = "holds holds-alone holds-ukraine-acts added own gained prevented attacks spared war"
-    released = {f"likely.{key}.{case}" for key in keys.split() for case in (*cases, *roles)}
-    released |= {f"likely.more.{role}" for role in roles}
-    assert {each.name for each in likely_numbers(results)} == released
-    assert all(math.isfinite(built.numbers[name].value) for name in released)
 
 
 def test_the_first_table_compares_the_plan_with_its_baselines():
@@ -409,24 +392,21 @@ def test_a_number_has_the_same_name_in_the_paper_and_in_the_report_of_its_study(
     assert len(both) > 50
     for name in both:
         ours, theirs = ((each.value, each.low, each.high) for each in (built.numbers[name], reported[name]))
-        assert np.array_equal(ours, theirs, equal_nan=True) and not built.numbers[name].same_as, name
+        assert np.array_equal(ours, theirs, equal_nan=True), name
 
 
-def test_names_of_earlier_papers_still_give_their_numbers_and_can_be_traced(built, home, tmp_path):
-    former = {name: each.same_as for name, each in built.numbers.items() if each.same_as}
-    assert former["reliability.runs"] == "reliability.pairs"
-    assert former["commitment.agreed-with-response.1"] == "commitment.agreed_with_response.1.firm"
-    assert (built.numbers["reliability.runs"].value, built.numbers["commitment.runs"].value) == (RUNS, 9)
-    assert built.numbers["commitment.agreed-with-response.1"].interval == "[0.50, 0.70]"
+def test_numbers_of_every_kind_of_step_can_be_traced(built, home, tmp_path):
+    assert (built.numbers["reliability.pairs"].value, built.numbers["commitment.pairs"].value) == (RUNS, 9)
+    assert built.numbers["commitment.agreed_with_response.1.firm"].interval == "[0.50, 0.70]"
     for name in ("motives", "commitment", "doubts", "lesser"):
         shutil.copytree(home / name, tmp_path / name)
     write_paper(built.files, tmp_path / "paper")
     for name in (
-        "motives.runs",
+        "motives.pairs",
         "lesser.level-added.1",
         "motives.holds.marginally.equal",
-        "commitment.agreed-with-response.1",
-        "likely.added.sharing-0",
+        "commitment.agreed_with_response.1.firm",
+        "doubts.posterior.added.sharing-0",
     ):
         done = CliRunner().invoke(ceasefire.main, ["trace", name, "--report", str(tmp_path / "paper")])
         assert done.exit_code == 0 and done.output.endswith(": equal\n"), done.output

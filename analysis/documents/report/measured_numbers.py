@@ -1,7 +1,7 @@
 """Give each estimate of a study a unique name, which reports and the working paper share.
 
 Names have the form ``STUDY.QUANTITY.POINT``, such as ``reliability.effect.0.41``. The main outcomes insert Russia's
-incentive before the design point. Names from earlier releases are kept in `NamedEstimate.former`.
+incentive before the design point.
 """
 
 from __future__ import annotations
@@ -219,7 +219,6 @@ class Naming:
                 source,
                 digits=0 if exact else 3,
                 what=DECLARED["design"][key][1].format(unit=unit),
-                former=(name_of(self.name, key),) if key == "runs" else (),
             )
             numbers[key] = replace(own, value=value) if exact else own
         return numbers
@@ -269,16 +268,13 @@ class Naming:
             for column in columns:
                 low, high = (row[key] for key in column.interval) if column.interval else (math.nan, math.nan)
                 parts, at = [prefix + column.key, *self.place(row)], [self.place_words(row)]
-                former: tuple[str, ...] = ()
                 if column.typed:
-                    further = f"{violator}-{column.key}" if violator else column.key
-                    own = [row]
                     parts.insert(1, row["violator"])
                     if self._is_shared(column):
                         monitoring_only = [column.key.removesuffix(BEFORE), row["violator"], OBSERVE_ONLY]
-                        parts, at, own = parts[:2] if taken else monitoring_only, [], rows
+                        parts = parts[:2] if taken else monitoring_only
+                        at = []
                     at.append(self.incentive(row["violator"]))
-                    former = tuple(name_of(self.name, further, *self.place(each)) for each in own)
                 yield self.number(
                     parts,
                     row[column.key],
@@ -291,7 +287,6 @@ class Naming:
                     what=column.what.format(at="; ".join(at), **words),
                     in_percent=column.percent,
                     replay=replay,
-                    former=former,
                 )
 
         numbers = [[*numbers_of(row)] for row in rows]

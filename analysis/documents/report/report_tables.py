@@ -7,7 +7,7 @@ import io
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import starmap
+from itertools import groupby, starmap
 from typing import Any, NamedTuple
 
 import pandas as pd
@@ -36,12 +36,10 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.quantity_text import describe_period
 from analysis.estimation.reported import ENDS
-from analysis.estimation.vocabulary import Selection
 from analysis.formats.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.formats.point_columns import joined, own_name, place_cells, place_columns
 from analysis.formats.table_files import csv_text
 from analysis.formats.tables import MOST_ROWS, Cell, Table, text_table
-from analysis.storage.likely import gains_in
 from analysis.survival.curves import CAUSES, TITLES
 from analysis.wording.labels import describe_value, improvement_sign, outcome_name
 from analysis.wording.phrases import capital
@@ -50,7 +48,7 @@ from environment.support.formatting import BRACKETS, PARENTHESES, between, fixed
 from experiments.designs.design import OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.settings.scenario import UKRAINE_ACTS
-from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS, is_shard
+from experiments.storage.layout import is_shard
 
 ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "survived"}
 NOTE = (
@@ -177,8 +175,6 @@ def place_words(data: ReportContext, row: Mapping[Any, Any]) -> str:
 
 POSTERIOR_TABLE, GAIN = "likely", "gain"
 """Names of the tables with 90% intervals over parameter sets and with Monte Carlo intervals."""
-RESTS_ON = {f"{OWN}{POSTERIOR_TABLE}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
-"""The additional input file that each survival table needs in a results folder of model version 7."""
 REFERENCES = {HOLDS + BEFORE: MONITORING_ONLY, f"{HOLDS}_ukraine_acts": UKRAINE_ALONE}
 """The baselines' survival columns, which are shown as rows if all design points share their values."""
 
@@ -186,13 +182,13 @@ REFERENCES = {HOLDS + BEFORE: MONITORING_ONLY, f"{HOLDS}_ukraine_acts": UKRAINE_
 def likely_tables(data: ReportContext) -> list[Table]:
     """Return the table of posterior means with their 90% intervals in a list; at fixed parameters it is empty.
 
-    Model version 7 stored posterior means from other runs beside its runs at fixed parameters. They keep this table.
+    A folder that stores posterior means of other runs has the table too.
     """
     means = _table_means(data) if data.calibrated else _stored_means(data)
     frame = _survival_frame(data, means, over_sets=True)
     if frame.empty:
         return []
-    about = DECLARED["tables"][POSTERIOR_TABLE if data.calibrated else "likely-version-7"]
+    about = DECLARED["tables"][POSTERIOR_TABLE if data.calibrated else "likely-other-runs"]
     caption = about["caption"].format(sets=frame["runs"][0], study=data.study.name)
     caption = data.caption(caption, "90% intervals") if data.calibrated else caption
     return [_gain_table(data, POSTERIOR_TABLE, frame, about | {"caption": caption})]
@@ -219,10 +215,15 @@ def _table_means(data: ReportContext) -> Iterator[_PointMeans]:
 
 
 def _stored_means(data: ReportContext) -> Iterator[_PointMeans]:
-    gains = gains_in(data.stored.read(LIKELY)) if data.stored.had_intact(LIKELY) else {}
-    for point, gain in sorted(gains.items()):
-        estimates = {each.key: gain.estimate(Selection(*each.estimate)) for each in columns_of(GAIN)}
-        yield _PointMeans(point, len(gain), estimates)
+    """Yield the estimates that the folder stores without their runs."""
+    for point, rows in groupby(data.stored.means_of_other_runs(), key=lambda mean: mean.point):
+        means = {(mean.quantity, mean.baseline, mean.arm): mean for mean in rows}
+        estimates = {}
+        for column in columns_of(GAIN):
+            quantity, baseline, arm = column.estimate
+            mean = means[quantity, baseline, arm]
+            estimates[column.key] = Estimate(mean.value, p05=mean.p05, p95=mean.p95, runs=mean.sets)
+        yield _PointMeans(point, estimates[HOLDS].runs, estimates)
 
 
 def _survival_frame(data: ReportContext, means: Iterable[_PointMeans], over_sets: bool) -> pd.DataFrame:

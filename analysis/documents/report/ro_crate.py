@@ -20,7 +20,7 @@ from environment.errors import BadInput
 from experiments.designs.study_model import CHANGE
 from experiments.running.plan import PROVENANCE, STUDY_FILE
 from experiments.storage.checksums import scan_ledger
-from experiments.storage.layout import CHANGED, LIKELY, is_shard
+from experiments.storage.layout import CHANGED, is_shard
 from experiments.storage.old_formats import origin_of
 
 CRATE = "ro-crate-metadata.json"
@@ -72,7 +72,7 @@ def crate_json(data: ReportContext, text: Content, files: Mapping[str, bytes]) -
         inner = scan_ledger(data.stored.folder / CHANGED).entries
         changed = {f"{CHANGED}/{name}": inner[name] for name in sorted(inner) if is_shard(name)}
         entries, shards = {**entries, **changed}, [*shards, *changed]
-    beside = [LIKELY] if data.stored.has_intact(LIKELY) and not data.calibrated else []
+    beside = [data.stored.means_file] if data.stored.means_file else []
     sources = (STUDY_FILE, PROVENANCE, *shards, *beside)
     ids = {name: {"@id": by_content(entries[name]["sha256"])} for name in sources}
     for name, own in ids.items():

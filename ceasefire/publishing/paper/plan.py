@@ -71,8 +71,6 @@ OTHERS = (
 UNITED_STATES = "united-states"
 STUDIES = ("frameworks", "reliability", "doubts", UNITED_STATES)
 """The studies that ``ceasefire findings`` runs without ``--all``."""
-LIKELY = "likely"
-"""The prefix that the names of posterior means had in release 0.3.0."""
 
 
 class _Strict(BaseModel):

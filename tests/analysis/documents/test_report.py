@@ -166,7 +166,7 @@ def test_every_number_is_in_a_table_under_its_name(folder, numbers):
         selector = Selector.parse(number.source)
         with (folder / selector.file).open(newline="", encoding="utf-8") as opened:
             assert float(selector.find(csv.DictReader(opened))) == number.value
-        shown = re.search(rf'title="{re.escape(number.same_as or name)}">([^<]*)<', page)[1]
+        shown = re.search(rf'title="{re.escape(name)}">([^<]*)<', page)[1]
         scale = 100 if number.in_percent else 1
         if bound := re.match(r"&([gl])t;([\d.]+)%", shown):  # the main table never rounds to 0% or 100%
             assert (scale * number.value > float(bound[2])) == (bound[1] == "g"), name
@@ -177,29 +177,27 @@ def test_every_number_is_in_a_table_under_its_name(folder, numbers):
             assert abs(float(text) - scale * value) <= 0.5001 * scale * 10**-number.digits, name
 
 
-def test_names_of_earlier_reports_keep_their_numbers_macros_and_trace(folder, numbers):
-    today = {
-        "little.holds.0.41": "little.holds.marginally.0.41",
-        "little.attacks_before.1": "little.attacks.marginally.observe-only",
-        "little.runs": "little.simulated",
-    }
-    for former, name in today.items():
-        assert (numbers[former].same_as, numbers[former].value) == (name, numbers[name].value)
-        output = printed("trace", former, "--report", str(folder))
-        assert f"now called      {name}\n" in output and output.endswith(": equal\n")
-    held = numbers["little.holds.marginally.0.41"]
-    assert f"{{\\CfLittleHoldsAtZeroPointFourOne}}{{{held.text}}}" in (
-        folder / "report" / "numbers.tex"
-    ).read_text("utf-8")
-    assert "little.holds.0.41" not in ceasefire("trace", held.text, "--report", str(folder)).output
+@pytest.mark.parametrize(
+    ("stored_name", "name", "row"),
+    [
+        ("little.holds.0.41", "little.holds.marginally.0.41", "reliability=0,"),
+        ("little.attacks_before.1", "little.attacks.marginally.observe-only", "reliability=1,"),
+        ("little.runs", "little.simulated", "reliability=0,"),
+    ],
+)
+def test_a_number_of_a_stored_report_is_traced_under_any_name(
+    folder, numbers, tmp_path, stored_name, name, row
+):
+    copy = shutil.copytree(folder, tmp_path / "copy")
+    file = copy / "report" / "numbers.json"
+    entry = json.loads(file.read_text("utf-8"))[name]
+    entry |= {"name": stored_name, "same_as": name, "source": entry["source"].replace("reliability=0,", row)}
+    file.write_text(json.dumps({stored_name: entry}), "utf-8")
+    assert printed("trace", stored_name, "--report", str(copy)).endswith(": equal\n")
 
 
 def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, numbers, monkeypatch):
-    """Earlier reports had no aliases for names, and no intervals for the parts of an effect."""
-    before = numbers["little.attacks_before.1"]
-    source = before.source.replace("reliability=0,", "reliability=1,")
-    assert source != before.source
-    assert trace(folder / "report", replace(before, same_as="", source=source)).equal
+    """Earlier reports had no intervals for the parts of an effect."""
     usual = Results.primary.func  # so few pairs give no interval by themselves
     with_interval = property(lambda data: usual(data).assign(general_low=-1.0, general_high=2.0))
     monkeypatch.setattr(Results, "primary", with_interval)

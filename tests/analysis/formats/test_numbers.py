@@ -85,15 +85,6 @@ def test_a_registry_is_written_and_read_back(tmp_path):
     assert math.isnan(read_numbers(path)[ONE.name].high)
 
 
-def test_a_former_name_points_to_the_current_name(tmp_path):
-    path = tmp_path / "numbers.json"
-    path.write_text(numbers_json(registry([replace(TWO, former=("reliability.risk.0.41",))])), "utf-8")
-    former = replace(TWO, name="reliability.risk.0.41", same_as=TWO.name)
-    assert read_numbers(path) == {TWO.name: TWO, former.name: former}
-    with pytest.raises(BadInput, match=r"reliability\.effect"):
-        registry([ONE, replace(TWO, former=(ONE.name,))])
-
-
 def test_two_numbers_of_one_name_are_refused():
     with pytest.raises(BadInput, match=r"reliability\.effect"):
         registry([ONE, replace(ONE, value=0.5)])
