@@ -121,22 +121,6 @@ def mark_as_model(axes: Axes, warnings: Sequence[str] = ()) -> Axes:
     return axes
 
 
-def note_lines(text: str, width: float) -> list[str]:
-    """Wrap a note to fit below a figure that is `width` inches wide."""
-    return textwrap.wrap(plain(text), int(width * 17))
-
-
-def note_below(figure: Figure, lines: Sequence[str], x_label: str = "") -> None:
-    """Add a note, and optionally a shared x label, below a figure's panels and reserve space for them."""
-    height = figure.get_figheight()
-    below = (0.13 * len(lines) + 0.1) / height
-    figure.text(0.01, 0.05 / height, "\n".join(lines), fontsize=7, color=GREY, va="bottom")
-    if x_label:
-        figure.text(0.5, below, plain(x_label), ha="center", va="bottom")
-        below += 0.2 / height
-    figure.set_layout_engine("constrained", rect=(0, below, 1, 1 - below))
-
-
 def panels(figure: Figure | SubFigure, count: int, across: int, **layout: Any) -> list[Axes]:
     """Create and return `count` axes in rows of `across`, hiding the unused rest of the last row."""
     grid = figure.subplots(-(-count // across), across, squeeze=False, **layout)

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.formats.table_files import JOIN, cell
-from analysis.wording.labels import describe_value, framework_title
+from analysis.wording.labels import framework_title
 
 if TYPE_CHECKING:
     from experiments.designs.study import Study
@@ -54,11 +54,6 @@ def varied(rows: pd.DataFrame) -> pd.DataFrame:
     values = [*map(places, rows.to_dict("records"))]
     names = next((each for each in values if "" not in each), values[0])
     return pd.DataFrame(values, columns=[*names]).fillna("")
-
-
-def place_text(row: Row) -> str:
-    """Return a row's swept parameter values as a comma-separated label; empty for a baseline row."""
-    return ", ".join(describe_value(key, value) for key, value in places(row).items() if value)
 
 
 def with_cells(table: pd.DataFrame) -> pd.DataFrame:

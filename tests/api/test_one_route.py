@@ -105,7 +105,7 @@ def test_other_incentives_are_simulated_on_request_and_change_no_answer():
     printed("compare", *WORDS, "--out", "plain")
     assert not incentives("plain")
     answer = str(ceasefire.load("plain"))
-    assert "high incentive" in printed("compare", *WORDS, "--out", "all", "--all")
+    assert "\nhigh  " in printed("compare", *WORDS, "--out", "all", "--all")
     assert incentives("all") == {"hardly", "strongly"} and str(ceasefire.load("all")) == answer
     printed("compare", *WORDS, "--out", "plain", "--all", "--resume")
     assert checksums("plain") == checksums("all")

@@ -98,14 +98,14 @@ def test_a_comparison_and_everything_read_from_its_folder_have_the_caveat(tmp_pa
         "compare as JSON": " ".join(json.loads(printed(*compare, "--format", "json"))["notes"]),
         "effects": printed("effects", folder, "--out", str(tmp_path / "tables")),
         "a section of effects": printed("effects", folder, "--section", "precision"),
-        "effects as JSON": json.loads(printed("effects", folder, "--format", "json"))["caveats"][0],
+        "effects as JSON": " ".join(json.loads(printed("effects", folder, "--format", "json"))["notes"]),
         "Results": ceasefire.Results(folder),
         "web app": analysts.stored(tmp_path, {"folder": "stored"})["caveats"][0],
     }
     printed("report", folder)
     outputs["report"] = (Path(folder) / "report" / "report.html").read_text("utf-8").partition("<table")[0]
     assert [name for name, text in outputs.items() if not has_caveat(text)] == []
-    assert len(figures) > 8 and [text[:200] for text in figures if not has_caveat(text)] == []
+    assert len(figures) > 6 and [text[:200] for text in figures if not has_caveat(text)] == []
 
 
 @pytest.mark.slow

@@ -43,7 +43,7 @@ def _estimates(data: ReportContext) -> Iterator[Drawing]:
     if data.has_estimates:
         wording = data.results.wording
         interval = MONTE_CARLO if isinstance(wording, Ranking) else wording.interval_name
-        yield Drawing(NAME, data.caption(interval=f"{interval}s"), data.results.main_figure())
+        yield Drawing(NAME, data.caption(interval=f"{interval}s"), data.results.figure_files())
         if ranking := main_ranking(wording):
             yield Drawing("ranges", " ".join(ranking.sentences()), ranking.figure_files())
 

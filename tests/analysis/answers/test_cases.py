@@ -25,23 +25,19 @@ FRAMEWORKS = ("multi-tier", "collective-defence", "ad-hoc")
 
 
 @pytest.mark.parametrize(
-    ("difference", "clear", "substantial", "level"),
+    ("difference", "clear"),
     [
-        (Estimate(0.05, 0.03, 0.07, runs=400), True, True, False),
-        (Estimate(-0.01, -0.018, -0.002, runs=400), True, True, False),
-        (Estimate(0.005, 0.002, 0.008, runs=4000), True, False, True),
-        (Estimate(0.0075, 0.002, 0.013, runs=400), False, False, False),  # exactly three runs
-        (Estimate(0.001, -0.002, 0.004, runs=4000), False, False, True),
-        (Estimate(0.001, -0.002, 0.011, runs=4000), False, False, False),
-        (Estimate(0.3, math.nan, math.nan, 0.01, runs=8), False, False, False),
+        (Estimate(0.05, 0.03, 0.07, runs=400), True),
+        (Estimate(-0.01, -0.018, -0.002, runs=400), True),
+        (Estimate(0.005, 0.002, 0.008, runs=4000), True),
+        (Estimate(0.0075, 0.002, 0.013, runs=400), False),  # exactly three runs
+        (Estimate(0.001, -0.002, 0.004, runs=4000), False),
+        (Estimate(0.001, -0.002, 0.011, runs=4000), False),
+        (Estimate(0.3, math.nan, math.nan, 0.01, runs=8), False),
     ],
 )
-def test_the_rule_for_a_difference(difference, clear, substantial, level):
-    assert (difference.is_clear, difference.is_substantial, difference.is_level) == (
-        clear,
-        substantial,
-        level,
-    )
+def test_the_rule_for_a_difference(difference, clear):
+    assert difference.is_clear == clear
 
 
 def test_tied_cases_that_differ_in_risk_get_a_clause_with_both_risks():
@@ -107,7 +103,7 @@ def test_a_framework_without_a_substantial_lead_is_not_the_best(count, saved, lo
     cases = ranking_of(invented({"frameworks": FRAMEWORKS[:count]}, *outcomes))
     lead = cases.lead(1, 0)
     assert lead.value == pytest.approx((saved - lost) / lead.runs)
-    assert (lead.is_clear, lead.is_level) == (clear, level)
+    assert (lead.is_clear, max(-lead.low, lead.high) <= 0.01) == (clear, level)
     assert (cases.best, cases.rivals, cases.riskiest_and_safest) == (None, [0], (1, 0))
 
 

@@ -188,7 +188,7 @@ def test_a_sweep_and_everything_read_from_its_folder_warn(tmp_path, unrendered):
         "reopened": ceasefire.load(folder),
         "caption": results.caption(),
         "effects": printed("effects", folder),
-        "effects as JSON": json.loads(printed("effects", folder, "--format", "json"))["caveats"],
+        "effects as JSON": json.loads(printed("effects", folder, "--format", "json"))["notes"],
     }
     for warning in (FEW_STATES, EARLY_EXPIRY):
         assert [name for name, text in outputs.items() if not has(warning[:60], text)] == []

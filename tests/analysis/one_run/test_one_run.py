@@ -5,6 +5,7 @@ from collections import Counter
 
 import pytest
 
+from analysis.answers.answer import story_text
 from analysis.one_run.choices import REASONS_TO_DECLINE
 from analysis.one_run.explanation import (
     chance_of_holding,
@@ -23,7 +24,7 @@ from analysis.one_run.history import (
     simulate_history,
 )
 from analysis.one_run.shortfall import shortfall
-from analysis.one_run.summary import LINES, outcome_lines, summary_lines
+from analysis.one_run.summary import LINES, _fitted_lines, outcome_lines
 from ceasefire.api.single import run as single_run
 from ceasefire.page.request import CeasefireRequest, explanation, playback
 from environment.narration.choice_words import AGAINST
@@ -32,6 +33,10 @@ from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import resolve, without_response
 from tests.support.command_line import ceasefire
 from tests.support.event_logs import event
+
+
+def summary_lines(history, other=None, explanation=None):
+    return story_text(_fitted_lines(history, other, explanation, "")).split("\n")
 
 
 def simulated(*events, framework="multi-tier", ending="survived", **outcomes):
