@@ -14,13 +14,17 @@ from analysis.documents.report.main_table import main_tables
 from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import gain_tables, likely_tables, measured_tables
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimation.talks_quantities import TALKS_QUANTITIES
 from analysis.estimation.vocabulary import Measure
 from analysis.results import Results
 from analysis.storage.results_folder import open_unchecked
+from analysis.talks.agreement import MEANS as MEANS_OF_TALKS
+from analysis.talks.agreement import talks_table
+from analysis.talks.experiment import talks_experiment
 from ceasefire.commands.options import SECTIONS
 from ceasefire.page.tools.folders import stored_answer
 from tests.support.command_line import printed
-from tests.support.fixed_runs import fixed_sweep
+from tests.support.fixed_runs import fixed_study, fixed_sweep, fixed_talks
 
 pytestmark = pytest.mark.slow
 ENDINGS = {"collapse": "collapsed", "abrogation": "renounced", "direct_war": "war-by"}
@@ -103,6 +107,19 @@ def test_contrasts_have_the_differences_of_the_table_and_tests_that_agree_with_t
                 assert (row["p"] < 0.05) == (row["effect_low"] > 0 or row["effect_high"] < 0)
                 assert row["all_low"] <= row["effect_low"] <= row["effect_high"] <= row["all_high"]
             assert not row["ratio_low"] > row["ratio"] and not row["ratio_high"] < row["ratio"]
+
+
+@pytest.mark.parametrize("size", [12, 100])
+def test_the_table_of_talks_has_the_numbers_of_their_answers(size):
+    runs = fixed_talks(size, MEANS_OF_TALKS)
+    study = fixed_study("talks.pressure", [0.0, 0.2, 0.4], runs=size)
+    table = talks_experiment(study, runs).facts.table
+    for point, row in enumerate(talks_table(runs, study.varied()).to_dict("records")):
+        names = TALKS_QUANTITIES.keys() & row.keys()
+        assert len(names) >= 5
+        for name in names:
+            assert cells(row, name) == ends(table.row(name, point)), name
+        assert cells(row, "agreed_more") == ends(table.row("agreed", point, MONITORING_ONLY))
 
 
 def test_the_report_has_the_numbers_of_the_table(stored_sweep):

@@ -23,7 +23,7 @@ from analysis.formats.point_columns import with_cells
 from analysis.results import Results
 from analysis.sensitivity.sampled_results import SampledResults
 from analysis.storage.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
-from analysis.talks.agreement import talks_rows
+from analysis.talks.agreement import talks_table
 from environment.errors import RunFailed
 from experiments.designs.design import OBSERVE_ONLY, typed_arm
 from experiments.storage.layout import BASELINES
@@ -145,7 +145,7 @@ class ReportContext:
         """The estimates of a study of talks, one row per design point, or None for a study of cease-fires."""
         if self.study.kind != "talks":
             return None
-        table = with_cells(talks_rows(self.runs, self.study.varied()))
+        table = with_cells(talks_table(self.runs, self.study.varied()))
         points = self.done.loc[self.done["arm"] != OBSERVE_ONLY, "point"].dropna().astype(int)
         return table.assign(point=sorted(points.unique()), framework=self.study.framework)
 
