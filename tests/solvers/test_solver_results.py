@@ -108,7 +108,7 @@ def test_errors_name_the_argument(function, arguments, message):
     assert "--" not in str(raised.value)
 
 
-@pytest.mark.parametrize("command", ["solve", "design", "validate", "predict", "calibrate", "workers"])
+@pytest.mark.parametrize("command", ["solve", "design", "validate", "predict", "calibrate", "resuming"])
 def test_the_command_imports_no_engine_and_no_estimator(command):
     barred = (
         "experiments.compiled",
