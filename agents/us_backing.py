@@ -34,9 +34,13 @@ def backing_effect(member: MemberRecord, call: Call) -> float:
 
 
 @compiled
-def refuses_to_lead(member: MemberRecord, call: Call) -> bool:
-    """Return whether the state is the United States, is asked to lead, and gives the coalition no backing (R27)."""
-    return bool(member.leads_if_engaged[call.tier] and call.stance != COMMITTED and call.backing <= 0.0)
+def stays_out(member: MemberRecord, call: Call) -> bool:
+    """Return whether the state is a United States that gives no backing, and so declines a call outright (R13, R27).
+
+    It then neither leads a tier nor, from model version 14, takes part in an automatic response.
+    """
+    needs_engagement = member.leads_if_engaged[call.tier] or (member.automatic_if_engaged and call.automatic)
+    return bool(needs_engagement and call.stance != COMMITTED and call.backing <= 0.0)
 
 
 @compiled

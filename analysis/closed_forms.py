@@ -30,13 +30,14 @@ from agents.reasoning.ladder import due_on_clock
 from agents.reasoning.reliability import full_probabilities
 from analysis.wording.labels import RELIABILITY, varies_reliability
 from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
+from environment.engine.what_ifs import BELIEVED, NOT_SET
 from environment.mesa_support.assignments import Assignments
-from environment.parameters import patched, schema
+from environment.parameters import patched
 from environment.parties import AT_START, CAME, COMING, WILL_NOT, Situation
 from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import delivery_probabilities, live_run
-from experiments.settings.scenario import OF_REPUTATION, Scenario, refuse_reputation
+from experiments.settings.scenario import Scenario, refuse_misjudgement
 from experiments.settings.what_if_checks import refuse_what_ifs
 from experiments.settings.what_ifs import is_what_if
 
@@ -78,7 +79,8 @@ class StandaloneRussia:
 
 def _rational_russia(scenario: Scenario, reliability: float | None) -> StandaloneRussia:
     refuse_what_ifs(scenario.values, "the closed form has one reliability for all partners and all days")
-    refuse_reputation(scenario.values, "Russia knows the partners' reliability in the closed form")
+    # It describes the first decision, before Russia has learned from any response.
+    refuse_misjudgement(scenario.values, "Russia knows the partners' reliability in the closed form")
     changes: dict[str, object] = {"rules.russia": "rational", "ladder.arm": "full"}
     changes |= {"beliefs.stance": 0, "response.to_war": 0}  # tables that this decision does not read
     if reliability is not None:
@@ -366,7 +368,6 @@ def closed_forms(study: Study, scenarios: Sequence[Scenario]) -> ClosedForms:
 
 def _has_closed_form(scenarios: Sequence[Scenario]) -> bool:
     for scenario in itertools.islice(scenarios, MOST_CHECKED):
-        has_reputation = any(scenario.values[key] != schema()[key].value for key in OF_REPUTATION)
-        if has_reputation or any(map(is_what_if, scenario.values)):
+        if scenario.values[BELIEVED] != NOT_SET or any(map(is_what_if, scenario.values)):
             return False
     return True

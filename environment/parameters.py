@@ -42,6 +42,8 @@ COMBINED = {
 """Descriptions of the shorthand settings, each of which sets several parameters."""
 SOLVABLE = "rules.russia"
 """Key of the only decision rule that can be set to a file with a solved policy."""
+RULES_OF_14 = "rules_of_14"
+"""Key of the switch for the rules that model version 14 mended. It follows from the version, so it has no `Spec`."""
 DECLARED: dict[str, Spec] = {}
 """Parameters that agent classes have added to the schema through `declare`."""
 
@@ -315,5 +317,5 @@ def scaled(key: str, value: float, factor: float) -> float:
 
 
 def defaults() -> dict[str, Value]:
-    """Return the default value of every parameter by dotted key."""
-    return {key: spec.value for key, spec in schema().items()}
+    """Return the default value of every parameter by dotted key, and that of the switch `RULES_OF_14`."""
+    return {key: spec.value for key, spec in schema().items()} | {RULES_OF_14: 0}

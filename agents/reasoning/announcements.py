@@ -2,7 +2,8 @@
 
 Trust multiplies a forecast, so partners who had proved better than expected, and then announced it, would be credited
 twice. A leadership therefore keeps only as much of its experience as leaves each belief between the earlier belief and
-the announced one. The tiers whose forecasts did not change keep all of it.
+the announced one. The tiers whose forecasts did not change keep all of it. From model version 14, only an announced
+reliability has this effect, and no withdrawal or signature.
 """
 
 from __future__ import annotations

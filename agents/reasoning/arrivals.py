@@ -81,12 +81,13 @@ def strength_mixture(responders: Responders, us_place: int) -> Mixture:
     if responders.in_step < 1.0:
         mixture += weighted(1.0 - responders.in_step, _deciding_separately(responders, us_place))
     if responders.in_step > 0.0:
-        mixture += weighted(responders.in_step, _deciding_in_step(responders.roster, responders.us_place))
+        mixture += _deciding_in_step(responders.roster, responders.us_place, responders.in_step)
     return mixture
 
 
+@lru_cache(maxsize=128)
 def arrival_moments(responders: Responders) -> Floats:
-    """Return the mean and the mean square of the strength that arrives in time, in points."""
+    """Return the mean and the mean square of the strength that arrives in time, in points. Do not modify the array."""
     states, us_place, logistics, in_step = responders
     arrays = _arrays(states)
     rules = states.solidarity, states.lead, states.quorum
@@ -128,7 +129,9 @@ def mean_share_if_reached(mixture: Mixture, logistics: float, required: float, f
 
 
 def weighted(weight: float, mixture: Mixture) -> Mixture:
-    """Multiply the probabilities of a mixture's components by `weight`."""
+    """Multiply the probabilities of a mixture's components by `weight`. Do not modify the result."""
+    if weight == 1.0:
+        return mixture
     return [
         Component(weight * probability, us_strength, others) for probability, us_strength, others in mixture
     ]
@@ -209,14 +212,15 @@ def _deciding_separately(responders: Responders, place: int) -> Mixture:
 
 
 @lru_cache(maxsize=128)
-def _deciding_in_step(states: Roster, us_place: int) -> Mixture:
-    """Return the distribution of the arriving strength if all states decide with the same random number."""
+def _deciding_in_step(states: Roster, us_place: int, in_step: float) -> Mixture:
+    """Return the components in which all states decide with one random number, which has probability `in_step`."""
     intervals = strength_in_step(*_arrays(states), states.solidarity, states.lead, states.quorum, us_place)
     us_weight = float(states.weights[us_place])
     mixture = []
-    for interval in intervals:
-        us_chance = states.arrivals[us_place] if interval[APART_RESPONDS] else 0.0
-        others = interval[OTHERS:]
-        mixture.append(Component(float(interval[WIDTH] * us_chance), us_weight, others))
-        mixture.append(Component(float(interval[WIDTH] * (1.0 - us_chance)), 0.0, others))
-    return [component for component in mixture if component.probability > 0.0]
+    summaries = intervals[:, [WIDTH, APART_RESPONDS]].tolist()
+    for (width, us_responds), others in zip(summaries, intervals[:, OTHERS:], strict=True):
+        us_chance = states.arrivals[us_place] if us_responds else 0.0
+        for chance, us_strength in ((us_chance, us_weight), (1.0 - us_chance, 0.0)):
+            if width * chance > 0.0:
+                mixture.append(Component(in_step * (width * chance), us_strength, others))
+    return mixture

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from agents.reasoning.ladder import ATTACK
 from environment.parties import AT_START
+from environment.state import OPEN_WAR as OPEN_WAR
 
 RAMP_STEPS = 20
 """Number of steps from no deployment to full deployment at which delivery probabilities are tabulated."""
-REFERENCE, OPEN_WAR = 0, ATTACK + 1
-"""Indices in a table by level of violation: a breach of the reference severity, and a war that ends the cease-fire."""
+REFERENCE, WAR_ONCE_SIGNED = 0, OPEN_WAR + 1
+"""Indices in a table by level of violation: a breach of the reference severity, and a war after a late US signature."""
+DOUBTS = (0.0, 0.5, 1.0)
+"""The doubts for which a response is forecast, as shares of the greatest doubt with which states still act."""
 
 type Steps = tuple[float, ...]
 type Table = tuple[Steps, ...]
@@ -69,6 +71,17 @@ class TierProbabilities(NamedTuple):
     """The share of each tier's `strength` that comes as combat forces."""
     forecasts: tuple[tuple[Forecasts, ...], ...] = ()
     """The forecasts by tier and US stance, the initial stance last. A tier of Ukraine's own action has none."""
+    due: tuple[tuple[Table, ...], ...] = ()
+    """The probabilities of a substantial force by tier, US stance, level up to `OPEN_WAR` and each of `DOUBTS` (R21).
+
+    A tier has none if all its responses are judged against `by_stance`, as they were until model version 13.
+    """
+    us_signs_day: float = -1.0
+    """The day of a late signature of the United States that is still to come, or -1."""
+    once_signed: TierProbabilities | None = None
+    """The probabilities after that signature, if nothing else changes (R37)."""
+    is_announced: bool = True
+    """Whether the change that led to these probabilities announced a reliability, which revises a reputation (R21)."""
 
     @property
     def anchor(self) -> tuple[float, ...]:

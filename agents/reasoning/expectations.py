@@ -1,4 +1,4 @@
-"""The five questions that a leadership asks about the tiers during a run (R16, R19, R29, R32).
+"""The six questions that a leadership asks about the tiers during a run (R16, R19, R29, R32).
 
 `agents.reasoning.expected_effects` answers them, or else the rules of model versions 9 to 12. No other compiled
 function of an agent chooses between the two.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from agents.reasoning import expected_effects
 from agents.reasoning.beliefs import Observation
+from agents.reasoning.delivery import OPEN_WAR, WAR_ONCE_SIGNED
 from agents.reasoning.versions_9_to_12 import expectations as earlier
 from environment.engine.compiler.kernel import compiled
 from environment.engine.record_types import LeaderRecord
@@ -48,8 +49,14 @@ def trust_in_partners(leader: LeaderRecord, about: int, seen: Observation, stanc
 def war_response_cost(leader: LeaderRecord, seen: Situation | Outlook, ramp: float) -> float:
     """Return the expected cost of the partners' response to open war, with the share `ramp` deployed."""
     if leader.by_measure:
-        return expected_effects.war_response_cost(leader, seen.hours, seen.stance, ramp)
+        return expected_effects.war_response_cost(leader, OPEN_WAR, seen.hours, seen.stance, ramp)
     return earlier.war_response_cost(leader, seen, ramp)
+
+
+@compiled
+def cost_once_signed(leader: LeaderRecord, seen: Situation | Outlook, ramp: float) -> float:
+    """Return `war_response_cost` as it will be after a late US signature, which no earlier model version foresees."""
+    return expected_effects.war_response_cost(leader, WAR_ONCE_SIGNED, seen.hours, seen.stance, ramp)
 
 
 @compiled

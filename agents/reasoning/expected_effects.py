@@ -4,7 +4,7 @@ A forecast (`agents.reasoning.forecast`) gives the chance and the size of a resp
 of that response follow from the rules that the simulation applies (`environment.events.effects`). Ukraine's own action
 needs no forecast, since neither its size nor the stance matters.
 
-`level` is a level of violation, `REFERENCE` or `OPEN_WAR`, and `ramp` is the deployed share of the force.
+`level` is a level of violation, `REFERENCE`, `OPEN_WAR` or `WAR_ONCE_SIGNED`. `ramp` is the force's deployed share.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from agents.reasoning.beliefs import (
     trust,
 )
 from agents.reasoning.choice import belief_mean, by_gravity, deliverable
-from agents.reasoning.delivery import OPEN_WAR, REFERENCE, Forecast, Promised
+from agents.reasoning.delivery import OPEN_WAR, REFERENCE, WAR_ONCE_SIGNED, Forecast, Promised
 from agents.reasoning.doctrine import learned_force
 from agents.reasoning.expected_response import idle_denial
 from agents.reasoning.ladder import ATTACK, LANES, fill_danger
@@ -53,13 +53,20 @@ type Size = tuple[float, float, float]
 def forecast_fields(world: World, side: int, promised: Promised) -> dict[str, Any]:
     """Return the fields of a leadership's record that hold the forecasts and the sizes of the measures."""
     tiers = world.tiers
-    table = np.zeros((ROWS, AT_START + 1, MAX_TIERS, OPEN_WAR + 1, len(Forecast._fields)))
+    table = np.zeros((ROWS, AT_START + 1, MAX_TIERS, WAR_ONCE_SIGNED + 1, len(Forecast._fields)))
     for about, _, known in belief_rows(side, promised):
         for k, by_stance in enumerate(known.forecasts):
             if by_stance:
-                table[about, :, k] = by_stance
+                table[about, :, k, :WAR_ONCE_SIGNED] = by_stance
+    against_russia, against_ukraine = (known.once_signed or known for known in promised)
+    for about, _, known in belief_rows(side, (against_russia, against_ukraine)):
+        for k, by_stance in enumerate(known.forecasts):
+            if by_stance:
+                table[about, :, k, WAR_ONCE_SIGNED] = [by_level[OPEN_WAR] for by_level in by_stance]
     forecast_tiers = [k for k, by_stance in enumerate(promised[side].forecasts) if by_stance]
     return {
+        "us_signs_day": promised[side].us_signs_day,
+        "is_announced": promised[side].is_announced,
         "by_measure": world.p.response_by_measure,
         "forecast_tiers": sum(1 << k for k in forecast_tiers),  # as a set of `agents.reasoning.ladder`
         # by row of beliefs, US stance, tier and level; the rows for major attacks are not used
@@ -250,7 +257,7 @@ def value_responses(leader: LeaderRecord, seen: Situation) -> None:
 
 
 @compiled
-def war_response_cost(leader: LeaderRecord, hours: float, stance: int, ramp: float) -> float:
+def war_response_cost(leader: LeaderRecord, level: int, hours: float, stance: int, ramp: float) -> float:
     """Return the expected cost of the response to open war that `environment.events.aftermath` simulates (R29)."""
     traits = leader.kinds[leader.variant]
     days = float(days_of_exchanges(traits.plan.tail))
@@ -258,12 +265,12 @@ def war_response_cost(leader: LeaderRecord, hours: float, stance: int, ramp: flo
     for k in range(leader.tiers):
         if not has_forecast(leader, k):
             continue
-        size = expected_size(leader, k, OPEN_WAR, hours, stance)
+        size = expected_size(leader, k, level, hours, stance)
         _, force, _ = size
         weight = deployed_war_weight(leader.war_weight_sizes[k, ATTACK], ramp) * min(1.0, force)
         war_risk = risk_of_joining(leader.per_exchange, weight, 1.0, days)
         cost = perceived_cost(leader, k, size, ramp) - war_risk * traits.war
-        expected_cost += cost * forecast_chance(leader, k, OPEN_WAR, hours, stance)
+        expected_cost += cost * forecast_chance(leader, k, level, hours, stance)
     return expected_cost
 
 
@@ -271,10 +278,12 @@ def war_response_cost(leader: LeaderRecord, hours: float, stance: int, ramp: flo
 def renunciation_cost(leader: LeaderRecord, seen: Outlook) -> float:
     """Return the expected cost of the response if a leadership renounces the cease-fire now (R29).
 
-    Unless the response to a war is simulated, the leadership expects that to an ordinary major attack.
+    If the partners do not respond to a war, it is 0. Model version 13 expects the response to a major attack instead.
     """
-    if leader.answered_in_war:
-        return war_response_cost(leader, seen.hours, seen.stance, seen.ramp) if seen.in_force else 0.0
+    if leader.answered_in_war and seen.in_force:
+        return war_response_cost(leader, OPEN_WAR, seen.hours, seen.stance, seen.ramp)
+    if leader.answered_in_war or leader.rules_of_14:
+        return 0.0
     traits = leader.kinds[leader.variant]
     expected_cost = leader.tripwire_in_war * seen.ramp
     for k in range(leader.tiers):

@@ -1,15 +1,19 @@
 """Ask a tier's states how they would decide, by their own rules, before a run begins (R13, R16, R38).
 
 This follows `environment.events.commitments.ask_states`, but takes each state's probabilities instead of drawing its
-choice. The call is a first, verified breach with rested partners. The result is a few branches: whether a doctrine is
+choice. The call is a first breach with rested partners. The result is a few branches: whether a doctrine is
 followed, and whether the lead state fights.
 """
 
 from __future__ import annotations
 
+import math
+from functools import lru_cache
+from itertools import accumulate
 from typing import Any, NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from agents.coalition import force_chance, response_chance
 from agents.reasoning.arrivals import NOT_ASKED, Responders, Roster, Row
@@ -25,7 +29,7 @@ from environment.engine.record_types import MemberRecord
 from environment.parties import LESSER, MAJOR, Call
 from environment.rules.draws import HOUR
 from environment.rules.slow import backing
-from environment.rules.tiers import arrival_chance, logistics_factor, risk_of_joining
+from environment.rules.tiers import arrival_chance, is_delegated, logistics_factor, risk_of_joining
 
 
 class Branch(NamedTuple):
@@ -54,12 +58,16 @@ class Rehearsal:
         self.world = world
         self.side = side
         self._credibility = credibility
-        self._members = records(all_state_fields(world))
+        self._members = _state_records(world).copy()
         self._members["response_severity"] *= world.p.beliefs_gravity
+        self._arrivals: dict[tuple[int, bool], Row] = {}  # by tier, and whether war has ended the cease-fire
 
-    def branches(self, tier: int, level: int, stance: int) -> list[Branch]:
-        """Return the ways in which a tier can answer a level of violation or `OPEN_WAR`, under a US stance."""
-        call = self._call(tier, level, stance)
+    def branches(self, tier: int, level: int, stance: int, doubt: float = 0.0) -> list[Branch]:
+        """Return the ways in which a tier can answer a level of violation or `OPEN_WAR`, under a US stance.
+
+        `doubt` is 1 less the probability of guilt.
+        """
+        call = self._call(tier, level, stance, doubt)
         doctrine_option = self.world.promise[MAJOR if level >= ATTACK else LESSER]
         options = {UNBOUND: 1.0}
         if doctrine_option != UNBOUND and self.side == RUSSIA and self.world.tiers.partners[tier]:
@@ -71,7 +79,13 @@ class Rehearsal:
         ]
         return [branch for branch in branches if branch.probability > 0.0]
 
-    def _call(self, tier: int, level: int, stance: int) -> Call:
+    def willingness(self, tier: int, level: int, stance: int, doubt: float) -> float:
+        """Return the mean weight that would respond if each state decided alone, without a doctrine."""
+        response_chances, _ = self._chances(self._call(tier, level, stance, doubt), UNBOUND)
+        called = self.world.tiers.called[self.side][tier]
+        return math.sumprod(response_chances, [self.world.weight[state] for state in called])
+
+    def _call(self, tier: int, level: int, stance: int, doubt: float) -> Call:
         """Return what the first state of a tier observes."""
         world, p = self.world, self.world.p
         severity = p.response_severity_reference
@@ -84,11 +98,12 @@ class Rehearsal:
                     p.war_per_exchange, float(war_weight), severity, p.planning_tail_hours / 24.0
                 )
         us_backing = backing(stance, 1.0, p.us_standing_needed, p.us_conditional_backing)
+        at_war = level == OPEN_WAR
         return Call(
             hours=0.0,
             tier=tier,
-            automatic=world.tiers.decision[tier] == AUTOMATIC,
-            posterior=1.0,
+            automatic=is_delegated(world.tiers.decision[tier] == AUTOMATIC, at_war, world.rules_of_14),
+            posterior=1.0 - doubt,
             severity=severity,
             record=0.0,
             share=0.0,
@@ -97,7 +112,7 @@ class Rehearsal:
             stance=stance,
             fatigue=0.0,
             u=0.0,
-            at_war=level == OPEN_WAR,
+            at_war=at_war,
             risk=risk,
             force=bool(world.tiers.kinetic[self.side, tier]),
         )
@@ -163,22 +178,30 @@ class Rehearsal:
         world = self.world
         called = world.tiers.called[self.side][tier]
         shift_per_point = world.p.cohesion_solidarity / sum(weights)
-        is_led = world.tiers.is_led(self.side, tier)
-        shifts = []
-        surplus_weight = 0.0
-        for place, state in enumerate(called):
-            shifts.append(shift_per_point * surplus_weight)
-            is_lead = is_led and place == 0  # the others expect its whole weight
-            if not is_lead:
-                surplus_weight += (response_chances[place] - world.reliability[tier][state]) * weights[place]
-        return tuple(shifts)
+        reliabilities = world.reliability[tier]
+        surpluses = [
+            (chance - reliabilities[state]) * weight
+            for state, chance, weight in zip(called, response_chances, weights, strict=True)
+        ]
+        if world.tiers.is_led(self.side, tier):
+            surpluses[0] = 0.0  # the others expect the lead state's whole weight
+        earlier_surpluses = accumulate(surpluses[:-1], initial=0.0)
+        return tuple([shift_per_point * surplus for surplus in earlier_surpluses])
 
     def _arrival_chances(self, call: Call) -> Row:
         """Return the probability that each state's response arrives while the parties wait for it."""
-        tiers = self.world.tiers
-        wait = tiers.allowed_in_war[call.tier] if call.at_war else tiers.allowed[call.tier]
-        delays = (self.world.delay(call.tier, state) for state in tiers.called[self.side][call.tier])
-        return tuple(arrival_chance(minimum, mean, wait / HOUR) for minimum, mean in delays)
+        tiers, key = self.world.tiers, (call.tier, call.at_war)
+        if key not in self._arrivals:
+            wait = tiers.allowed_in_war[call.tier] if call.at_war else tiers.allowed[call.tier]
+            delays = (self.world.delay(call.tier, state) for state in tiers.called[self.side][call.tier])
+            self._arrivals[key] = tuple(arrival_chance(least, mean, wait / HOUR) for least, mean in delays)
+        return self._arrivals[key]
+
+
+@lru_cache(maxsize=1)
+def _state_records(world: World) -> NDArray[np.void]:
+    """Return the states' initial records, which are the same for calls against either side."""
+    return records(all_state_fields(world))
 
 
 @entry_point

@@ -55,6 +55,7 @@ def state_fields(world: World, index: int) -> dict[str, Any]:
         "rules_out_troops": tables.states()[index].rules_out_troops,
         "neutral": stays_neutral(world, index),
         "leads_if_engaged": [index == world.usa and needs_engaged_us(world, k) for k in range(MAX_TIERS)],
+        "automatic_if_engaged": index == world.usa and world.rules_of_14,
         "base_will": will,
         "base_exposure": exposure,
         "reference_backing": reference_backing(),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from environment.data import tables
-from environment.engine.what_ifs import SCHEDULE, WITHDRAWAL, read_what_ifs
+from environment.engine.what_ifs import PLEDGE, SCHEDULE, WITHDRAWAL, read_what_ifs
 from environment.errors import BadInput
 from experiments.designs.study import Study
 from experiments.settings.keys import DAYS
@@ -54,7 +54,7 @@ def _days_of(scenario: Scenario) -> set[ScheduledDay]:
             (index,) = change.states
             days.add(ScheduledDay(change.day, f"{tables.states()[index].name} withdraws"))
     for key, value in scenario.values.items():
-        if key.startswith(SCHEDULE) and key.endswith(".day"):
+        if key.startswith(SCHEDULE) and key.endswith(".day") and not key.startswith(PLEDGE):
             name = key.removeprefix(SCHEDULE).removesuffix(".day")
             days.add(ScheduledDay(int(value), name.replace("_", " ")))
     return days

@@ -195,9 +195,8 @@ def with_settings(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
     was not drawn can still be drawn.
     """
     version = {"model_version": scenario.model_version} if scenario.model_version else {}
-    changed = resolve(
-        scenario.framework, {"name": scenario.name, "set": {**scenario.values, **version}}, dict(settings)
-    )
+    parameters = {**scenario.canonical()["parameters"], **version}
+    changed = resolve(scenario.framework, {"name": scenario.name, "set": parameters}, dict(settings))
     return replace(
         scenario,
         framework=changed.framework,

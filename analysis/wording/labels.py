@@ -43,6 +43,8 @@ OUTCOME_LABELS = (
     OutcomeLabel("us_support", "US choices: support", ""),
     OutcomeLabel("us_force", "US choices: combat forces", ""),
     OutcomeLabel("attacks_grown", "major attacks that grew from a lesser breach", ""),
+    OutcomeLabel("partners_came", "responses of the partners that came", ""),
+    OutcomeLabel("partners_due", "responses of the partners that were due", ""),
     OutcomeLabel("attacks_called_off", "major attacks that Russia called off", ""),
     OutcomeLabel("deadlines_met", "deadlines met", ""),
     OutcomeLabel("deadlines_missed", "deadlines missed (late responses included)", ""),

@@ -45,3 +45,9 @@ class Array4[T](Protocol):
     @overload
     def __getitem__(self, index: tuple[int, int, int, int], /) -> T: ...
     def __setitem__(self, index: tuple[int, int, int, int], value: T, /) -> None: ...
+
+
+class Array5[T](Protocol):
+    """A five-dimensional array with elements of type T. Four indices give a row."""
+
+    def __getitem__(self, index: tuple[int, int, int, int], /) -> Array1[T]: ...

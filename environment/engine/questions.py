@@ -425,6 +425,12 @@ def learns(world: WorldRecord, state: StateRecord, side: int, k: int, delivered:
 
 
 @compiled
+def response_due(state: StateRecord, k: int) -> float:
+    """Return the chance that Russia's forecast gave to the response of tier `k` that is being judged (R21)."""
+    return float(russia.response_due(state.leaders[RUSSIA], k))
+
+
+@compiled
 def learns_force(world: WorldRecord, state: StateRecord, case: int, k: int) -> None:
     """Tell Russia what share of the response that has just arrived at tier `k` was sent to fight (R38)."""
     share = share_sent_to_fight(world, state, case, k)

@@ -40,6 +40,7 @@ class CompiledLeadership(Protocol):
     watches: Callable[[LeaderRecord, int, bool, float], None]
     learns_delay: Callable[[LeaderRecord, int, float, float], None]
     learn_force: Callable[[LeaderRecord, int, int, float, float], None]
+    response_due: Callable[[LeaderRecord, int], float]
     see_doctrine_broken: Callable[[LeaderRecord, float, float], None]
     revise: Callable[[LeaderRecord, float], None]
     solved_order: Callable[[WorldRecord, StateRecord, int, float], int]

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
+from operator import attrgetter
 from typing import NamedTuple
 
 from environment.data import tables
@@ -18,6 +19,8 @@ STATE, SCHEDULE = "state.", "schedule."
 PREFIXES = (STATE, SCHEDULE)
 SIGNING = f"{SCHEDULE}United_States_signs"
 """The scheduled change into which `experiments.settings.us_signature` translates a late US signature."""
+PLEDGE = f"{SIGNING}_pledge"
+"""The prefix of the schedules that change nothing, but state what that signature is expected to bring from some day."""
 WITHDRAWAL, STANCE, RELIABILITY = "withdrawal", "us.stance", "reliability"
 """Kinds of scheduled change."""
 GROUPS = {
@@ -66,6 +69,35 @@ class Change(NamedTuple):
         return {f"{STATE}{tables.states()[i].iso3}.{field}": value for i in self.states}
 
 
+class Signature(NamedTuple):
+    """A late signature of the United States, as the sides foresee it (R37).
+
+    Attributes
+    ----------
+    day : float
+        The day of the signature.
+    pledges : tuple of Change
+        The reliability that the United States would publicly have from day 0 and from later days, had it signed.
+    """
+
+    day: float
+    pledges: tuple[Change, ...]
+
+    def pledge_on(self, day: float) -> Change:
+        """Return the change that the signature is expected to bring, given what is public on a day."""
+        return [pledge for pledge in self.pledges if pledge.day <= day][-1]
+
+    def with_announcements(self, changes: Sequence[Change]) -> Signature:
+        """Return the signature with a pledge for each of some changes that sets the United States' reliability."""
+        (usa,) = self.pledges[0].states
+        announced = [
+            change._replace(states=(usa,))
+            for change in changes
+            if change.kind == RELIABILITY and usa in change.states
+        ]
+        return self._replace(pledges=tuple(sorted([*self.pledges, *announced], key=attrgetter("day"))))
+
+
 class WhatIfs(NamedTuple):
     """The settings for single states and the scheduled changes of a scenario.
 
@@ -79,12 +111,15 @@ class WhatIfs(NamedTuple):
         In the order in which they take effect. On one day, narrower changes follow broader ones.
     implied : mapping
         Parameters that these settings override.
+    signature : Signature or None
+        A late signature of the United States, if there is one.
     """
 
     weights: tuple[int, ...]
     reliabilities: tuple[tuple[int, float], ...]
     changes: tuple[Change, ...]
     implied: Mapping[str, Value]
+    signature: Signature | None
 
 
 class Period(NamedTuple):
@@ -100,9 +135,14 @@ class Period(NamedTuple):
     public: Mapping[str, Value]
 
 
+def has_optional_settings(values: Mapping[str, Value]) -> bool:
+    """Return whether a scenario's values have any key besides the parameters and the switch `RULES_OF_14`."""
+    return len(values) > len(schema()) + 1
+
+
 def read_what_ifs(values: Mapping[str, Value]) -> WhatIfs:
     """Return a scenario's per-state settings and scheduled changes. Equal settings give the same cached object."""
-    if len(values) == len(schema()):
+    if not has_optional_settings(values):
         return _parsed(())
     return _parsed(tuple(sorted((key, values[key]) for key in values.keys() - schema().keys())))
 
@@ -110,6 +150,7 @@ def read_what_ifs(values: Mapping[str, Value]) -> WhatIfs:
 @lru_cache(maxsize=256)
 def _parsed(settings: tuple[tuple[str, Value], ...]) -> WhatIfs:
     given, states = dict(settings), tables.states()
+    pledges = {key: given.pop(key) for key, _ in settings if key.startswith(PLEDGE)}
     weights, reliabilities, changes = [], [], [*_scheduled(given)]
     implied: dict[str, Value] = {}
     for i, state in enumerate(states):
@@ -125,7 +166,17 @@ def _parsed(settings: tuple[tuple[str, Value], ...]) -> WhatIfs:
         if key + "withdrawal_day" in given:
             changes.append(Change(int(given[key + "withdrawal_day"]), WITHDRAWAL, (i,)))
     changes.sort(key=lambda change: (change.day, change.kind == WITHDRAWAL, -len(change.states)))
-    return WhatIfs(tuple(weights), tuple(reliabilities), tuple(changes), implied)
+    signature = _signature(changes, [*_scheduled(pledges)])
+    return WhatIfs(tuple(weights), tuple(reliabilities), tuple(changes), implied, signature)
+
+
+def _signature(changes: Sequence[Change], pledges: Sequence[Change]) -> Signature | None:
+    """Return the late US signature among some changes. Without other pledges, it is expected to bring what it does."""
+    for change in changes:
+        if change.is_signature and change.public and change.day > 0:
+            first_pledge = change._replace(day=0, states=tables.members(("usa",)))
+            return Signature(change.day, (first_pledge,)).with_announcements(pledges)
+    return None
 
 
 def _scheduled(given: Mapping[str, Value]) -> Iterator[Change]:

@@ -24,6 +24,7 @@ from environment.engine.what_ifs import (
     WITHDRAWAL,
     Change,
     Period,
+    Signature,
     first_period,
     periods,
     periods_after,
@@ -31,7 +32,7 @@ from environment.engine.what_ifs import (
 )
 from environment.errors import BadInput
 from environment.log import STANCES
-from environment.mesa_support.assignment_warnings import warn
+from environment.mesa_support.assignment_checks import refusal
 from environment.parameters import Value, check, schema
 from environment.rules.draws import DAY
 from environment.support.plain_values import plain
@@ -53,6 +54,7 @@ class Assignments:
         self.queued: list[Change] = []
         self.scheduled: list[Change] = []
         self.promised: dict[int, Any] = {}
+        self._signature = world.what_ifs.signature
 
     @cached_property
     def _periods(self) -> dict[int, Period]:
@@ -135,7 +137,7 @@ class Assignments:
         """Queue a change in place of those that it overrides, unless it is in effect. `schedule` sets its day."""
         if not any(map(self.takes_part, change.states)):
             if change.kind != WITHDRAWAL and change.value not in (0.0, "disengaged"):
-                warn("A withdrawal is final, so assigning to that partner does not change the simulation.")
+                raise refusal(change.kind, change.value, "A withdrawal is final.")
             return
         self.queued = [
             earlier
@@ -150,12 +152,26 @@ class Assignments:
 
     def _is_in_effect(self, change: Change) -> bool:
         """Return whether the sides know that some states have a reliability, or will have it from their signature."""
+        if self._changes_pledge(change):
+            return False
         later = self._later_changes()
         if _with_new_signature(later, [*self.queued, change]) != _with_new_signature(later, self.queued):
             return False
         unsigned = {state for each in later if each.is_signature for state in each.states}
         states = tuple(set(change.states) - unsigned)
         return {*self._stated(states), *self._stated(states, public=True)} <= {change.value}
+
+    def _changes_pledge(self, change: Change) -> bool:
+        """Return whether a new reliability changes what the sides expect of a US signature that they foresee."""
+        signature, today = self._signature, self._live.next_instant / DAY
+        if signature is None or signature.day <= today or not self._world.rules_of_14:
+            return False
+        pledge = signature.with_announcements(self._dated_queue()).pledge_on(today)
+        return _sets_reliability(change, pledge.states) and change.value != pledge.value
+
+    def _dated_queue(self) -> list[Change]:
+        """Return the queued changes with the moment at which they take effect."""
+        return [change._replace(day=self._live.next_instant / DAY) for change in self.queued]
 
     def _later_changes(self) -> list[Change]:
         """Return the scheduled changes that are still to come for the remaining states, even after the horizon."""
@@ -170,18 +186,19 @@ class Assignments:
     def _horizon(self) -> float:
         return float(self._world.values["scenario.days"])
 
-    def schedule(self, promised_in: Callable[[World], Any]) -> None:
+    def schedule(self, promised_during: Callable[[World, Period, Signature | None], Any]) -> None:
         """Pass the queued changes to the event loop, ahead of the changes that are still scheduled.
 
-        `promised_in` returns a scenario's delivery probabilities against each side.
+        `promised_during` returns a period's delivery probabilities against each side.
         """
         number = int(self._live.state["period"])
-        assigned = [change._replace(day=self._live.next_instant / DAY) for change in self.queued]
+        assigned = self._dated_queue()
         later = self._later_changes()
         changes = _held_back(assigned, later)
         changes += [change for change in _with_new_signature(later, assigned) if change.day < self._horizon]
+        self._signature = self._signature and self._signature.with_announcements(assigned)
         coming = periods_after(self._periods[number], changes)
-        promised = [promised_in(World(self._world.framework, period.public)) for period in coming]
+        promised = [promised_during(self._world, period, self._signature) for period in coming]
         self._live.reschedule(self._world, coming, promised)
         self._periods = dict(enumerate([self._periods[number], *coming], number))
         self.promised = dict(enumerate(promised, number + 1))

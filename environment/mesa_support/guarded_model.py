@@ -1,4 +1,4 @@
-"""The base class that passes assignments and removals on to a run, or warns that they cannot change it."""
+"""The base class that passes assignments and removals on to a run, or says that they cannot change it."""
 
 from __future__ import annotations
 
@@ -14,22 +14,26 @@ from mesa.agent import AgentSet
 from mesa.experimental.scenarios import Scenario
 
 from environment.engine.registry import CAST
-from environment.engine.what_ifs import PREFIXES, WITHDRAWAL, Change
-from environment.mesa_support.assignment_warnings import (
-    ALL_REMOVED,
+from environment.engine.what_ifs import WITHDRAWAL, Change
+from environment.mesa_support.assignment_checks import (
     ARGUMENTS,
+    OTHER_NAME,
+    ROLES,
+    STANCE_NAMES,
+    refusal,
+    setting_route,
+)
+from environment.mesa_support.loop_model import SETUP, LoopModel
+from environment.mesa_support.model_warnings import (
+    ALL_REMOVED,
     CHANGED_SCENARIO,
     EXTRA_LEADERSHIP,
     EXTRA_STATE,
     LEFT_THE_SET,
-    STANCE_NAMES,
     is_own_method,
     removal_advice,
-    setting_route,
     warn,
-    warn_of_assignment,
 )
-from environment.mesa_support.loop_model import SETUP, LoopModel
 from environment.mesa_support.python_agents import unwrapped
 from environment.support.plain_values import plain
 from packaging_support.names import load_module
@@ -37,11 +41,11 @@ from packaging_support.names import load_module
 
 def kept_argument(argument: object) -> object:
     """Return what a model keeps to recognise an argument. Of an object, which may not be picklable, it is the id."""
-    return plain(argument) if np.isscalar(argument) else id(argument)
+    return plain(argument) if argument is None or np.isscalar(argument) else id(argument)
 
 
 class GuardedModel(LoopModel):
-    """A model that applies the changes which a run allows, and warns of those which the event loop would ignore."""
+    """A model that applies the changes which a run allows, and refuses assignments that the event loop would ignore."""
 
     _emptied = False  # whether `remove_all_agents` was called
     _warned_of_removal = False
@@ -64,21 +68,15 @@ class GuardedModel(LoopModel):
             self.current_assignments().set_reliability(value)
 
     def __setattr__(self, name: str, value: Any) -> None:
-        """Set an attribute, and warn if its name is that of a setting that cannot change during a run.
-
-        The warning does not depend on the caller. A subclass keeps the attribute, because it may read it itself.
-        """
+        """Set an attribute. Raise `BadInput` if it would change a setting that is fixed during a run."""
         if name == "reliability":
             if self._stores_argument(value, sys._getframe(1)):
                 return
             if isinstance(type(self).reliability, property):
                 super().__setattr__(name, value)
                 return
-        if "live" in self.__dict__ and (name in ARGUMENTS or self.setting_named(name)):
-            is_stored = not self._is_reserved(name, value) or is_own_method(self, sys._getframe(1))
-            self._warn_if_setting(name, value, is_stored)
-            if not is_stored:
-                return
+        if "live" in self.__dict__:
+            self._check_attribute(name, value)
         super().__setattr__(name, value)
 
     @staticmethod
@@ -87,38 +85,34 @@ class GuardedModel(LoopModel):
         """Return the key of the setting that an attribute's name spells, or None if it spells none."""
         return name if name in STANCE_NAMES else load_module(SETUP).setting_named(name)
 
-    def _warn_if_setting(self, name: str, value: Any, is_stored: bool = True) -> None:
-        """Warn of an attribute that is named after a setting, unless it only stores the value that is in use."""
+    def _check_attribute(self, name: str, value: Any) -> None:
+        """Raise `BadInput` if an attribute is named after a setting, unless it only stores what is in use."""
         key = name if name in ARGUMENTS else self.setting_named(name)
-        if key is None:
-            return
-        if is_stored:
-            in_use = (
-                self._arguments.get(key),
-                self.world.values.get("scenario.days" if key == "days" else key),
-            )
-            is_handle = isinstance(unwrapped(value), mesa.Agent | AgentSet | list)
-            if isinstance(value, Scenario) and self._mesa_scenario:
-                is_handle = vars(value) is self._mesa_scenario[0]
-            if value is None or is_handle or kept_argument(value) in in_use:
-                return
-        warn_of_assignment(name, setting_route(key, value, is_stored), is_stored)
+        if key is not None and not self._is_in_use(key, value):
+            raise refusal(name, value, f"{setting_route(key, value)} {OTHER_NAME}")
+
+    def _is_in_use(self, key: str, value: Any) -> bool:
+        """Return whether the run has this value of a setting. The name of a role may also hold the model's agents."""
+        if isinstance(value, Scenario) and self._mesa_scenario:
+            return vars(value) is self._mesa_scenario[0]
+        if key in ROLES and (value is None or self._are_parties(value)):
+            return True
+        in_use = self._arguments.get(key), self.world.values.get("scenario.days" if key == "days" else key)
+        return kept_argument(value) in in_use
+
+    def _are_parties(self, value: Any) -> bool:
+        """Return whether a value is an agent that the event loop asks, or a list or set of such agents."""
+        agents = value if isinstance(value, AgentSet | list | tuple) else [value]
+        return all(
+            isinstance(agent, mesa.Agent) and agent.model is self and agent not in self._later_parties
+            for agent in map(unwrapped, agents)
+        )
 
     def _stores_argument(self, reliability: Any, frame: FrameType) -> bool:
         """Return whether a subclass's constructor only stores its argument, which must not undo narrower settings."""
         is_inherited = inspect.getattr_static(type(self), "reliability") is vars(GuardedModel)["reliability"]
         in_constructor = frame.f_code.co_name == "__init__" and is_own_method(self, frame)
         return is_inherited and in_constructor and plain(reliability) == self._given_reliability
-
-    def _is_reserved(self, name: str, value: Any) -> bool:
-        """Return whether only the model's own methods may store an attribute that is named after a setting."""
-        if name in self.__dict__:
-            return False
-        if hasattr(type(self), name):
-            return name == "scenario" and isinstance(value, str | Scenario)
-        if name in ARGUMENTS or name in STANCE_NAMES or name.startswith(("framework.", *PREFIXES)):
-            return True
-        return self.setting_named(name) in self.world.values
 
     def register_agent(self, agent: Any) -> None:
         """Add an agent to Mesa's agent sets, and note a further party, which the event loop will not ask."""

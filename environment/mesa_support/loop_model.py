@@ -11,9 +11,9 @@ from environment.engine.agenda import Entry
 from environment.engine.compiled_scenario import World
 from environment.engine.live import LiveRun
 from environment.engine.questions import ASKED
-from environment.mesa_support.assignment_warnings import READS_STEPS, STOPS_RUNNING, warn
 from environment.mesa_support.assignments import Assignments
 from environment.mesa_support.clock import next_event_time
+from environment.mesa_support.model_warnings import READS_STEPS, STOPS_RUNNING, warn
 from environment.mesa_support.own_agents import OwnAgents
 from environment.mesa_support.python_agents import ask_python_agent, mark_python_agents
 from environment.parties import Parties
@@ -129,7 +129,7 @@ class LoopModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         while True:
             is_due = (self.live.next_instant, 0) < (until, order) and self.live.state["ending"] < 0
             if self.assignments.queued and is_due:
-                self.assignments.schedule(load_module(SETUP).promised_in)
+                self.assignments.schedule(load_module(SETUP).promised_during)
             if self.live.go(until, order) or next_event_time(self) < self._loop_goal:
                 return
 

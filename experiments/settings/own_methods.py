@@ -10,7 +10,7 @@ from types import CodeType, FunctionType
 
 from environment.engine.registry import CAST
 from environment.errors import BadInput, RunFailed
-from environment.mesa_support.assignment_warnings import declared_members, warn
+from environment.mesa_support.model_warnings import declared_members, warn
 from environment.parties import PartyBase
 from experiments.settings.own_party import blamed_on, field_of
 

@@ -15,7 +15,7 @@ from weakref import WeakKeyDictionary
 
 import numpy as np
 
-from environment.mesa_support.assignment_warnings import warn
+from environment.mesa_support.model_warnings import warn
 from experiments.settings.own_digest import ClassDigest
 
 REMEDY = "Unless you intend this, reset the variable, or create it in __init__."

@@ -1,7 +1,7 @@
 """Translate a late signature by the United States into scheduled changes of its reliability.
 
-Its reliability is 0 until that day. Its stance stays, and with it its monitoring and its backing of the coalition. Like
-any scheduled change, the signature is not foreseen.
+Its reliability is 0 until that day. Its stance stays, and with it its monitoring and its backing of the coalition.
+From model version 14, the sides foresee the signature, unlike any other scheduled change (R37).
 """
 
 from __future__ import annotations
@@ -9,10 +9,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from environment.data import tables
-from environment.engine.what_ifs import BELIEVED, NOT_SET, RELIABILITY, SCHEDULE, read_what_ifs
+from environment.engine.what_ifs import (
+    BELIEVED,
+    NOT_SET,
+    PLEDGE,
+    RELIABILITY,
+    SCHEDULE,
+    Change,
+    read_what_ifs,
+)
 from environment.errors import BadInput
 from environment.frameworks.framework import TIER_KEYS
-from environment.parameters import NO_TIER, Value
+from environment.parameters import NO_TIER, RULES_OF_14, Value
 from experiments.settings.what_ifs import BUILT_IN, PARTNER_RULES, SIGNING, US_SIGNATURE
 
 OWN = "state.USA.reliability"
@@ -42,7 +50,22 @@ def with_us_signature(values: Mapping[str, Value]) -> dict[str, Value]:
         signature |= {f"{UNANNOUNCED}.day": day, f"{UNANNOUNCED}.public": 0, f"{UNANNOUNCED}.{OWN}": actual}
     if values[BELIEVED] != NOT_SET:
         signature |= {f"{UNSIGNED}.day": 0, f"{UNSIGNED}.{OWN}": 0.0}
+    if values[RULES_OF_14]:
+        signature |= _pledges(others, day)
     return others | _held_back(others, day) | signature
+
+
+def _pledges(values: Mapping[str, Value], day: int) -> dict[str, Value]:
+    """Return the schedules that keep the sides from foreseeing announcements that come before the signature."""
+    announcements = (change for change in _changes_of_us(values) if change.public and change.day < day)
+    earlier_days = {0, *(int(change.day) for change in announcements)}
+    announced = {each: _reliabilities_on(values, each)[0] for each in sorted(earlier_days)}
+    if set(announced.values()) == {_reliabilities_on(values, day)[0]}:
+        return {}
+    pledges: dict[str, Value] = {}
+    for each, reliability in announced.items():
+        pledges |= {f"{PLEDGE}_{each}.day": each, f"{PLEDGE}_{each}.{OWN}": reliability}
+    return pledges
 
 
 def _refuse_conflicts(values: Mapping[str, Value], day: int) -> None:
@@ -63,14 +86,19 @@ def _refuse_conflicts(values: Mapping[str, Value], day: int) -> None:
         raise BadInput(US_SIGNATURE, day, f"only 0 beside {SIGNING}, a label that this setting needs")
 
 
+def _changes_of_us(values: Mapping[str, Value]) -> list[Change]:
+    """Return the scheduled changes of the United States' reliability."""
+    (usa,) = tables.members(("usa",))
+    return [each for each in read_what_ifs(values).changes if each.kind == RELIABILITY and usa in each.states]
+
+
 def _reliabilities_on(values: Mapping[str, Value], day: int) -> tuple[Value, Value]:
     """Return the announced and the actual reliability that the United States would have on a day without any delay."""
-    (usa,) = tables.members(("usa",))
     announced = actual = values.get(OWN, values[GROUP])
     if values[BELIEVED] != NOT_SET:
         announced = values[BELIEVED]
-    for change in read_what_ifs(values).changes:
-        if change.kind == RELIABILITY and usa in change.states and change.day <= day:
+    for change in _changes_of_us(values):
+        if change.day <= day:
             actual = change.value
             if change.public:
                 announced = change.value

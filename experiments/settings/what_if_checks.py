@@ -7,9 +7,18 @@ from dataclasses import replace
 from typing import Any
 
 from environment.data import tables
-from environment.engine.what_ifs import PREFIXES, SCHEDULE, STANCE, WITHDRAWAL, Change, WhatIfs, read_what_ifs
+from environment.engine.what_ifs import (
+    PREFIXES,
+    SCHEDULE,
+    STANCE,
+    WITHDRAWAL,
+    Change,
+    WhatIfs,
+    has_optional_settings,
+    read_what_ifs,
+)
 from environment.errors import BadInput
-from environment.parameters import Value, check, schema
+from environment.parameters import Value, check
 from experiments.settings.coalition_members import absent_states
 from experiments.settings.what_if_keys import field_of, label_in, parse_key, schedule_key
 from experiments.settings.what_ifs import LAST_DAY, MEMBERS, SIGNING, US_SIGNATURE, is_what_if
@@ -49,8 +58,7 @@ def checked(settings: Mapping[str, Any], where: str | None = None) -> dict[str, 
 
 def check_together(values: Mapping[str, Value]) -> None:
     """Raise `BadInput` if the what-if settings among a scenario's values are incomplete or contradict each other."""
-    has_what_ifs = len(values) != len(schema())
-    if not has_what_ifs:
+    if not has_optional_settings(values):
         return
     for key in values:
         if is_what_if(key) and key.startswith(SCHEDULE):

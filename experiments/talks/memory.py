@@ -12,7 +12,7 @@ from environment.rules.draws import DAY
 from environment.rules.slow import decayed
 from environment.rules.talks import believed_delivery
 from experiments.compiled import delivery_probabilities
-from experiments.settings.scenario import Scenario
+from experiments.settings.scenario import SPILLOVER, Scenario
 
 AGAINST_RUSSIA, AGAINST_UKRAINE = "carried.", "carried.against_ukraine."
 
@@ -35,6 +35,9 @@ class Memory:
     code: int = -1  # package code of that guarantee
     began: str = ""  # initial US stance under that guarantee, which affects the delivery probabilities
     forecasts: tuple[float, ...] = ()  # mean shares of their full strength; none in model versions 9 to 12
+    spillover: float = 0.0  # above 0, the partners have a reputation, which does not decay
+    came: float = 0.0  # their responses to Russia in all cease-fires so far
+    due: float = 0.0  # and those that were due
 
     def fade(self, now: int) -> None:
         """Decay the remembered counts up to time `now`, in milliseconds."""
@@ -46,7 +49,8 @@ class Memory:
     def settings(self) -> dict[str, float | str]:
         """Return the settings that carry this memory and the US stance into the next cease-fire."""
         stance = {"us.initial_stance": self.stance} if self.stance else {}
-        return {key: count for key, count in self.counts.items() if count != 0.0} | stance
+        counts = self.counts | {"carried.came": self.came, "carried.due": self.due}
+        return {key: count for key, count in counts.items() if count != 0.0} | stance
 
     def learn(self, scenario: Scenario, outcomes: dict[str, Outcome], code: int, ended: int) -> None:
         """Update the memory from a finished cease-fire. Counts for tiers that it lacked only decay.
@@ -70,6 +74,9 @@ class Memory:
                     name = f"remembered_{what}_{tier}{side}"
                     if name in outcomes:  # a side that is not bound has none
                         self.counts[f"{prefix}{what}.tier_{tier}"] = float(outcomes[name])
+        self.spillover = float(scenario.values[SPILLOVER])
+        if self.spillover > 0.0:
+            self._learn_reputation(scenario, outcomes)
         self.stance = STANCES[int(outcomes["stance_at_end"])]
         partners = tuple(k for k in range(tiers.size) if tiers.partners[k])
         if partners:
@@ -80,6 +87,16 @@ class Memory:
             self.tiers, self.code = tuple(k + 1 for k in partners), code
             self.began = str(scenario.values["us.initial_stance"])
 
+    def _learn_reputation(self, scenario: Scenario, outcomes: dict[str, Outcome]) -> None:
+        """Add a cease-fire's responses to the partners' reputation, in place of the counts for each of their tiers."""
+        self.came += float(outcomes["partners_came"])
+        self.due += float(outcomes["partners_due"])
+        tiers = scenario.world.tiers
+        for k in range(tiers.size):
+            if tiers.partners[k]:
+                for what in ("kept", "failed"):
+                    self.counts.pop(f"{AGAINST_RUSSIA}{what}.tier_{k + 1}", None)
+
     def believed(self) -> float:
         """Return how much the sides now expect of the partners' tiers, on average from 0 to 1 (R21, R45)."""
         total = 0.0
@@ -89,6 +106,9 @@ class Memory:
 
     def _believed(self, place: int) -> float:
         """Return a tier's forecast times its trust, as in a cease-fire, or else its believed delivery probability."""
+        if self.spillover > 0.0:
+            reputation = trust_after(1.0, 1.0, self.spillover * self.came, self.spillover * self.due)
+            return self.forecasts[place] * reputation
         tier, chance = self.tiers[place], self.promised[place]
         kept = self.counts.get(f"{AGAINST_RUSSIA}kept.tier_{tier}", 0.0)
         failed = self.counts.get(f"{AGAINST_RUSSIA}failed.tier_{tier}", 0.0)

@@ -86,8 +86,8 @@ def test_a_request_to_the_web_app_cannot_name_a_file(key):
         CeasefireRequest.parse({"settings": {key: f"{__file__}:Refuses"}})
 
 
-def test_a_class_attribute_that_no_decision_reads_gives_a_warning():
-    with pytest.warns(UserWarning, match="Set self.reliability in __init__"):
+def test_a_class_attribute_that_no_decision_reads_is_refused():
+    with pytest.raises(BadInput, match=r"Set self\.reliability in __init__"):
         CeasefireModel(usa=type("Flaky", (UnitedStates,), {"reliability": 0.1}))
 
 

@@ -22,6 +22,7 @@ from tests.support.agreement import (
 )
 from tests.support.command_line import printed
 from tests.support.configurations import (
+    FIRST_OF_14,
     WITH_DEFAULT_RULES,
     WITH_REPUTATION,
     Configuration,
@@ -52,15 +53,17 @@ def _describe(found: list[agreement.Difference]) -> str:
     return "\n".join(str(item) for item in found[:5])
 
 
-def test_both_engines_agree_on_drawn_configurations():
-    report = checked(range(COUNT, COUNT + FEW), run_mesa, run_compiled, set())
+@pytest.mark.parametrize("first", [COUNT, FIRST_OF_14])
+def test_both_engines_agree_on_drawn_configurations(first):
+    report = checked(range(first, first + FEW), run_mesa, run_compiled, set())
     assert report.differences == [], _describe(report.differences)
     assert report.crashed == [] and len(report.rejected) < 0.1 * FEW
 
 
 @pytest.mark.long
-def test_both_engines_agree_on_many_configurations():
-    report = agreement.checked_in_parallel(0, LONG, workers=2)
+@pytest.mark.parametrize("first", [0, FIRST_OF_14])
+def test_both_engines_agree_on_many_configurations(first):
+    report = agreement.checked_in_parallel(first, LONG, workers=2)
     assert report.differences == [], _describe(report.differences)
     assert report.crashed == [] and len(report.rejected) < 0.05 * LONG
 

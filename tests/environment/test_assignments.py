@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import copy
 import pickle
 import random
 import re
-import warnings
 
 import pytest
 from mesa.experimental.scenarios import Scenario
@@ -137,27 +137,64 @@ def test_an_assignment_before_the_us_signature_gives_the_log_of_the_schedule_and
     assert finished(model) == finished(new(late | {"schedule.a.day": 30, "schedule.a.reliability": 0.9}))
 
 
-def test_assigning_any_other_setting_warns():
-    model, silent = new(), []
+def test_assigning_any_other_setting_is_refused():
+    model, accepted = new(), []
     for name in {setting.key for setting in all_settings()} - {"reliability"}:
         for spelling in {name} if name.startswith("schedule.") else {name, name.replace(".", "_")}:
-            with warnings.catch_warnings(record=True) as caught:
-                warnings.simplefilter("always")
-                setattr(model, spelling, 77.5)
-            if not caught:
-                silent.append(spelling)
-    assert sorted(silent) == []
+            for value in (77.5, ["GBR"]):
+                with contextlib.suppress(BadInput):
+                    setattr(model, spelling, value)
+                    accepted.append(spelling)
+    assert sorted(accepted) == []
+    assert finished(model) == finished(new())
+
+
+def test_assigning_any_field_of_an_agent_is_refused():
+    model, accepted = new(), []
+    for party in (*model.parties.leaderships, agent(model, "DEU"), agent(model, "USA")):
+        for name in set(party.record.dtype.names) - {"reliability"}:
+            with contextlib.suppress(BadInput):
+                setattr(party, name, 77.5)
+                accepted.append(name)
+    assert accepted == []
+
+
+def test_a_model_may_store_its_arguments_and_its_agents_but_not_replace_them():
+    class Storing(CeasefireModel):
+        def __init__(self, days, **settings):
+            self.days, self.russia = days, None
+            super().__init__(days=days, **settings)
+            self.days, self.russia = days, self.parties.leaderships[0]
+            self.coalition = self.agents.select(agent_type=State)
+
+    model = new(kind=Storing)
+    assert model.days == USUAL["days"] and model.russia.name == "Russia"
+    with pytest.raises(BadInput, match=re.escape("CeasefireModel(russia=...)")):
+        model.russia = Russia(model)
+
+
+def test_assigning_the_present_value_of_a_field_does_not_hide_later_ones():
+    model = new()
+    germany = agent(model, "DEU")
+    germany.mood = 0.0
+    model.run()
+    assert germany.mood == germany.record["mood"] != 0.0
 
 
 @pytest.mark.slow
 def test_assignments_read_back_keep_earlier_rows_and_are_repacked_once(monkeypatch):
-    model, repacked, promised_in = new(), [], compose.promised_in
-    monkeypatch.setattr(compose, "promised_in", lambda world: repacked.append(world) or promised_in(world))
+    model, repacked, promised_during = new(), [], compose.promised_during
+
+    def counted(*arguments):
+        repacked.append(arguments)
+        return promised_during(*arguments)
+
+    monkeypatch.setattr(compose, "promised_during", counted)
     model.run_for(720)
     earlier = list(model.log)
-    with pytest.warns(UserWarning, match="Ukraine's forces are not a partner") as caught:
-        model.agents.select(agent_type=State).set("reliability", 0)
-    assert [warning.filename for warning in caught] == [__file__]
+    with pytest.raises(BadInput, match="Ukraine's forces are not a partner"):
+        agent(model, "UKR").reliability = 0
+    model.agents.select(lambda each: isinstance(each, State) and each.iso3 != "UKR").set("reliability", 0)
     assert (
         model.reliability == agent(model, "DEU").reliability.max() == 0 < agent(model, "UKR").reliability[0]
     )
@@ -231,7 +268,7 @@ def test_a_withdrawal_is_final():
     model = new({"schedule.a.day": 5, "schedule.a.us.stance": "committed", "state.USA.withdrawal_day": 9})
     usa = agent(model, "USA")
     usa.remove()
-    with pytest.warns(UserWarning, match="withdrawal is final"):
+    with pytest.raises(BadInput, match="withdrawal is final"):
         usa.stance = "committed"
     assert usa.stance == "disengaged" and finished(model) == finished(new({"state.USA.withdrawal_day": 0}))
 
@@ -270,35 +307,29 @@ def test_a_bad_value_is_refused_at_once(name, value, said):
         ("model", "us_stance", "stance of the UnitedStates agent"),
     ],
 )
-def test_any_other_assignment_warns_and_does_not_read_back(who, name, route):
+def test_any_other_assignment_is_refused_and_does_not_read_back(who, name, route):
     model = new()
     target = next((each for each in model.agents if each.name == who), model)
-    with pytest.warns(UserWarning, match=re.escape(route)):
+    with pytest.raises(BadInput, match=re.escape(route)):
         setattr(target, name, 77)
     assert getattr(target, name, None) != 77
 
 
-def test_setting_the_reliability_of_one_tier_warns():
+def test_setting_the_reliability_of_one_tier_is_refused():
     germany = agent(new(), "DEU")
-    with pytest.warns(UserWarning, match="reliability.tier_2"):
+    with pytest.raises(BadInput, match=r"reliability\.tier_2"):
         germany.reliability[1] = 0
     assert germany.reliability[1] > 0
 
 
-def test_a_subclass_is_warned_but_keeps_the_attributes_of_its_constructor():
+def test_a_subclass_is_told_to_rename_an_attribute_that_would_hide_a_field():
     class Moody(State):
         def __init__(self, model, index):
             super().__init__(model, index)
             self.mood = "calm"
 
-        def step(self):
-            self.mood, self.fatigue = "angry", 5
-
-    with pytest.warns(UserWarning, match="'mood'"):
-        model = new(coalition=Moody)
-    with pytest.warns(UserWarning, match="'mood'"), pytest.warns(UserWarning, match="'fatigue'"):
-        model.step()
-    assert (agent(model, "DEU").mood, agent(model, "DEU").fatigue) == ("angry", 0)
+    with pytest.raises(BadInput, match=r"^mood: got 'calm'.*give it another name"):
+        new(coalition=Moody)
 
 
 def assigning(base, name, place):
@@ -341,14 +372,13 @@ def assigning(base, name, place):
         ("kind", "state_DEU_takes_part", "'state.DEU.takes_part'"),
     ],
 )
-def test_an_ignored_assignment_warns_under_any_name_and_from_any_method(role, name, route, place):
+def test_an_ignored_assignment_is_refused_under_any_name_and_from_any_method(role, name, route, place):
     base = {"russia": Russia, "usa": State, "kind": CeasefireModel}[role]
-    with pytest.warns(UserWarning, match=re.escape(route)) as caught:
+    with pytest.raises(BadInput, match=re.escape(route)):
         new(**{role: assigning(base, name, place)}).step()
-    assert {warning.filename for warning in caught} == {__file__}
 
 
-def test_the_record_that_a_warning_names_changes_the_run():
+def test_the_record_that_a_refusal_names_changes_the_run():
     class Exhausted(State):
         def tires(self, amount, hours):
             self.record["fatigue"], self.record["tired_at"] = 100, hours

@@ -9,6 +9,7 @@ import pytest
 from environment.frameworks import framework as frameworks
 from experiments.settings.scenario import resolve, shipped
 from tests.support.configurations import (
+    FIRST_OF_14,
     MEMBERS,
     PROFILES,
     WITH_REPUTATION,
@@ -26,7 +27,8 @@ FIRST = range(0, COUNT, MEMBERS)
 
 @pytest.fixture(scope="module")
 def drawn():
-    return [configuration(number) for number in (*FIRST, *WITH_REPUTATION[::MEMBERS])]
+    of_14 = [FIRST_OF_14 + number for number in FIRST[:100]]
+    return [configuration(number) for number in (*FIRST, *WITH_REPUTATION[::MEMBERS], *of_14)]
 
 
 @pytest.mark.slow

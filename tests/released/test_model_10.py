@@ -43,7 +43,7 @@ def test_a_later_parameter_counts_in_the_digest_only_when_it_is_switched_on(key)
 
 def test_every_later_parameter_has_a_value_for_version_10():
     ten = earlier_version(10)
-    current = {*model_record.current_defaults(), *schema()}  # the former omits options that are off
+    current = {*model_record.current_defaults(), *defaults()}  # the former omits options that are off
     assert current - ten.defaults.keys() == ten.later.keys(), unlisted_parameters()
 
 

@@ -96,7 +96,9 @@ def test_a_scenario_file_selects_the_version_and_a_setting_overrides_it(tmp_path
 
 @pytest.mark.parametrize("version", [8, 99, 9.5, "nine", True, None])
 def test_a_version_that_is_not_included_is_refused(version):
-    with pytest.raises(BadInput, match=rf"model_version.*allowed: 9.* {identity.SEMANTICS}; other versions"):
+    with pytest.raises(
+        BadInput, match=rf"model_version.*allowed: 9.* {identity.SEMANTICS}.*; other versions"
+    ):
         resolve(settings={"model_version": version})
 
 

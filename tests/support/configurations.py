@@ -31,10 +31,10 @@ from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, 
 
 MEMBERS = 4
 """Configurations that share a scenario."""
-GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS, OPTIONS, MENDED, FORECASTS, REPUTATIONS = (
+GROUPS, SINGLES, POLICIES, WHAT_IFS, LATER_RULES, SETS, OPTIONS, MENDED, FORECASTS, REPUTATIONS, FOURTEEN = (
     1,
     2,
-    *range(38, 46),
+    *range(38, 47),
 )
 """What an address is for."""
 OF_POLICY = ("doctrine.", "conduct.", "scale.")
@@ -45,7 +45,8 @@ OF_SETS = tuple(key for key in LATER if key.startswith("sets."))
 """Those of them that concern the parameter sets. Other scenarios get them than get the rest."""
 OF_FORECASTS = ("response.by_measure", "verification.updates_cases")
 """The switches of the rules of model version 13. A fourth group of scenarios draws them."""
-OF_OWN_DICE = (*OF_FORECASTS, *OF_REPUTATION)
+CARRIED_REPUTATION = ("carried.came", "carried.due")
+OF_OWN_DICE = (*OF_FORECASTS, *OF_REPUTATION, *CARRIED_REPUTATION)
 SWITCHED_OFF = tuple(key for key in later_parameters(11) if key in schema() and key not in OF_OWN_DICE)
 """The others that were added to the frozen model version 11. A third group of scenarios gets them."""
 FIRST_WITH_LATER = 230
@@ -60,6 +61,8 @@ WITH_REPUTATION = [
     number for number in range(MEMBERS * FIRST_WITH_REPUTATION, 4720) if number // MEMBERS % 3 == 1
 ]
 """The first configurations that can have them."""
+FIRST_OF_14 = 1_000_000
+"""The first configuration of those that select model version 14."""
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -265,6 +268,8 @@ def _group(index: int) -> _Group:
     has_forecasts = settings.get("response.by_measure", scenario != "reduced")
     if index >= FIRST_WITH_REPUTATION and index % 3 == 1 and has_forecasts:
         settings |= _reputation(index)
+    if index >= FIRST_OF_14 // MEMBERS:
+        settings |= _of_version_14(index, days, settings)
     if index < FIRST_WITH_DEFAULT_RULES:
         settings = dict.fromkeys(OF_FORECASTS, 0) | settings
     return _Group(framework, clauses, scenario, settings, days, profiles)
@@ -283,6 +288,18 @@ def _reputation(index: int) -> dict[str, Any]:
     """Return a believed reliability, a spillover or both, for most scenarios."""
     dice = Dice(REPUTATIONS, index)
     return {key: _later_setting(dice, key) for key in OF_REPUTATION if dice.chance(0.8)}
+
+
+def _of_version_14(index: int, days: float, others: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the setting of model version 14, often with a late US signature or a reputation from earlier truces."""
+    dice = Dice(FOURTEEN, index)
+    found: dict[str, Any] = {"model_version": 14}
+    if dice.chance(0.4):
+        found |= {key: _later_setting(dice, key) for key in CARRIED_REPUTATION}
+    if dice.chance(0.4) and others.get("state.USA.takes_part", 1):
+        found["us_signature_day"] = dice.whole(1, 2 * min(int(days), 400))
+        found["state.USA.reliability"] = dice.pick([0.3, 0.9, 1.0])
+    return found
 
 
 def _later_setting(dice: Dice, key: str) -> Any:

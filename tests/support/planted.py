@@ -299,7 +299,7 @@ EXPECTATIONS = (
           "world.late_help_counts", "False"),
     Fault("a refusal is never seen", "environment.events.responses:_fail", "sees_shortfall(state, case, k)", "pass"),
     Fault("no force is ever due", "agents.reasoning.beliefs:learn",
-          "leader.substantial_chance[about, leader.stance_seen, k]", "0.0"),
+          "due_chance(leader, about, k)", "0.0"),
     Fault("Ukraine delivers its partners' measures", "environment.events.responses:on_arrival",
           "acts_apart(world, k, i)", "False"),
     Fault("measures need no deployment", "environment.events.effects:_deployed_for",

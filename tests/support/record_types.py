@@ -25,7 +25,7 @@ from __future__ import annotations
 
 from typing import Protocol
 
-from environment.engine.array_types import Array1, Array2, Array3, Array4
+from environment.engine.array_types import Array1, Array2, Array3, Array4, Array5
 '''
 SCALARS = {"i": "int", "f": "float", "b": "bool"}
 

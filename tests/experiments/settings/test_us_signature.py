@@ -59,7 +59,10 @@ def test_only_the_united_states_waits_and_then_has_the_reliability_that_it_would
             if day < signature:
                 expected[USA] = 0.0
             assert reliabilities(delayed, day, view) == expected
-    assert resolve(scenario={"name": "again", "set": delayed.values}).digest() == delayed.digest()
+    assert (
+        resolve(scenario={"name": "again", "set": delayed.canonical()["parameters"]}).digest()
+        == delayed.digest()
+    )
 
 
 def test_each_draw_of_a_range_keeps_its_own_reliability():

@@ -18,7 +18,7 @@ from environment.data import tables
 from environment.errors import BadInput
 from environment.model import CeasefireModel
 from environment.narration.sentences import story
-from environment.parameters import schema
+from environment.parameters import RULES_OF_14, schema
 from environment.parties import COMING, Situation
 from experiments import compiled
 from experiments.designs.design import build_design
@@ -94,7 +94,7 @@ def quiet_model(settings: dict[str, Any]) -> CeasefireModel:
 
 
 def test_unused_settings_are_not_among_the_parameters():
-    assert resolve().values.keys() == schema().keys()
+    assert resolve().values.keys() == {*schema(), RULES_OF_14}
     assert not any(key.startswith(("state.", "schedule.")) for key in schema())
 
 
@@ -363,19 +363,9 @@ def test_a_state_that_has_withdrawn_says_so():
         ("seed", 3, "reset_rng(3)"),
     ],
 )
-def test_assigning_to_a_setting_warns_and_names_the_keyword(name, value, words):
-    model = CeasefireModel(days=2)
-    with pytest.warns(UserWarning, match=re.escape(words)) as caught:
-        setattr(model, name, value)
-    assert [warning.filename for warning in caught] == [__file__]
-
-
-def test_a_function_that_takes_the_model_first_is_warned_too():
-    def shock(model):
-        model.days = 1
-
-    with pytest.warns(UserWarning, match="does not change the simulation"):
-        shock(CeasefireModel(days=2))
+def test_assigning_to_a_setting_is_refused_with_its_keyword(name, value, words):
+    with pytest.raises(BadInput, match=re.escape(words)):
+        setattr(CeasefireModel(days=2), name, value)
 
 
 def test_removing_the_sides_warns_once_and_names_the_setting():

@@ -288,6 +288,18 @@ def test_observed_responses_decay_and_carry_over_to_the_next_cease_fire():
     assert checked >= 5 and longer >= 2
 
 
+@pytest.mark.slow
+def test_in_version_14_each_cease_fire_starts_with_the_reputation_of_the_earlier_ones():
+    settings = REMEMBERING | {"model_version": 14, "table.guarantee": "multi-tier"}
+    found = _search(settings, lambda c: len(c.truces) > 1 and c.truces[0].outcomes["partners_due"] > 0)
+    for number, truce in enumerate(found.truces):
+        for count in ("came", "due"):
+            earlier = sum(each.outcomes[f"partners_{count}"] for each in found.truces[:number])
+            assert truce.scenario.values[f"carried.{count}"] == pytest.approx(earlier)
+    first = found.truces[0].outcomes
+    assert (found.trusts[0] > 1.0) == (first["partners_came"] > first["partners_due"])
+
+
 @pytest.mark.long
 def test_trust_follows_from_the_memory_when_new_talks_are_considered():
     """Also after talks that failed, when more has faded; it is the factor under which promises are as believed."""
