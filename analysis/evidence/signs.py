@@ -39,7 +39,6 @@ from environment.support.user_files import user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.running.shards import engine_function
 from experiments.settings.combining import refuse_two_names
-from experiments.settings.keys import domain_in_file
 from experiments.settings.plain_names import CALIBRATED, stored_settings
 from experiments.settings.scenario import Scenario, resolve
 from experiments.settings.table import SETS
@@ -225,7 +224,7 @@ def load_signs(file: str) -> tuple[Sign, ...]:
             before=checked(f"{sign.name}.from", *sign.before),
             after=checked(f"{sign.name}.to", *sign.after),
         )
-        for sign in read_signs(read_toml(path, file, domain_in_file), file)
+        for sign in read_signs(read_toml(path, file), file)
     )
 
 

@@ -8,7 +8,7 @@ import json
 import numbers
 import re
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Annotated, Any, Literal, NamedTuple, Self, get_args
 from unicodedata import normalize
 
@@ -164,9 +164,7 @@ class Leaf:
         return self.kind(as_kind(self.kind, value))
 
     def domain(self) -> Domain:
-        """Return the valid values, or the valid items of a list, for advice on a refused one."""
-        if self.kind is tuple:
-            return Domain(str, accepts=replace(self, kind=str)._fits, is_list=True)
+        """Return the valid values, for advice on a refused number."""
         return Domain(self.kind, self.unit, self._fits)
 
     def _fits(self, value: Any) -> bool:

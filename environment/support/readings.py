@@ -1,6 +1,6 @@
 """Find the values that a refused text may stand for, such as 60000 for ``60,000`` or 0.41 for ``41%``.
 
-All advice on how to write a number comes from `readings`, which offers only what the field accepts.
+Every suggested number comes from `readings`, which offers only what the field accepts.
 """
 
 from __future__ import annotations
@@ -40,7 +40,6 @@ class Domain(NamedTuple):
     unit: str = ""
     accepts: Callable[[str], bool] = lambda text: True
     """Tells whether a number in plain digits, a range of two, or a text is valid."""
-    is_list: bool = False
 
 
 UNKNOWN = Domain()

@@ -12,8 +12,8 @@ import tomllib
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from environment.errors import BACKSLASH, BadInput
-from environment.support.toml_advice import TEXTS, Domains, advice_on, blanked, key_before, no_domains
+from environment.errors import BadInput
+from environment.support.toml_advice import TEXTS, advice_on, blanked, key_before
 from environment.support.user_files import note_input
 
 MAX_BYTES = 1_000_000
@@ -41,9 +41,9 @@ def is_toml(text: str | os.PathLike[str]) -> bool:
     return os.fspath(text).lower().endswith(".toml")
 
 
-def read_toml(path: Path, where: str | None = None, domains: Domains = no_domains) -> dict[str, Any]:
+def read_toml(path: Path, where: str | None = None) -> dict[str, Any]:
     """Read a TOML file as `parse_toml` does. On failure, raise a `BadInput` that names `where` or the path."""
-    return parse_toml(read_text(path, where), str(path) if where is None else where, domains)
+    return parse_toml(read_text(path, where), str(path) if where is None else where)
 
 
 def read_text(path: Path, where: str | None = None) -> str:
@@ -79,17 +79,14 @@ def _decoded(content: bytes, where: str) -> str:
     return text
 
 
-def parse_toml(text: str, where: str, domains: Domains = no_domains) -> dict[str, Any]:
-    """Parse TOML text into nested dictionaries; raise `BadInput` if it is invalid or exceeds a size limit.
-
-    For a file that users write, give the `domains` of its keys, so that the advice on a mistake is a valid value.
-    """
+def parse_toml(text: str, where: str) -> dict[str, Any]:
+    """Parse TOML text into nested dictionaries; raise `BadInput` if it is invalid or exceeds a size limit."""
     text = text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
     _check_limits(text, where)
     try:
         return tomllib.loads(text)
     except tomllib.TOMLDecodeError as fault:
-        raise _no_toml(text, str(fault), where, domains) from None
+        raise _no_toml(text, str(fault), where) from None
     except (RecursionError, ValueError) as fault:
         raise BadInput("file", str(fault), "valid TOML", where=where) from None
 
@@ -101,7 +98,6 @@ class DecimalCommas(NamedTuple):
     """The list's key without quotes; empty for a nested list."""
     written: str
     read: list[str]
-    meant: list[str]
 
 
 def decimal_commas(text: str) -> list[DecimalCommas]:
@@ -112,8 +108,7 @@ def decimal_commas(text: str) -> list[DecimalCommas]:
         if len(items) < 2 or not any("," in item for item in items) or not all(map(DECIMAL.fullmatch, items)):
             continue
         read = [number for item in items for number in item.split(",")]
-        meant = [item.replace(",", ".") for item in items]
-        lists.append(DecimalCommas(key_before(text, match.start()), " ".join(match[0].split()), read, meant))
+        lists.append(DecimalCommas(key_before(text, match.start()), " ".join(match[0].split()), read))
     return lists
 
 
@@ -138,17 +133,14 @@ def _check_limits(text: str, where: str) -> None:
             raise BadInput("file", "too many levels of nesting", allowed, where=where)
 
 
-def _no_toml(text: str, fault: str, where: str, domains: Domains) -> BadInput:
-    """Return the error for invalid TOML, with the offending line and a suggested correction."""
+def _no_toml(text: str, fault: str, where: str) -> BadInput:
+    """Return the error for invalid TOML, with the offending line and its likely cause."""
     place = re.search(r"line (\d+), column (\d+)", fault)
     lines = text.split("\n")
     if place is None:
         last_line = next((line.strip() for line in reversed(lines) if line.strip()), "an empty file")
         return BadInput("file", last_line, f"valid TOML ({fault})", where=where)
-    line = lines[int(place[1]) - 1].strip()
-    if re.search("Unescaped|hex value", fault):
-        hint = BACKSLASH
-    else:
-        advice = advice_on(text, int(place[1]), int(place[2]), domains)
-        hint = f"; {advice}" if advice else ""
-    return BadInput("file", line, f"valid TOML ({fault}){hint}", where=where)
+    line = lines[int(place[1]) - 1]
+    advice = advice_on(line, int(place[2]) - 1, fault)
+    hint = f"; {advice}" if advice else ""
+    return BadInput("file", line.strip(), f"valid TOML ({fault}){hint}", where=where)

@@ -5,17 +5,15 @@ This module imports no large library, so that syntax errors are reported immedia
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, notice
 from environment.support.formatting import listed
-from environment.support.readings import UNKNOWN, Domain
+from environment.support.readings import Domain
 from environment.support.spellings import NAME, as_kind
-from environment.support.toml_advice import Correction, corrections
-from environment.support.toml_files import DecimalCommas, decimal_commas, read_text, read_toml
+from environment.support.toml_advice import NUMBERS
+from environment.support.toml_files import decimal_commas, read_text, read_toml
 
 MOST_RUNS = 10_000_000
 
@@ -51,19 +49,6 @@ DOMAINS = {
     "sample.size": _numbers(int, "points", 0, MOST_RUNS),
 }
 """The numeric fields of a study, for advice on a refused value."""
-LISTS = ("parameters.", "together.")
-"""The tables of a study in which every setting has a list of values."""
-
-
-def study_domain(key: str) -> Domain | None:
-    """Return the values that a dotted key of a study file takes; None if they are not known."""
-    if key in DOMAINS:
-        return DOMAINS[key]
-    from experiments.settings.keys import ceasefire_domain, domain_in_file
-    from experiments.talks.domains import talks_domain
-
-    domain = domain_in_file(key, lambda name: talks_domain(name) or ceasefire_domain(name))
-    return (domain or UNKNOWN)._replace(is_list=True) if key.startswith(LISTS) else domain
 
 
 def read_study_toml(path: Path, where: str) -> dict[str, Any]:
@@ -75,36 +60,15 @@ def read_study_toml(path: Path, where: str) -> dict[str, Any]:
         If the file cannot be read. For an overlong number, the message gives the field's allowed range.
     """
     try:
-        return read_toml(path, where, study_domain)
+        return read_toml(path, where)
     except BadInput as fault:
         if fault.field not in ALLOWED:
             raise
         raise BadInput(fault.field, fault.received, ALLOWED[fault.field], where=fault.where) from None
 
 
-@contextmanager
-def commas_noticed(path: Path, where: str) -> Iterator[None]:
-    """While a study is checked, explain how lists with commas in their numbers are read, or why they are rejected."""
-    lists = decimal_commas(read_text(path, where))
-    try:
-        yield
-    except BadInput as fault:
-        for each in lists:
-            key = each.key.removeprefix("parameters.").removeprefix("sample.keys.")
-            if key and key in fault.field and (found := _corrections(each)):
-                advice = ", or ".join(correction.advice(each.written) for correction in found)
-                raise BadInput(
-                    each.key, each.written, f"numbers without commas; {advice}", where=where
-                ) from None
-        raise
-    for each in lists:
-        options = [f"for {listed(one.items)} {one.advice(each.written)}" for one in _corrections(each)]
-        if options:
-            reading = f"{each.key or 'a list'} = {each.written} is read as {listed(each.read)}"
-            notice(f"{where}: {'; '.join([reading, *options])}")
-
-
-def _corrections(found: DecimalCommas) -> list[Correction]:
-    """Return the valid readings of a list, other than that of TOML."""
-    readings = corrections(found.written, study_domain(found.key) or UNKNOWN)
-    return [reading for reading in readings if len(reading.items) != len(found.read)]
+def warn_of_commas(path: Path, where: str) -> None:
+    """Say how the lists of a study are read if they seem to have commas within their numbers."""
+    for each in decimal_commas(read_text(path, where)):
+        reading = f"{each.key or 'a list'} = {each.written} is read as {listed(each.read)}"
+        notice(f"{where}: {reading}; if that is wrong, {NUMBERS}")

@@ -12,6 +12,7 @@ from analysis.evidence.signs import load_signs
 from ceasefire.commands.typed_study import parse_grid
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
+from environment.support.toml_advice import NUMBERS
 from experiments.designs.study import load_study
 from experiments.settings.plain_names import stored_settings
 from experiments.settings.ranges import ends_of, refuse_misspelt_ranges, with_values
@@ -20,7 +21,6 @@ from experiments.talks.setting import resolve_talks
 from tests.environment.test_toml_files import PLAN
 
 pytestmark = pytest.mark.slow
-ADVICE = re.compile(r"(?:; |, or )write (?:[a-z ]+: )?(.+?)(?=, or write |$)")
 CASES = 40
 
 
@@ -76,6 +76,10 @@ SETTINGS = {
 }
 
 
+def quoted(text):
+    return f'"{text}"'
+
+
 def saved(text):
     Path("mine.toml").write_text(text, "utf-8")
     return "mine.toml"
@@ -92,26 +96,26 @@ def in_python(key, text):
 
 
 def in_scenario(key, text):
-    return value_of(key, resolve(scenario=saved(f"[set]\n{key} = {text}  # it's mine, 100%\n")))
+    return value_of(key, resolve(scenario=saved(f"[set]\n{key} = {quoted(text)}  # it's mine, 100%\n")))
 
 
 def in_study(key, text):
-    study = load_study(saved(f'parameters.bad_faith = [0, 0.1]\n[settings]\n"{key}" = {text}'))
+    study = load_study(saved(f'parameters.bad_faith = [0, 0.1]\n[settings]\n"{key}" = {quoted(text)}'))
     return in_python(key, study.settings[key])
 
 
 def in_directional_test(key, text):
     head = '[mine]\nframework = "plan"\noutcome = "violence"\nexpected = "falls"\n'
-    [sign] = load_signs(saved(f"{head}to = {{ {key} = {text}, bad_faith = 0.1 }}\n"))
+    [sign] = load_signs(saved(f"{head}to = {{ {key} = {quoted(text)}, bad_faith = 0.1 }}\n"))
     return in_python(key, sign.after[1][key])
 
 
 def in_study_field(key, text):
-    return getattr(load_study(saved(f"{key} = {text}\nparameters.bad_faith = [0, 0.1]\n")), key)
+    return getattr(load_study(saved(f"{key} = {quoted(text)}\nparameters.bad_faith = [0, 0.1]\n")), key)
 
 
 def in_framework(key, text):
-    changed = re.sub(rf"(?m)^{key} = .*", f"{key} = {text}", PLAN)
+    changed = re.sub(rf"(?m)^{key} = .*", f"{key} = {quoted(text)}", PLAN)
     return frameworks.leaves(frameworks.load(saved(changed)))[f"tier_1.{key}"].value
 
 
@@ -120,13 +124,10 @@ def in_talks(key, text):
 
 
 def in_talks_study(key, text):
-    study = load_study(saved(f'kind = "talks"\nparameters.bad_faith = [0, 0.1]\nsettings.{key} = {text}\n'))
+    study = load_study(
+        saved(f'kind = "talks"\nparameters.bad_faith = [0, 0.1]\nsettings.{key} = {quoted(text)}\n')
+    )
     return in_talks(key, study.settings[key])
-
-
-def in_grid(key, text):
-    study = load_study(saved(f"[parameters]\n{key} = {text}\n"))
-    return [in_python(key, value) for value in study.parameters[key]]
 
 
 def as_range(key, text):
@@ -136,16 +137,12 @@ def as_range(key, text):
     return ends_of(settings[key])
 
 
-def advice_in(refusal):
-    return [refusal.nearest] if refusal.nearest else ADVICE.findall(refusal.allowed)
-
-
 def values_after_advice(load, text):
-    """Return what a text loads as or, if it is refused, what each piece of advice loads as."""
+    """Return what a text loads as or, if it is refused, what the suggested value loads as."""
     try:
         return [load(text)]
     except BadInput as refusal:
-        return [load(advice) for advice in advice_in(refusal)]
+        return [load(refusal.nearest)] if refusal.nearest else []
 
 
 @pytest.mark.parametrize("place", [in_python, in_scenario, in_study, in_directional_test])
@@ -153,8 +150,6 @@ def test_the_advice_on_a_setting_loads_as_it_was_meant(place):
     rng = random.Random(place.__name__)
     for key in rng.choices([*SETTINGS], k=CASES):
         number, text = SETTINGS[key](rng)
-        if place is not in_python and rng.random() < 0.3:
-            text = f'"{text}"'
         assert values_after_advice(partial(place, key), text) == [number], (key, text)
 
 
@@ -174,31 +169,16 @@ def test_the_advice_on_any_other_number_loads_as_it_was_meant(place, key, draw):
     rng = random.Random(key)
     for _ in range(CASES // 2):
         number, text = draw(rng)
-        if place is not in_talks and rng.random() < 0.3:
-            text = f'"{text}"'
         assert values_after_advice(partial(place, key), text) == [number], text
 
 
-def test_the_advice_on_a_level_of_incentive_loads():
-    def load(text):
-        return resolve(scenario=saved(f"set.incentive = {text}\n")).values
-
-    assert values_after_advice(load, "high") == [resolve(settings={"incentive": "high"}).values]
-
-
-def test_the_advice_on_a_list_loads_as_it_was_meant(capsys):
+def test_a_number_that_is_not_toml_is_named_as_the_cause():
     rng = random.Random(1)
-    for key in rng.choices(["troops", "army", "reliability", "verification.delay_hours"], k=CASES):
-        texts = dict(SETTINGS[key](rng) for _ in range(3))
-        written = f"[{rng.choice([', ', '; ', ',\n  ']).join(texts.values())}]"
-        try:
-            load_study(saved(f"[parameters]\n{key} = {written}\n"))
-            advice = re.findall(
-                r"write [a-z :]*(\[.*?\])", capsys.readouterr().err
-            )  # TOML reads [22,500] as two
-        except BadInput as refusal:
-            advice = advice_in(refusal)
-        assert [in_grid(key, each) for each in advice] == [[*texts]], written
+    for _ in range(CASES):
+        key = rng.choice(["troops", "army", "reliability", "verification.delay_hours"])
+        with pytest.raises(BadInput) as refusal:
+            load_study(saved(f"[settings]\n{key} = {SETTINGS[key](rng)[1]}  # it's mine\n"))
+        assert NUMBERS in refusal.value.allowed, refusal.value
 
 
 def test_the_advice_on_a_range_loads_as_it_was_meant():
@@ -225,17 +205,8 @@ def test_no_advice_is_refused_even_on_a_value_that_suits_another_setting():
 @pytest.mark.parametrize(
     ("place", "key", "text", "values"),
     [
-        (in_study_field, "days", "1,825", [1825, 1.825]),
-        (in_study_field, "title", "60,000 troops", ["60,000 troops"]),
-        (in_grid, "troops", "60k", [[60_000]]),
-        (in_grid, "troops", "[10,000,60,000]", [[10_000, 60_000]]),
-        (in_grid, "reliability", "[20%,50%,80%]", [[0.2, 0.5, 0.8]]),
-        (in_study, "us.initial_stance", "committed", ["committed"]),
         (in_scenario, "incentive", "5k", []),
-        (in_talks_study, "table.army", "600|800", ["600|800"]),
-        (in_talks_study, "table.army", "600k", []),
         (in_study, "verification.delay_hours", "2 days", []),
-        (in_framework, "called", "[coalition, usa]", [("coalition", "usa")]),
         (as_range, "troops", "10-60k", [(10_000, 60_000)]),
         (as_range, "army", "600 to 800", [(600_000, 800_000)]),
         (as_range, "reliability", "20-60", [(0.2, 0.6)]),
@@ -243,5 +214,5 @@ def test_no_advice_is_refused_even_on_a_value_that_suits_another_setting():
         (as_range, "reliability", "0-100", []),
     ],
 )
-def test_the_advice_has_every_valid_reading_and_no_other(place, key, text, values):
+def test_the_advice_is_the_only_valid_reading(place, key, text, values):
     assert values_after_advice(partial(place, key), text) == values

@@ -16,6 +16,7 @@ from hypothesis import strategies as st
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
 from environment.support.spellings import meant
+from environment.support.toml_advice import NUMBERS
 from environment.support.toml_files import decimal_commas, parse_toml, read_toml
 from experiments.designs.study import SHIPPED as STUDIES
 from experiments.designs.study import load_study, parse_study, stored_study
@@ -95,10 +96,10 @@ def test_an_encoding_error_names_the_line_and_the_fix(tmp_path):
 @pytest.mark.parametrize(
     ("line", "remedy"),
     [
-        ("x = True", "write true"),
-        ("x = no", "write false"),
-        ("x = 0,22", "write a decimal point: 0.22"),
-        ("x = 22%", "write a share as a number: 0.22"),
+        ("x = True", "write true or false"),
+        ("x = no", "write true or false"),
+        *((f"x = {number}", NUMBERS) for number in ("0,22", "22%", "60 000", "60’000", "48 h", ".5")),
+        *((f"x = {numbers}", NUMBERS) for numbers in ("[0,05, 0,1]", "[1; 2]", "[10k]", "{ y = 5% }")),
         ("x = “text”", 'write the straight quote "'),
         ("x\u00a0= 1", "write a plain space instead of U+00A0"),
         ("x = multi-tier", "write text in quotes"),
@@ -256,18 +257,17 @@ def test_an_error_in_a_command_line_setting_names_the_set_option(tmp_path):
     assert done.stderr.startswith("ceasefire: --set: reponse.doubt: got '0.2'")
 
 
-def test_a_list_with_decimal_commas_runs_and_both_readings_are_named(tmp_path, capsys):
+def test_a_list_with_decimal_commas_runs_with_a_warning(tmp_path, capsys):
     path = written(tmp_path, "reliability = [0.22, 0.5]", '"verification.delay_hours" = [7,5, 24]')
     assert load_study(path).parameters == {"verification.delay_hours": (7, 5, 24)}
-    said = "verification.delay_hours = [7,5, 24] is read as 7, 5 and 24; for 7.5 and 24 write a decimal point"
-    assert said in capsys.readouterr().err
+    said = "verification.delay_hours = [7,5, 24] is read as 7, 5 and 24; if that is wrong"
+    assert f"{said}, {NUMBERS}" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("given", ["[0,25, 0,5]", "[\n  0,25,\n  0,5,\n]", "[0,25; 0,5]"])
 def test_decimal_commas_that_make_a_study_impossible_are_named_as_the_cause(given, tmp_path):
     done = ceasefire("sweep", written(tmp_path, "[0.22, 0.5]", given))
-    assert done.exit_code == 2 and done.stderr.count("\n") == 1
-    assert "a decimal point" in done.stderr and "[0.25, 0.5]" in done.stderr
+    assert done.exit_code == 2 and NUMBERS in done.stderr
 
 
 @pytest.mark.parametrize(
