@@ -191,7 +191,8 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
         [alone] = re.findall(r"With Ukraine alone, .*", paragraph)
         assert tuple(re.findall(r"\d+(?:\.\d)?", alone)) == levels, paragraph
         assert alone.endswith("depending on the size of Ukraine's army.")
-    moved = row_of(answer_table(results.answer()), "change in one-year survival with Ukraine alone")
+    by_army = answer_table(results.answer()).dropna(subset="army")
+    moved = row_of(by_army, "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
     unmoved = results.about("survival", where={"army": 400_000})
     assert unmoved.answer().paragraph.count("Ukraine alone") == 1
@@ -244,6 +245,6 @@ def test_over_several_years_the_risk_of_direct_war_is_printed_for_the_whole_peri
     assert any(row[column].startswith("5.4%") for row in answer.rows)
     assert "% a year" not in answer.paragraph
     levels = answer_table(answer).query("compared_with == ''").groupby("quantity")["estimate"].max()
-    assert levels["risk of direct war within 7,300 days"] == pytest.approx(5.395)
+    assert levels["risk of direct war within 20 years"] == pytest.approx(5.395)
     assert levels["yearly risk of direct war"] == pytest.approx(5.395 / 20)
     assert "years after a cease-fire has ended" in " ".join(results.about("war_risk").answer().notes)

@@ -119,6 +119,13 @@ def change_rows(factorial: Factorial, by_case: bool = False) -> Iterator[NumberR
             yield from level_rows(factorial.selecting(baseline=arm))
 
 
+def ukraine_alone_rows(factorial: Factorial) -> Iterator[NumberRow]:
+    """Yield the changes in a quantity with Ukraine alone, if the design points have their own runs of that baseline."""
+    if not (factorial.measure.selection.arm or factorial.shares_baseline(UKRAINE_ALONE)):
+        key = factorial.measure.quantity.key
+        yield from change_rows(factorial.selecting(key=key, baseline="", arm=UKRAINE_ALONE))
+
+
 def _end_case(layout: Layout, effect: Effect) -> dict[str, Any]:
     """Return the columns that identify where an effect ends, without the factors over which it is averaged."""
     fixed_levels = {**effect.within, effect.factor: effect.end}.items()

@@ -11,6 +11,7 @@ OPTIONS = {"a": {"reliability": 0.2}, "b": {"reliability": 0.5}, "c": {"reliabil
 TALKS = {"talks.pressure": [0.2, 0.8]}
 DESIGNS = {
     "a scale around the plan": {"parameters": {"reliability": [0, 0.41, 0.7, 1]}},
+    "a setting of Ukraine": {"parameters": {"army": [400_000, 800_000]}},
     "one case": {"parameters": {"reliability": [0.41]}},
     "named cases": {"named": {"option": OPTIONS}},
     "frameworks": {"parameters": {"framework": ["multi-tier", "snapback", "article-5"]}},

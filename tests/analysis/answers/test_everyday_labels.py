@@ -134,11 +134,17 @@ def test_values_that_would_read_alike_keep_their_numbers():
 @pytest.mark.parametrize(
     ("key", "values", "name", "start", "unit"),
     [
-        ("response.war_fear", [2, 8], "effect of partners' fear of war", "2 in log-odds", "in log-odds"),
-        ("framework.tier_2.deadline_hours", [48, 60], "deadline of tier 2", "48 hours", "hours"),
+        ("response.war_fear", [2, 8], "partners' fear of war", "half the usual", "on the model's scale"),
+        (
+            "framework.tier_2.deadline_hours",
+            [48, 60],
+            "deadline of the second-tier response",
+            "48 hours",
+            "hours",
+        ),
     ],
 )
-def test_exported_tables_keep_their_released_words(key, values, name, start, unit):
+def test_exported_tables_have_the_printed_words(key, values, name, start, unit):
     results = toy_results({"parameters": {key: values}}, lambda case: 20 + case[key])
     answer = results.about("cost").answer()
     assert answer_table(answer)["compared_with"].unique().tolist() == ["", f"{name}: {start}"]

@@ -104,7 +104,8 @@ def test_a_percentage_of_a_poorly_known_baseline_keeps_its_row_but_is_stated_in_
     answer = about.answer()
     assert re.search(r"is 3\.0 a year.*only 2 of 80", answer.sentences[0])
     assert "11900" not in answer.paragraph and POORLY_KNOWN in answer.notes
-    rows = answer_table(answer).query("compared_with == 'monitoring only'").set_index("unit")
+    rows = answer_table(answer).query("compared_with == 'monitoring only' and quantity.str.contains('major')")
+    rows = rows.set_index("unit")
     assert rows["estimate"].to_dict() == pytest.approx({"%": 100 * (3 / 0.025 - 1), "per year": 2.975})
     assert rows["monte_carlo_low_95"].isna().to_dict() == {"%": True, "per year": False}
 
