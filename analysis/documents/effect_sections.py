@@ -133,6 +133,9 @@ def build_sections(
         else f"day {results.horizon:g}",
         "calibrated": results.basis == CALIBRATED,
         "is_incentive_drawn": not (results.study.fixed_parameters or results.study.sets_violator()),
+        "can_add_incentives": not (
+            results.study.violators or results.study.sets_violator() or results.study.ranges()
+        ),
         "confidence": CONFIDENCE,
         "few": FEW,
         "permuted": MOST_PERMUTED,
@@ -177,6 +180,8 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
     if name == "headline":
         if (frame["arm"] == OBSERVE_ONLY).sum() > frame["violator"].nunique():
             note += words["baselines"]
+        if blanks["can_add_incentives"]:
+            note += words["others"]
         year = describe_period(float(frame["days"].max()))
         columns |= {
             narrow_head(each.head.format(year=year)): partial(format_measure, each)

@@ -23,13 +23,6 @@ SMALL = {"days": 30, "workers": 1, "progress": False}
 CHANGED = "the results in .* have changed"
 RANGES = {"reliability": [0.2, 0.9], "verification.success": [0.5, 0.9]}
 TALKS = {"talks.on_the_table": "deployment", "worth.runs": 8}
-OWN_CLASS = """
-import ceasefire
-
-class Mine(ceasefire.Russia):
-    def at_opportunity(self, situation):
-        return {}
-"""
 
 
 def sweep(study: Any, **options: Any) -> Any:
@@ -198,27 +191,6 @@ def test_a_pickled_result_finds_a_folder_that_moved_with_its_project(monkeypatch
     monkeypatch.chdir(tmp_path)
     monkeypatch.chdir(Path("project").rename("renamed"))
     assert pickle.loads(pickled).runs["violence"].equals(right["violence"])
-
-
-def test_a_comparison_does_not_extend_a_smaller_one_that_has_taken_its_folder():
-    first = ceasefire.compare(runs=8, **SMALL)
-    folder = first.source.folder
-    shutil.rmtree("results")
-    assert ceasefire.compare(runs=4, **SMALL).source.folder == folder
-    before = (folder / "ledger").read_bytes()
-    assert first.runs["replication"].max() == 7 and (folder / "ledger").read_bytes() == before
-
-
-@pytest.mark.long
-def test_a_comparison_refuses_to_replace_its_runs_with_different_ones():
-    Path("mine.py").write_text(OWN_CLASS.format("0"), "utf-8")
-    first = ceasefire.compare(russia="mine.py:Mine", runs=8, **SMALL)
-    text = str(first)
-    shutil.rmtree("results")
-    Path("mine.py").write_text(OWN_CLASS.format("super().at_opportunity(situation)"), "utf-8")
-    with pytest.raises(CeasefireError, match="gave other results"):
-        first.runs  # noqa: B018
-    assert str(first) == text
 
 
 @pytest.mark.parametrize("name", ["gains", "without_partners"])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+import re
 from functools import partial
 from pathlib import Path
 
@@ -105,7 +106,13 @@ def test_other_incentives_are_simulated_on_request_and_change_no_answer():
     printed("compare", *WORDS, "--out", "plain")
     assert not incentives("plain")
     answer = str(ceasefire.load("plain"))
-    assert "\nhigh  " in printed("compare", *WORDS, "--out", "all", "--all")
+    hint = 'violators = ["low", "high"]'
+    assert hint in printed("effects", "plain", "--section", "headline")
+    study = Path("plain/study.toml").read_text("utf-8").replace("violators = []", hint)
+    Path("copy.toml").write_text(study, "utf-8")
+    assert incentives(ceasefire.sweep("copy.toml", progress=False).folder) == {"hardly", "strongly"}
+    tables = printed("compare", *WORDS, "--out", "all", "--all")
+    assert re.search(r"(?m)^high ", tables) and hint not in tables
     assert incentives("all") == {"hardly", "strongly"} and str(ceasefire.load("all")) == answer
     printed("compare", *WORDS, "--out", "plain", "--all", "--resume")
     assert checksums("plain") == checksums("all")

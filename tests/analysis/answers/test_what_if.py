@@ -99,7 +99,7 @@ def test_another_what_if_replaces_the_first_and_more_runs_extend_it(folder, tmp_
     assert extended.changes == other.changes and extended.changed.study.runs == 84
     shutil.rmtree(folder / "changed")
     shutil.copytree(tmp_path / "fewer runs", folder / "changed")  # as release 1 left an extended folder
-    assert type(ceasefire.load(folder)) is Results
+    assert type(open_answer(folder)) is Results
 
 
 def test_the_curves_end_at_survival_before_and_after(what_if):

@@ -12,7 +12,7 @@ from ceasefire.game.setup import make_setup
 from ceasefire.page.request import CeasefireRequest
 from environment.parameters import APART, BESIDE, VIOLATORS
 from experiments.compose import setup
-from experiments.designs.study import override, parse_study
+from experiments.designs.study import override, parse_study, with_other_incentives
 from experiments.settings.scenario import resolve, resolve_with_ranges
 from experiments.settings.violators import LOSS
 from experiments.sweep import design_of
@@ -78,7 +78,7 @@ def test_a_range_leaves_the_others_as_they_were_drawn():
 
 
 def test_the_other_incentives_of_a_comparison_change_only_the_cost_of_an_attack():
-    groups = design_of(comparison((), {})).groups
+    groups = design_of(with_other_incentives(comparison((), {}))).groups
     assert {group.arm for group in groups} >= {"full-hardly", "observe-only-strongly"}
     for group in groups:
         loss = VIOLATORS.get(group.arm.rpartition("-")[2], DRAWN[LOSS])
