@@ -288,7 +288,7 @@ def test_an_unused_setting_is_explained_instead_of_listed_as_an_assumption(tourn
     unused = {"talks.pressure": 0, "talks.pressure_on_russia": 2}
     one = ceasefire.talks(settings=SETTINGS | unused, days=60, progress=False).answer()
     swept = ceasefire.TalksResults(tournament.folder)
-    swept._study = swept.study.model_copy(update={"settings": swept.study.settings | unused})
+    swept._stored.study = swept.study.model_copy(update={"settings": swept.study.settings | unused})
     for answer in (one, swept.answer()):
         notes = " ".join(answer.notes)
         assert (

@@ -132,8 +132,9 @@ def test_failed_talks_give_the_reason_and_no_terms(base, vetoed, reason):
 )
 def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed(guarantees, start):
     table = space("line guarantee", (("guarantee", guarantees),))
-    found = agreement_facts(table, Course(meetings=[meeting(table=table)]))
-    assert found["answer"][2].startswith(start) and found["acceptance_on_same_terms"] is None
+    course = Course(meetings=[meeting(table=table)])
+    assert answer_sentences(table, course)[2].startswith(start)
+    assert agreement_facts(table, course)["acceptance_on_same_terms"] is None
 
 
 @pytest.mark.slow
