@@ -116,12 +116,6 @@ def outcome_name(outcome: str) -> str:
     return outcome_words(outcome) + (" (total per run)" if TOTALS.fullmatch(outcome) else "")
 
 
-def outcome_caption(outcome: str) -> str:
-    """Return the sentence that says what a chart of effects shows, which need not be what the study asked about."""
-    name = "violence, including renewed war" if outcome == "violence" else outcome_name(outcome)
-    return f"Effects are on {name}, compared with monitoring only."
-
-
 def outcome_subject(outcome: str) -> str:
     """Return an outcome as the subject of a sentence."""
     return ("the total per run of " if TOTALS.fullmatch(outcome) else "") + outcome_words(outcome)

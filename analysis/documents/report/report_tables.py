@@ -423,7 +423,7 @@ def _shares_of_endings(data: ReportContext) -> pd.DataFrame:
             shares = ending_estimates(data.results.table, row["point"], arm)
             row[f"runs{side}"] = shares["survived"].runs
             for ending in ENDINGS:
-                row |= shares[ending].columns(ending + side)
+                row.update(shares[ending].columns(ending + side).items())
         rows.append(row)
     return pd.DataFrame(rows)
 
