@@ -305,7 +305,7 @@ def test_a_framework_that_talks_ignore_is_reported_and_not_described(tournament)
     swept = ceasefire.TalksResults(tournament.folder)
     assert "ignore the study's framework" not in " ".join(swept.answer().notes)
     swept = ceasefire.TalksResults(tournament.folder)
-    swept._study = swept.study.model_copy(update={"framework": "ad-hoc"})
+    swept._stored.study = swept.study.model_copy(update={"framework": "ad-hoc"})
     assert "ignore the study's framework" in " ".join(swept.answer().notes)
     assert "ad hoc" not in repr(swept)
 
