@@ -156,7 +156,7 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
         pseudoinverse = np.linalg.pinv(design)
         slope_weights = pseudoinverse[:1].T
         slope = effect.combined(slope_weights)
-        low, high = slope.interval(few=FEW)
+        estimate = slope[0].to_estimate(few=FEW).from_sample()
         constancy_test = joint_test("", effect, _orthogonal(design[:, 1:]), groups)
         fitted_effects = design @ (pseudoinverse @ effect.value)
         linearity_test = joint_test("", effect, _orthogonal(design), groups, line=fitted_effects)
@@ -164,9 +164,9 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
             {
                 "parameter": name,
                 "values": len(np.unique(column)),
-                "slope": slope.value[0],
-                "low": low[0],
-                "high": high[0],
+                "slope": estimate.value,
+                "low": estimate.low,
+                "high": estimate.high,
                 "p_same": constancy_test.p,
                 "p_line": linearity_test.p,
             }

@@ -60,8 +60,7 @@ def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
         return float(np.ceil(block * whole_units))
 
     if deviation == 0:
-        minimum = pairs(0)
-        return Estimate(minimum, minimum, minimum, 0.0)
+        return Estimate(pairs(0))
     log_margin = t_quantile(size) * _error_of_log(influence)
     z = float(special.ndtri(0.5 + CONFIDENCE / 2))
 
@@ -70,7 +69,7 @@ def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
 
     deviation_and_limits = deviation * np.exp([0.0, -log_margin, log_margin])
     value, low, high = map(pairs_needed, deviation_and_limits)
-    return Estimate(value, low, high, math.nan)
+    return Estimate(value, low, high).from_sample()
 
 
 def _error_of_log(influence: Floats) -> float:

@@ -261,16 +261,10 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     if len(curve) < 2 or not is_defined.any():
         return TargetValue(TOO_FEW)
     rising = bool(improvement[is_defined][-1] >= improvement[is_defined][0])
-    low, high = estimates.interval()
     defined_indices = np.flatnonzero(is_defined)
     best_index = int(defined_indices[-1] if rising else defined_indices[0])
-    undecided = TargetValue(
-        TOO_FEW,
-        rising=rising,
-        best=float(improvement[best_index]),
-        best_low=float(low[best_index]),
-        best_high=float(high[best_index]),
-    )
+    best = estimates[best_index].to_estimate(few=0).from_sample()
+    undecided = TargetValue(TOO_FEW, rising=rising, best=best.value, best_low=best.low, best_high=best.high)
     # `crossing` needs a rising curve, so a falling one is mirrored, and the result is mirrored back.
     direction = 1 if rising else -1
     values = direction * curve.values[::direction]
@@ -292,7 +286,8 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     # The quantiles are not interpolated, since crossings may be infinite.
     limits = np.quantile(np.concatenate(crossings), [tail, 1 - tail], method="inverted_cdf")
     least, most = direction * limits[::direction]
-    return replace(undecided, status=REACHED, value=direction * value, low=float(least), high=float(most))
+    found = Estimate(direction * value, float(least), float(most)).from_sample()
+    return replace(undecided, status=REACHED, value=found.value, low=found.low, high=found.high)
 
 
 def _is_reliable(estimates: Paired) -> bool:

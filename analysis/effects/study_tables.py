@@ -188,7 +188,7 @@ def differences_view(table: EstimateTable, study: Study) -> pd.DataFrame:
     rows = []
     for point, other in pairs:
         for key in (HOLDS, ATTACKS, WAR):
-            estimate = table.between(key, point, other)
+            estimate = table.between(key, point, other).exported
             row = {"first": labels[point], "second": labels[other], "point": point, "other": other}
             row |= {"quantity": key, **estimate.columns("difference")}
             rows.append(row | {"likely_low": estimate.p05, "likely_high": estimate.p95})

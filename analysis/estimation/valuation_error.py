@@ -44,21 +44,28 @@ def with_valuation_error(
     first, repeated = statistic(arms), statistic([_repeated(arm) for arm in arms])
     change = repeated - first
     batches = arms[0].column(BATCH).astype(np.int64)
-    error = valuation_error(change.value + change.influence, batches)
+    found = widened(estimate, change.value + change.influence, batches, confidence)
+    return found.limited(*bounds)
+
+
+def widened(
+    estimate: Estimate, changes: Floats, batches: NDArray[np.int64], confidence: float = CONFIDENCE
+) -> Estimate:
+    """Return a mean with the error of the package values, given by how much each run changed in its repetition."""
+    error = _valuation_error(changes, batches)
     if error == 0:
         return estimate
     # The effects have a known mean of 0, so each batch is a degree of freedom.
     margin = t_quantile(len(np.unique(batches)) + 1, confidence) * error
-    widened = replace(
+    return replace(
         estimate,
         low=estimate.value - math.hypot(estimate.value - estimate.low, margin),
         high=estimate.value + math.hypot(estimate.high - estimate.value, margin),
         error=math.hypot(estimate.error, error),
     )
-    return widened.limited(*bounds)
 
 
-def valuation_error(changes: Floats, batches: NDArray[np.int64]) -> float:
+def _valuation_error(changes: Floats, batches: NDArray[np.int64]) -> float:
     """Return the root mean square of the batches' effects on a mean, given its change in each run.
 
     Only products of two different runs of a batch enter, so the noise of single runs does not inflate it. The mean

@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.estimates import CONFIDENCE
+from analysis.estimation.reported import ROUNDING_ERROR, is_same
 from analysis.formats.tables import Table
 from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, reportable, sobol_indices
 from analysis.sensitivity.morris import elementary, screening
@@ -28,6 +29,7 @@ WIDEST_INTERVAL = 0.5
 Wider intervals say little about indices that lie between 0 and 1.
 """
 IMPOSSIBLE = "A true index is never negative; an estimate below 0 is sampling error."
+SCREENING_MEASURES = ["mu", "mu_star", "strength"]
 MOST_SCREENED = 10
 """Number of top-ranked parameters that are listed even if their effect cannot be distinguished from noise."""
 
@@ -108,7 +110,11 @@ def main_quantity(table: pd.DataFrame) -> str:
 def sensitivity_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
     """Return the rows of the table ``sensitivity``: one per quantity, grid value and parameter, ordered by rank."""
     tables = {(each.quantity, grid_text(each.at)): each.table for each in results}
-    return pd.concat(tables, names=["outcome", "at"]).reset_index()
+    table = pd.concat(tables, names=["outcome", "at"]).reset_index()
+    for name in table.columns.intersection(SCREENING_MEASURES):  # `reportable` does this for Sobol' indices
+        limits = [f"{name}_low", f"{name}_high"]
+        table.loc[[is_same(*ends, ROUNDING_ERROR) for ends in table[limits].to_numpy()], limits] = np.nan
+    return table
 
 
 def interactions_table(results: Sequence[Sensitivity]) -> pd.DataFrame:

@@ -176,18 +176,7 @@ def band_rows(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> 
     """
     rows = table.loc[table["outcome"] == outcome].reset_index(drop=True)
     bands = [spread(each.quantity(EFFECT)[each.draws]) for each in outputs]
-    spreads = [
-        {"band_low": band.outer_low, "band_median": band.median, "band_high": band.outer_high}
-        | {
-            "spread": band.deviation,
-            "raw_low": band.raw_low,
-            "raw_high": band.raw_high,
-            "noise_share": band.noise,
-        }
-        | {"mean_of_draws": band.mean.value, "mean_low": band.mean.low, "mean_high": band.mean.high}
-        | {"draws": band.draws}
-        for band in bands
-    ]
+    spreads = [*map(_spread_cells, bands)]
     names = [
         "framework",
         *(place_columns(rows) or ("parameter", "value")),
@@ -197,3 +186,23 @@ def band_rows(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> 
         "high",
     ]
     return pd.concat([rows[names], pd.DataFrame(spreads), rows["runs"]], axis=1)
+
+
+def _spread_cells(band: Spread) -> dict[str, float]:
+    """Return the columns of `band_rows` that describe the draws. If these are all alike, they have no intervals."""
+    outer = Estimate(band.median, band.outer_low, band.outer_high).from_sample()
+    raw = Estimate(low=band.raw_low, high=band.raw_high).from_sample()
+    mean = band.mean.from_sample()
+    return {
+        "band_low": outer.low,
+        "band_median": outer.value,
+        "band_high": outer.high,
+        "spread": band.deviation,
+        "raw_low": raw.low,
+        "raw_high": raw.high,
+        "noise_share": band.noise,
+        "mean_of_draws": mean.value,
+        "mean_low": mean.low,
+        "mean_high": mean.high,
+        "draws": band.draws,
+    }

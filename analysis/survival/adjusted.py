@@ -32,6 +32,7 @@ from analysis.estimation.estimates import (
 from analysis.estimation.even_spread import error_factor
 from analysis.estimation.quantities import HOLDS, LASTS, QUANTITIES, WAR_BY
 from analysis.estimation.quantity_estimates import estimate
+from analysis.estimation.reported import is_same
 from analysis.estimation.residuals import YEAR_RESIDUAL
 
 CAUSES = ("collapse", "abrogation", DIRECT_WAR)
@@ -88,7 +89,7 @@ def adjusted_curves(arm: Arm, days: Floats) -> dict[str, Band]:
         for name, key, day in anchors:
             found, place = estimate(QUANTITIES[key], arm), np.searchsorted(days, day)
             share, low, high = bands[name]
-            if math.isclose(share[place], found.value, abs_tol=1e-9):
+            if math.isclose(share[place], found.value, abs_tol=1e-9) and not is_same(found.low, found.high):
                 low[place], high[place] = found.low, found.high
     if too_few_blocks(blocks):
         return {name: (share, share * math.nan, share * math.nan) for name, (share, _, _) in bands.items()}

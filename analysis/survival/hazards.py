@@ -22,7 +22,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.arms import blocks_of
-from analysis.estimation.estimates import CONFIDENCE, Blocks, Floats, too_few_blocks
+from analysis.estimation.estimates import CONFIDENCE, SEEN, Blocks, Floats, too_few_blocks
 from analysis.survival.curves import CAUSES
 from environment.errors import BadInput
 
@@ -120,7 +120,8 @@ def hazard_ratios(
         The columns ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and
         ``p_proportional``, which tests proportional hazards. An arm without such an ending has a ratio of 0 and an
         exact Poisson upper limit. One whose runs equal the reference's has a ratio of 1 and no interval. The ratio is
-        NaN if the reference has no such ending, or if the fit has no maximum or does not converge.
+        NaN if the reference has no such ending, or if the fit has no maximum or does not converge. A fitted ratio has
+        no interval if an arm has fewer than `SEEN` endings.
     """
     data = survival_records(runs, arms, cause, kind, horizon)
     counts = np.bincount(data.arm[data.ended], minlength=len(arms))
@@ -137,7 +138,8 @@ def hazard_ratios(
             nothing = fitted[k]
         elif not counts[k] and _ends_beside(data, 0, k):
             nothing |= {"ratio": 0.0, "low": 0.0, "high": _upper_limit(data, k)}
-        if too_few_blocks(data.blocks):
+        has_few_endings = k in fitted and min(counts[0], counts[k]) < SEEN
+        if has_few_endings or too_few_blocks(data.blocks):
             nothing |= dict.fromkeys(("low", "high", "p", "p_proportional"), math.nan)
         rows.append(
             row

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from agents.talks.verdicts import Verdict
 from analysis.answers.answer import USUAL_LIMITS, Answer
 from analysis.answers.result import EstimateRow, Result
-from analysis.estimation.estimates import Estimate, proportion
+from analysis.estimation.estimates import Estimate
 from analysis.figures.case_rows import Case
 from analysis.figures.colours import BLACK, Colour
 from analysis.wording.notes import Note, Rank
@@ -211,12 +211,11 @@ class PackageResults(Result):
         return f"{share} ({name}{interval})" if interval else share
 
     def _chance_of_signing(self, side: str) -> str:
-        """Return a side's chance with the wider margin of Wilson's interval. A firm red line leaves no doubt."""
+        """Return a side's chance with the wider margin of its interval. A firm red line leaves no doubt."""
         chance = self.acceptance[side]
         if self.refusals[side]:
             return format_percent(chance.value)
-        wilson = proportion(chance.value * chance.runs, chance.runs)
-        margin = max(wilson.value - wilson.low, wilson.high - wilson.value)
+        margin = max(chance.value - chance.low, chance.high - chance.value)
         return f"{format_percent(chance.value)} ±{format_points(margin)}"
 
     def _texts(self) -> dict[str, str]:

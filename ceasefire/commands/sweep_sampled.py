@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 def band_line(row: Mapping[Any, Any]) -> str:
     """Return a sentence on how the effect varies between sampled parameter sets, from a row of over-sample.csv."""
     at = f"{row['parameter']} {row['value']}: " if row["value"] != "" else ""
-    if row["band_low"] == row["band_high"] and math.isnan(row["noise_share"]):
+    if row["spread"] == 0 and math.isnan(row["noise_share"]):
         return (
             f"{at}nothing varies between the draws: the effect is {row['band_median']:.2f} at each of them."
         )

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 
 import pytest
 
 from agents.talks.verdicts import Verdict
+from analysis.estimation.estimates import proportion
 from analysis.estimation.reported import Estimate
 from analysis.talks.package import PackageResults
 from ceasefire import BadInput, evaluate_package
@@ -91,7 +93,7 @@ def test_an_answer_names_only_the_intervals_that_it_has_and_none_of_zero_width(s
     result = PackageResults(
         package=package_words(0),
         verdicts={side: Verdict(side, True, None, False, ()) for side in sides},
-        acceptance=dict.fromkeys(sides, Estimate(1.0, error=0.0, runs=12)),
+        acceptance=dict.fromkeys(sides, replace(proportion(12, 12), runs=12)),
         refusals=dict.fromkeys(sides, ()),
         vetoes=[],
         survival=survival,

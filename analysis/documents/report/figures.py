@@ -54,10 +54,7 @@ def _chart_note(data: ReportContext, opening: str = "") -> str:
 
 
 def _talks(data: ReportContext) -> Drawing:
-    caption = (
-        "A party accepts a package of terms if it prefers the package to continued war. Package values are simulated "
-        "once per design point, and the intervals omit their error."
-    )
+    caption = "A party accepts a package of terms if it prefers the package to continued war."
     files = zone_figure(talks_experiment(data.study, data.runs, len(data.failures)))
     return Drawing("zone", data.caption(caption), files)
 

@@ -110,7 +110,8 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     table = concluded.tables["sensitivity"]
     fall = table[table["outcome"] == "fall"].set_index("parameter")
     assert fall.loc["reliability", "strength"] == pytest.approx(8, rel=0.1)  # 10 x 0.8
-    assert fall.loc["cohesion.fatigue", "strength_low"] == 0
+    assert fall.loc["cohesion.fatigue", "strength"] == 0
+    assert np.isnan(fall.loc["cohesion.fatigue", "strength_low"])
     points = pd.DataFrame(read_points(tmp_path / "m"))
     (found,) = outputs(load(tmp_path / "m"), points, concluded.study.grid(), list(KEYS), "violence")
     assert not found.war.any(), "no run of this toy ends in a direct war"
@@ -322,7 +323,15 @@ def test_equal_effects_of_all_draws_are_reported():
     def line(effects: np.ndarray) -> str:
         found = spread(effects)
         band = {"band_low": found.low, "band_median": found.median, "band_high": found.high}
-        return band_line({"parameter": "reliability", "value": 0.0, "noise_share": found.noise, **band})
+        return band_line(
+            {
+                "parameter": "reliability",
+                "value": 0.0,
+                "noise_share": found.noise,
+                "spread": found.deviation,
+                **band,
+            }
+        )
 
     assert "nothing varies between the draws: the effect is 0.00" in line(np.zeros((5, 4)))
     assert "nan" not in line(np.full((5, 4), np.nan))

@@ -54,11 +54,13 @@ def test_a_hazard_ratio_from_a_few_runs_is_missing_or_one_that_they_can_support(
     for size in random.integers(2, 12, 120):
         runs = two_arms(few_days(random, size), few_days(random, size))
         rows.append(hazard_ratios(runs, ["reference", "other"]))
-    table = pd.concat(rows)
+    table = pd.concat(rows, ignore_index=True)
     fitted = table[table["ratio"].notna() & (table["ended"] > 0)]
     assert 20 < len(fitted) < len(table) - 20
     assert fitted["ratio"].between(1e-3, 1e3).all()
     assert not (table["high"] < 1.01 * table["low"]).any()
+    has_few_endings = fitted[["ended", "ended_reference"]].min(axis=1) < 5
+    assert fitted["low"][has_few_endings].isna().all() and fitted["low"][~has_few_endings].notna().any()
     assert not np.isinf(table["high"]).any()
 
 
