@@ -179,7 +179,7 @@ def came_over_due(settings, seeds, count):
     ],
 )
 def test_steady_partners_deliver_what_is_due_within_5_per_cent(settings, count):
-    """The standard error is 0.02 with 500 runs. Judging every call as the reference case is off by about 0.3."""
+    """The standard error is below 0.02. Version 13, which judges every call as the reference case, gives 0.8."""
     assert came_over_due(STEADY | settings, range(101, 106), count) == pytest.approx(1.0, abs=0.05)
 
 

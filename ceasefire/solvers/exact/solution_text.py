@@ -146,6 +146,7 @@ def as_text(solved: SolvedFramework) -> str:
         f"{counted(joint.points, 'value')} of an opportunity, one violation at a time; {joint.size:,} states, "
         f"{solution.result.ticks} rounds of value iteration",
         f"  probability that a substantial force arrives in time: {odds}; the states decide together",
+        "  learning is switched off: Russia knows the partners' reliability",
         f"  discount rate {solution.rate:g} per year; a collapse pays {p.payoff_collapse:g} times the opportunity's "
         f"value, and direct war {p.payoff_direct_war:g}",
         "  no renunciation, no unauthorised fire and no false attribution",

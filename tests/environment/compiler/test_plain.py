@@ -11,6 +11,7 @@ import pytest
 from environment.engine.compiler.plain import Whole, divide, seen
 from tests.support import faults
 from tests.support.command_line import python
+from tests.support.configurations import FIRST_OF_14
 
 TRANSCRIPTS = """
 import sys
@@ -76,6 +77,8 @@ COVERING = (
     1368,
     3640,
     5551,  # a reputation that an announcement revises
+    FIRST_OF_14 + 292,  # a foreseen US signature, and doubt about a breach
+    FIRST_OF_14 + 556,
 )
 """Configurations that together call every other compiled function. Add one if a new function is not reached."""
 
