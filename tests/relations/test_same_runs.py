@@ -161,7 +161,9 @@ SAME = {
     "signature_day equals days after a signature": both(
         {"signature_day": 90}, {"framework.entry.condition": "signature", "framework.entry.days": 90}
     ),
-    "army scales the rate of halting": both({"army": 600_000}, {"scale.halting.by_ukraine": 0.86}),
+    "army scales the rate of halting": both(
+        {"army": 600_000}, {"scale.halting.by_ukraine": 0.86}, {"army_exponent": 0}
+    ),
     "army_exponent equals war_denial": both(
         {"army_exponent": 1}, {"war_denial": 1 - 0.882353}, {"army": 1_000_000}
     ),
