@@ -305,7 +305,7 @@ def test_the_log_follows_the_protocol_and_matches_the_outcomes(seed):
 @pytest.mark.slow
 def test_the_random_scenarios_reach_every_part_of_the_protocol():
     seen: set[int] = set()
-    for seed in (*SEEDS, 76):  # the last one ends in a war that partners answer
+    for seed in (*SEEDS, 94):  # the last one ends in a war that partners answer
         seen |= {row.event for row in random_run(seed).rows}
     rare = {Event.RELAPSE}  # needs a recommitment first
     talks = {

@@ -403,7 +403,7 @@ def test_a_record_includes_the_files_that_it_was_played_with(tmp_path: Path) -> 
     [
         ({"format": "other"}, "a game as saved"),
         ({"model_version": SEMANTICS - 1}, "only the model version that recorded"),
-        ({"version": records.VERSION + 1}, "needs a later release"),
+        ({"version": max(records.MODELS) + 1}, "needs a later release"),
         ({"version": 1}, "only the model version that recorded"),
         ({"version": 1, "model_version": 9}, "choice|checksum"),
         ({"orders": [{"seat": "russia"}]}, "damaged"),

@@ -197,7 +197,7 @@ def test_workers_wait_for_the_process_that_compiles(tmp_path):
 def test_precompiled_decisions_need_no_compilation_when_called_from_python():
     python(
         "-c",
-        "from experiments import warmup\n"
+        "from experiments.running import warmup\n"
         "warmup.compile_decisions()\n"
         "from numba.core import event\n"
         "from ceasefire import CeasefireModel\n"

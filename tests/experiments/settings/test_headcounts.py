@@ -141,7 +141,7 @@ def test_a_size_that_the_shell_has_split_is_refused_with_the_joined_number(words
 @pytest.mark.parametrize("setting", ["troops=10000 20000", "arrival_hours=18 144"])
 def test_whole_values_between_spaces_are_taken_for_a_list(setting):
     done = command("compare", "--set", *setting.split())
-    assert done.exit_code == 2 and f"--vary {setting.replace(' ', ',')}" in done.stderr
+    assert done.exit_code == 2 and "--vary KEY=VALUE,VALUE" in done.stderr
 
 
 def test_a_threshold_tries_round_sizes():

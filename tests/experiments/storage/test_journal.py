@@ -13,6 +13,7 @@ import platformdirs
 import pytest
 
 from analysis.documents.briefing import shipped
+from ceasefire.api import precomputed_briefings
 from ceasefire.commands import paper
 from ceasefire.page.article import answers, grid
 from ceasefire.publishing.paper.plan import PaperResults, load_plan
@@ -69,11 +70,11 @@ def test_a_stopped_briefing_resumes_and_gives_the_same_file(tmp_path, monkeypatc
     monkeypatch.setattr(in_memory, "processors", lambda: 1)
     tasks = calls_of(monkeypatch, in_memory, "run_shard", stop_at=4)
     with pytest.raises(KeyboardInterrupt):
-        shipped.main("none")
+        precomputed_briefings.main("none")
     stopped = len(tasks)
-    shipped.main("none")
+    precomputed_briefings.main("none")
     resumed, text = len(tasks), (tmp_path / "none.json").read_text("utf-8")
-    shipped.main("none")
+    precomputed_briefings.main("none")
     after_stop, anew = (
         sum(not task.earlier for task in part) for part in (tasks[stopped:resumed], tasks[resumed:])
     )

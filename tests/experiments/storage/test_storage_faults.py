@@ -15,6 +15,8 @@ from typing import Any
 
 import pytest
 
+from analysis.results import Results
+from analysis.storage.results_folder import open_unchecked
 from analysis.storage.stopping_rule import PrecisionRule
 from ceasefire.commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
@@ -548,11 +550,12 @@ def precise(width: float, runs: int = 3000) -> Any:
 
 @pytest.mark.slow
 def test_a_sweep_by_precision_stops_when_the_intervals_are_narrow(tmp_path):
-    study = precise(0.02)  # toys differ in the share that is left, so intervals are narrow at once
+    study = precise(0.02)  # every pair has the same effect, whose interval narrows as 1 / runs
     folder = sweep(tmp_path / "out", study=study, stop=PrecisionRule(study), simulate=constant_share)
     rows = load(folder, ["arm", "point", "baseline", "replication"])
     counts = rows.groupby(["arm", "baseline", "point"], dropna=False).size()
-    assert set(counts) == {200}
+    effects = Results.from_folder(open_unchecked(folder)).effects()
+    assert counts.max() <= 400 and (effects["high"] - effects["low"]).max() <= 0.02
     assert inspect_folder(folder).complete
 
 

@@ -248,7 +248,7 @@ def test_the_effects_have_a_row_for_each_point_and_outcome(copy):
     assert len(rows) == 4 * len(results.study.outcomes)
     assert set(rows["parameter"]) == {"reliability;stance"}
     assert list(rows["value"][:4]) == ["0;firm", "0;loose", "0.5;firm", "0.5;loose"]
-    assert rows["effect"][0] == rows["low"][0] == rows["high"][0] == 0
+    assert rows["low"][0] < rows["effect"][0] == 0 < rows["high"][0]  # equal runs leave some doubt
     assert rows["effect"][2] == pytest.approx(0.25)
 
 
