@@ -31,7 +31,7 @@ def test_scenarios_and_talks_have_the_digests_of_release_0_5_0():
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("key", [key for key in later_parameters(10) if key in defaults()])
+@pytest.mark.parametrize("key", [key for key in later_parameters(10) if key in schema()])
 def test_a_later_parameter_counts_in_the_digest_only_when_it_is_switched_on(key):
     off, spec = later_parameters(10)[key], schema()[key]
     on = next(value for value in spec.choices or (spec.max, spec.min) if value != off)

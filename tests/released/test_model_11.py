@@ -164,7 +164,8 @@ def test_a_what_if_extends_to_the_bytes_of_the_release_and_keeps_its_warning():
     for runs in (12, 16):  # the second call finds a folder that this release has rewritten
         results = ceasefire.compare(runs=runs, changes=TERM, out="europe", resume=True, **EUROPE)
     assert checksums("europe") == CHECKSUMS["europe"]
-    assert not Path("europe/quarantine").exists()
+    set_aside = {path.name for path in Path("europe/quarantine").iterdir()}
+    assert set_aside <= {"effect.csv", "headline.csv", "likely.json", "ukraine-acts.parquet"}  # now outdated
     for answer in (results, ceasefire.load("europe")):
         text = " ".join(repr(answer).split())
         assert "expires after 20 days?" in text
@@ -187,7 +188,8 @@ def test_a_job_array_is_finished_under_the_version_of_its_first_part():
 def test_a_folder_that_was_interrupted_before_its_first_shard_keeps_its_version():
     whole = ceasefire.Results("europe").runs
     interrupt("europe", shards=0)
-    assert ceasefire.compare(runs=8, out="europe", resume=True, **EUROPE).runs.equals(whole)
+    again = ceasefire.compare(runs=8, out="europe", resume=True, **EUROPE).runs
+    assert again[whole.columns].equals(whole)  # without a shard, it gains the outcomes that were added since
 
 
 @pytest.mark.slow
