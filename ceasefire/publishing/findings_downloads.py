@@ -99,7 +99,8 @@ def downloads_section(links: Mapping[str, str]) -> str:
     """Return the Markdown section that links to the CSV files. `links` gives each file's URL, by name."""
     tables = {name: f"[{name}]({link})" for name, link in sorted(links.items()) if name.endswith(".csv")}
     numbers = tables.pop("numbers.csv")
-    return "## Tables\n\n" + TEXTS["tables"].format(numbers=numbers, others=", ".join(tables.values()))
+    text = TEXTS["tables"].format(numbers=numbers, others=", ".join(tables.values()))
+    return f"## Tables\n\n{text}"
 
 
 def _violence_prevented(stored: Results) -> pd.DataFrame:

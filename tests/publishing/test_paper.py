@@ -129,9 +129,8 @@ def simulate_studies(folder, names):
         patched.setattr(sweep, "run_rounds", run_here)
         for name in names:
             each = plan.studies[name]
-            source = SOURCES / each.study if each.study.endswith(".toml") else each.study
             arms = NESTED if "--split" in PaperResults(plan, folder).command(name) else None
-            study = override(load_study(source), "test", arms=arms)
+            study = override(each.load(), "test", arms=arms)
             sweep.run_sweep(study, folder / name, runs=RUNS, progress=False)
             mark_finished(folder / name)
             store_answers(PaperResults(plan, folder), name, workers=1)
@@ -876,7 +875,7 @@ def main_study(tmp_path_factory):
 @pytest.fixture(scope="session")
 def reliability(main_study):
     """Return the reliability study wrapped in the released class `StudyRuns`."""
-    return paper_plan.read_study("reliability", main_study.folder("reliability"), [*SELECTIONS])
+    return open_study(main_study.folder("reliability"), [*SELECTIONS])
 
 
 def test_damaged_and_unfinished_studies_are_refused(main_study, tmp_path):
