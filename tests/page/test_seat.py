@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from ceasefire.game.core import Game
-from ceasefire.game.records import VERSION
+from ceasefire.game.records import MODELS, VERSION
 from ceasefire.page.document import DATA
 from ceasefire.page.tools import seat, seat_screens
 from environment.errors import BadInput
@@ -110,7 +110,7 @@ def test_the_precomputed_crisis_is_complete_and_is_that_of_the_model() -> None:
     [
         ({"seat": "nobody"}, "coalition state"),
         ({"choices": "comply"}, "a list"),
-        ({"game_version": VERSION + 1}, "needs a later release"),
+        ({"game_version": max(MODELS) + 1}, "needs a later release"),
         ({"orders": {"0": "force"}}, "model or comply"),
         ({"orders": {"2": "comply"}}, "decisions from 0 to 1"),
         ({"choices": ["force"]}, "comply"),

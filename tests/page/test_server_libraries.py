@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import uvicorn
@@ -25,7 +26,8 @@ def test_an_ipv6_host_header_is_understood(host, status):
         "headers": [(b"host", host)],
         "server": ("::1", 8765),
     }
-    asyncio.run(Gate(PlainTextResponse("ok"), AccessRules())(request, None, send))
+    with ThreadPoolExecutor(1) as thread:  # after a browser test, the main thread has an event loop
+        thread.submit(asyncio.run, Gate(PlainTextResponse("ok"), AccessRules())(request, None, send)).result()
     assert sent[0]["status"] == status
 
 

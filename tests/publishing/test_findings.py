@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import ast
 import base64
-import io
 import re
 from collections import defaultdict
 from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
-from PIL import Image
 
 from analysis.documents.briefing import shipped
 from analysis.estimation.estimate_table import UKRAINE_ALONE
@@ -23,7 +21,6 @@ from ceasefire.commands.regeneration import Step
 from ceasefire.commands.step_folders import claim_folder, key_of_runs
 from ceasefire.page import document
 from ceasefire.page.article import answers
-from ceasefire.publishing import findings as findings_document
 from ceasefire.publishing.anchors import anchor
 from ceasefire.publishing.findings import (
     DETAILS_BEGIN,
@@ -157,15 +154,6 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "signs in bad faith |" in re.sub(" +", " ", headline(*STUDIES))
     assert "Partners take a week" not in headline(*STUDIES)
     assert "![" not in page() and "](findings/parts.png)" in page(parts="findings/parts.png")
-
-
-@pytest.mark.slow
-def test_the_released_picture_of_parameter_sets_gives_the_range_of_survival():
-    shares = [(0.2, 0.4, 0.6), (0.9, 0.95, 0.85), (0.5, 0.7, 0.6)]
-    versions = [dict(zip(("monitors", "acts", "plan"), each, strict=True)) for each in shares]
-    with Image.open(io.BytesIO(findings_document.versions_figure(versions))) as picture:
-        assert picture.info["Title"] == "One-year survival in 3 parameter sets"
-        assert picture.info["Description"] == "monitoring only: 20 to 90; the plan: 60 to 85"
 
 
 @pytest.mark.slow

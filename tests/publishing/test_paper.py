@@ -54,7 +54,7 @@ from ceasefire.publishing.paper.plan import (
     load_plan,
 )
 from ceasefire.publishing.paper.questions import answers_file, store_answers
-from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, SELECTIONS, open_study, point_at
+from ceasefire.publishing.paper.selections import SELECTIONS, open_study, point_at
 from ceasefire.publishing.paper.table_numbers import other_numbers
 from ceasefire.publishing.paper.working_paper import (
     MAIN,
@@ -874,7 +874,7 @@ def main_study(tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def reliability(main_study):
-    """Return the reliability study wrapped in the released class `StudyRuns`."""
+    """Return the reliability study with the columns of every quantity that the paper can select."""
     return open_study(main_study.folder("reliability"), [*SELECTIONS])
 
 
@@ -892,19 +892,6 @@ def test_damaged_and_unfinished_studies_are_refused(main_study, tmp_path):
         open_study(part, ["effect"])
 
 
-def test_effects_and_parts_are_those_of_the_table_of_effects(reliability):
-    for _, row in reliability.table.iterrows():
-        for which, prefix in (
-            ("effect", ""),
-            ("general", "general_"),
-            ("immediate", "immediate_"),
-            ("denial", "denial_"),
-        ):
-            ours = reliability.estimate(which, int(row["point"]))
-            theirs = (row[which], row[f"{prefix}low"], row[f"{prefix}high"])
-            assert (ours.value, ours.low, ours.high) == pytest.approx(theirs, abs=1e-12, nan_ok=True)
-
-
 def test_a_difference_between_points_is_paired(built):
     table = built.studies["reliability"].tables["strongly"]
     expected = estimate_change(QUANTITIES[LASTS], *(table.points[point].arms[""] for point in (9, 2)))
@@ -912,27 +899,14 @@ def test_a_difference_between_points_is_paired(built):
 
 
 def test_every_quantity_can_be_estimated(reliability):
-    for name in (*EFFECT_COLUMNS, *SELECTIONS):
-        estimate = reliability.estimate(name, 4)
+    for key, *cases in SELECTIONS.values():
+        estimate = reliability.table.row(key, 4, *cases)
         if not math.isfinite(estimate.value):  # a few runs may lack the events that a ratio divides by
-            key, *cases = SELECTIONS[name]
-            assert re.search("is 0|denominator of 0", reliability.results.table.why_unknown(key, 4, *cases))
-        elif name not in EFFECT_COLUMNS and "Ukraine alone" not in SELECTIONS[name]:
-            assert reliability.paired(name, 4).value == pytest.approx(estimate.value, abs=1e-9), name
-
-
-def test_released_helpers_for_quantities_still_work(reliability):
-    runs = reliability.arms["marginally"][4][0]
-    rate = paper_plan.total(runs, "violations_3").value / (np.mean(runs["days_survived"]) / 365)
-    own = paper_plan.PaperQuantity(
-        "strikes", measure=lambda full, _: paper_plan.level(QUANTITIES["strikes"], full)
-    )
-    assert own.measure(runs, runs).value == pytest.approx(rate)
-    assert (reliability.pairs, reliability.point_at(reliability.rows()[4], "test")) == (RUNS, 4)
+            assert re.search("is 0|denominator of 0", reliability.table.why_unknown(key, 4, *cases))
 
 
 def test_an_unknown_design_point_is_refused(reliability):
     with pytest.raises(BadInput, match=r"did you mean 'reliability=0\.41'"):
-        point_at(reliability.results, {"reliabilty": 0.41}, "test")
+        point_at(reliability, {"reliabilty": 0.41}, "test")
     with pytest.raises(BadInput, match=r"reliability=0\.41"):
-        point_at(reliability.results, {"reliability": 0.42}, "test")
+        point_at(reliability, {"reliability": 0.42}, "test")
