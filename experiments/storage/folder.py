@@ -41,7 +41,6 @@ from experiments.storage.lock import (
     is_locked,
     lease_is_ours,
 )
-from experiments.storage.old_formats import origin_of
 from experiments.storage.quarantine import rescue
 
 if TYPE_CHECKING:
@@ -127,6 +126,8 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
     if not is_ours(folder):
         raise BadInput("--out", str(folder), allowed + " (this one holds other files; nothing was written)")
     if not resume:
+        from experiments.storage.old_formats import origin_of  # slow, and the web app starts without it
+
         provenance = read_provenance(folder)
         advice = (
             "; --resume continues it" if provenance is None or origin_of(provenance).is_repeatable else ""

@@ -117,13 +117,22 @@ def test_all_prints_every_note_in_full(tmp_path, unrendered):
     assert ADJUSTED in " ".join(printed(*words, "--all").split())
 
 
+def empty_results_folder(place):
+    place.mkdir(parents=True)
+    (place / "ledger").touch()
+    return place
+
+
 @pytest.mark.parametrize(
     ("place", "options"),
     [("results/plan", []), ("mine", ["--results", "."]), ("my runs/plan", ["--results", "my runs"])],
 )
-def test_the_last_line_gives_the_command_that_shows_the_folder_in_a_browser(place, options, capsys):
+def test_the_last_line_gives_the_command_that_shows_the_folder_in_a_browser(
+    place, options, capsys, tmp_path, monkeypatch
+):
+    monkeypatch.chdir(tmp_path)
     results = with_outcomes({"parameters": {"arrival_hours": [18, 72]}}, lambda x: (0.7, 1, 0.05))
-    print_place(Path(place), results, everything=False)
+    print_place(empty_results_folder(Path(place)), results, everything=False)
     last_line = capsys.readouterr().out.splitlines()[-1]
     assert shlex.split(last_line.partition("run: ")[2]) == ["ceasefire", "app", *options]
 
@@ -134,7 +143,7 @@ def test_the_last_lines_offer_why_if_outcomes_disagree(violence, tmp_path, capsy
     results = with_outcomes(
         design, lambda x: (0.8, 1, violence) if x["arrival_hours"] == 72 else (0.7, 1, 0.05)
     )
-    print_place(tmp_path / "my runs", results, everything=False)
+    print_place(empty_results_folder(tmp_path / "my runs"), results, everything=False)
     offered = [line for line in capsys.readouterr().out.splitlines() if "--why" in line]
     assert len(offered) == (violence > 0.05)
     assert all(

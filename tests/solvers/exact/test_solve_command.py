@@ -12,7 +12,7 @@ from agents.reasoning.policy import load
 from ceasefire.solvers.exact import pipeline
 from ceasefire.solvers.exact.result import COMPARISON
 from environment.frameworks.framework import DATA
-from experiments.storage.export_folder import export_to
+from experiments.storage.export_folder import ExportKind, export_to
 from tests.support.command_line import ceasefire
 
 SMALL = (
@@ -46,7 +46,9 @@ def test_interrupted_solve_keeps_finished_frameworks(tmp_path, monkeypatch):
 
     monkeypatch.setattr(pipeline, "solve_framework", stopped)
     export_to(tmp_path, {"figures/exploitability.svg": "outdated"}, kind=COMPARISON)
-    export_to(tmp_path, dict.fromkeys(["observe-only.npz", "observe-only-game.efg", "ad-hoc.npz"], "1.3.0"))
+    for name in ("observe-only", "ad-hoc"):
+        files = dict.fromkeys([f"{name}.npz", f"{name}-game.efg"], "earlier")
+        export_to(tmp_path, files, kind=ExportKind(f"solution of {name}"))
     done = invoke("--framework", "observe-only", "--framework", "article-5", "--out", str(tmp_path))
     assert done.exit_code == 130
     assert not (tmp_path / "figures/exploitability.svg").exists()
