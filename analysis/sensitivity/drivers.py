@@ -113,7 +113,8 @@ def sensitivity_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
     table = pd.concat(tables, names=["outcome", "at"]).reset_index()
     for name in table.columns.intersection(SCREENING_MEASURES):  # `reportable` does this for Sobol' indices
         limits = [f"{name}_low", f"{name}_high"]
-        table.loc[[is_same(*ends, ROUNDING_ERROR) for ends in table[limits].to_numpy()], limits] = np.nan
+        are_same = [is_same(low, high, ROUNDING_ERROR) for low, high in table[limits].to_numpy()]
+        table.loc[np.array(are_same), limits] = np.nan
     return table
 
 
