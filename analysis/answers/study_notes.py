@@ -209,6 +209,10 @@ class StudyNotes(StudyFacts):
             faith = GOOD_FAITH
         return [faith, NO_FORECAST]
 
+    def assumption_note(self) -> Note:
+        """Return the `assumptions` as one note."""
+        return Note(" ".join(note.brief for note in self.assumptions), Rank.STANDING)
+
     @property
     def _incentive_moves_renunciations(self) -> bool:
         """Whether setting Russia's incentive also shifts other calibrated parameters, as in model version 10.

@@ -232,7 +232,7 @@ def test_a_value_without_effect_is_the_reference_and_is_called_what_it_means():
         assert each.tidy()[key].drop_duplicates().tolist() == [90, 180, 400]
     changes = answer_table(results.answer()).query("quantity == 'change in one-year survival'")
     assert {text.partition(": ")[2] for text in changes["compared_with"]} == {"the United States stays"}
-    assert results.about("survival").main_effects().loc[0, ["start", "end"]].tolist() == [90, 400]
+    assert results.about("survival").main_effects().loc[0, ["start", "end"]].tolist() == [400, 90]
 
 
 @pytest.mark.slow

@@ -587,7 +587,7 @@ def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     made = shipped.load(name)
     assert made is not None, again
     data = json.loads((shipped.FOLDER / f"{name}.json").read_text("utf-8"))
-    assert data["key"]["scenarios"] == shipped.scenarios_digest(made.measured.study), again
+    assert not shipped.why_outdated(name), again
     texts = str(with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers))
     assert len(made.answers) == 5 and "unknown number" not in texts and "[[" not in texts
     assert not re.search("(?<![Tt]hese runs )cannot tell|cannot be estimated|to tell|not estimated", texts)

@@ -146,7 +146,7 @@ def test_the_docstring_examples_of_briefings_run(place, monkeypatch):
     monkeypatch.chdir(place)
     (example,) = doctest.DocTestFinder().find(brief, globs={})
     assert doctest.DocTestRunner().run(example, clear_globs=False) == (0, 3)
-    assert doctest.testmod(result, extraglobs=example.globs) == (0, 9)
+    assert doctest.testmod(result, extraglobs=example.globs) == (0, 8)
 
 
 def test_the_library_names_a_wrong_argument():

@@ -331,8 +331,8 @@ def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder, numb
         "100%",
     ]
     acts, added = numbers["little.gain-holds_ukraine_acts.0"], numbers["little.gain-holds_added.1"]
-    assert acts.value == numbers["little.holds.0"].value
-    assert added.value == pytest.approx(numbers["little.holds.1"].value - acts.value, abs=1e-8)
+    assert acts.value == numbers["little.holds.marginally.0"].value
+    assert added.value == pytest.approx(numbers["little.holds.marginally.1"].value - acts.value, abs=1e-8)
     assert b"Ukraine alone" in (folder / "report" / "figures" / "estimates.svg").read_bytes()
 
 

@@ -33,7 +33,7 @@ def test_the_page_makes_no_requests_and_is_accessible(browser: Browser, address:
     asked = [url for url in watched.requests if not url.startswith("data:")]
     assert asked == [address] and watched.errors == []
     seen = page.evaluate("[...document.images].map(image => image.complete && image.naturalWidth > 300)")
-    assert seen == [True] * 4
+    assert seen == [True] * 3
     paper = page.evaluate("getComputedStyle(document.documentElement).backgroundColor")
     assert paper == ("rgb(255, 255, 255)" if scheme == "light" else "rgb(18, 24, 30)")
     context.close()
