@@ -230,9 +230,9 @@ def test_failed_runs_are_reported_and_too_many_give_one_error(folder, monkeypatc
         monkeypatch.setattr("analysis.storage.results_folder.ResultsFolder.load", read)
 
     failing(38)
-    assert "2 runs failed" in invoke(str(folder)).output
+    assert "leave out 2 failed runs" in invoke(str(folder)).output
     failing(0)
-    assert "40 runs failed" in invoke(str(folder)).output
+    assert "leave out 40 failed runs" in invoke(str(folder)).output
     done = invoke(str(folder), "--section", "contrasts")
     assert done.exit_code == 1 and "40 of" in done.output and "no replication is complete" in done.output
 
