@@ -193,12 +193,12 @@ def test_a_pickled_result_finds_a_folder_that_moved_with_its_project(monkeypatch
     assert pickle.loads(pickled).runs["violence"].equals(right["violence"])
 
 
-@pytest.mark.parametrize("name", ["gains", "without_partners"])
-def test_the_further_runs_of_model_version_7_are_not_dropped_silently(name):
+def test_the_further_runs_of_model_version_7_are_not_dropped_silently():
     archive = Path(__file__).parents[1] / "released" / "results" / "semantics-7.tar.xz"
     shutil.unpack_archive(archive, ".", filter="data")
     result = ceasefire.load("semantics-7")
     assert len(result.core_runs)
     shutil.rmtree("semantics-7")
+    assert len(result.without_partners)  # they were read on opening
     with pytest.raises(CeasefireError, match=CHANGED):
-        getattr(result, name)
+        result.source.means_of_other_runs()
