@@ -168,6 +168,8 @@ class Kind:
             return Number(
                 values[0], unit, np.std(_has_option(quantity, cases[0]) - start), identity, is_change
             )
+        if is_change and arms:  # a baseline's runs are equal, so its interval only allows for unseen events
+            return Number(values[0], unit, None, identity, is_change)
         return Number.over_luck(values, unit, identity, is_change)
 
     def _starts(self, case, start):
