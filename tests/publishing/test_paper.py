@@ -321,7 +321,7 @@ def test_results_of_other_commands_are_read(built):
 
 def test_the_result_with_all_assumptions_varied_stands_beside_the_calibrated_one(built):
     assert "10 points on average (90% interval −4 to 53)" in built.text("whole")
-    assert "1.1% (0.0 to 4.1) per year." in built.text("whole")
+    assert "yearly risk of direct war is 1.1% (0.0 to 4.1)." in built.text("whole")
     assert "under some they do harm" in built.text("whole-lead")
     assert built.numbers["all-assumptions.renounced-day"].value == 14
     assert (
@@ -579,9 +579,7 @@ def test_findings_all_with_few_runs_leaves_out_the_results_that_are_no_sweeps(ho
     for name in load_plan().studies:
         shutil.copytree(home / name, results / name)
     monkeypatch.setattr(findings, "remaining_steps", lambda *_: [])
-    monkeypatch.setattr(
-        findings, "step_files", lambda folders, name, key: {f"{name}.csv": folders.file(name).read_bytes()}
-    )
+    monkeypatch.setattr(findings, "step_files", lambda folders, name, key: {f"{name}.csv": b""})
     monkeypatch.setattr(findings, "build_paper", build)
     with pytest.raises(Built) as built:
         findings.findings_command(None, None, str(results), True, RUNS, 1, 1)
@@ -663,7 +661,7 @@ def small_sweep(results, stored):
     study = load_study(source)
     assert study.runs == results.runs_of(stored)
     if study.sample:
-        smaller = {"sample": study.sample.model_copy(update={"size": 4}), "days": 90.0}
+        smaller = {"sample": study.sample.model_copy(update={"size": 4}), "days": 180.0}
     else:
         settings = {"talks.on_the_table": "line army", "talks.hypotheses": 8, "worth.runs": 8}
         smaller = {"settings": study.settings | settings}

@@ -48,7 +48,6 @@ from experiments.settings.scenario import UKRAINE_ACTS
 BY_POINT: Mapping[str, Any] = tomllib.loads((SOURCES / "tables.toml").read_text("utf-8"))
 PLAIN = (*EFFECT_COLUMNS, "attacks")
 """Quantities that are not printed in per cent."""
-"""The number of parameters listed in the table of sensitivity indices."""
 DIMENSIONLESS_UNITS = ("share", "ratio", "rate ratio", "shape")
 """Dimensionless units, which are not printed."""
 MET = {"inside": "met", "touches": "touched", "outside": "missed", NOT_COMPARED: NOT_COMPARED}
