@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import reduce
 from typing import TYPE_CHECKING, Any
@@ -12,6 +12,7 @@ import numpy as np
 from analysis.estimation.reported import CONFIDENCE
 from experiments.uncertainty.parameter_sets import BLOCK
 from experiments.uncertainty.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.versioning.identity import SHORT
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -60,6 +61,13 @@ class Arm:
         import pandas as pd
 
         return self.runs if isinstance(self.runs, pd.DataFrame) else pd.DataFrame(self.runs)
+
+    @property
+    def scenario(self) -> Hashable:
+        """A key that arms share if they simulate the same scenario, even in different folders."""
+        if "scenario" not in self.runs or not len(self):
+            return id(self.runs)
+        return str(next(iter(self.runs["scenario"])))[:SHORT]
 
     @property
     def blocks(self) -> Blocks:

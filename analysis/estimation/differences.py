@@ -35,7 +35,6 @@ from analysis.estimation.reported import (
     is_same,
 )
 from analysis.estimation.valuation_error import with_valuation_error
-from experiments.versioning.identity import SHORT
 
 NOISY_DIVISOR = 0.1
 """The relative error of a divisor above which the delta method is not trusted alone."""
@@ -213,8 +212,4 @@ def _typical_event(quantity: Quantity, arms: Sequence[Arm]) -> float:
 
 def _scenarios(quantity: Quantity, arms: Sequence[Arm]) -> Counter[Hashable]:
     """Count the arms by the digest of their scenario, leaving out those in which the quantity must be 0."""
-    return Counter(
-        str(next(iter(arm.runs["scenario"])))[:SHORT] if "scenario" in arm.runs else id(arm.runs)
-        for arm in arms
-        if not quantity.is_ruled_out(arm)
-    )
+    return Counter(arm.scenario for arm in arms if not quantity.is_ruled_out(arm))

@@ -130,7 +130,6 @@ def test_a_probability_that_no_decision_calls_gives_a_warning(recwarn):
         (lambda model, state: model.agents.remove(state), "call its agent's remove"),
         (lambda model, state: State.create_agents(model, 2, state.index), "coalition=YourClass"),
         (lambda model, state: Russia(model), "russia=YourClass"),
-        (lambda model, state: setattr(state, "will", 1), "override the agent's decisions"),
     ],
 )
 def test_a_habit_from_mesa_that_changes_nothing_names_the_route_that_does(habit, advice):
@@ -140,6 +139,13 @@ def test_a_habit_from_mesa_that_changes_nothing_names_the_route_that_does(habit,
         habit(model, britain)
         model.run()
     assert (britain.strength, britain.will) == (40, 0.85)
+
+
+def test_assigning_a_field_that_the_loop_ignores_is_refused():
+    britain = CeasefireModel(days=2).parties.responders[0]
+    with pytest.raises(BadInput, match="override the agent's decisions"):
+        britain.will = 1
+    assert britain.will == 0.85
 
 
 @pytest.mark.parametrize("index", [(), (37,)])

@@ -17,7 +17,7 @@ from analysis.figures import frame
 from ceasefire.api.briefings import briefing
 from ceasefire.page.dashboard import pictures as mesa_pictures
 from ceasefire.page.request import CeasefireRequest, playback
-from ceasefire.page.tools import analysts
+from ceasefire.page.tools import analysts, folders
 from environment.frameworks import framework as frameworks
 from tests.support.command_line import printed
 
@@ -100,7 +100,7 @@ def test_a_comparison_and_everything_read_from_its_folder_have_the_caveat(tmp_pa
         "a section of effects": printed("effects", folder, "--section", "precision"),
         "effects as JSON": " ".join(json.loads(printed("effects", folder, "--format", "json"))["notes"]),
         "Results": ceasefire.Results(folder),
-        "web app": analysts.stored(tmp_path, {"folder": "stored"})["caveats"][0],
+        "web app": " ".join(folders.stored_answer(tmp_path, {"folder": "stored"})["notes"]),
     }
     printed("report", folder)
     outputs["report"] = (Path(folder) / "report" / "report.html").read_text("utf-8").partition("<table")[0]
