@@ -127,7 +127,7 @@ def test_every_route_opens_a_what_if_with_further_files(tmp_path, monkeypatch):
     folder = tmp_path / "out"
     made = ceasefire.compare(changes={"reliability": 0.9}, runs=8, days=30, workers=1, out=folder)
     printed("report", str(folder))
-    effects, page = printed("effects", str(folder)), folders.stored(tmp_path, {"folder": "out"})
+    effects, page = printed("effects", str(folder)), folders.stored_answer(tmp_path, {"folder": "out"})
     for place in (folder, folder / "changed"):
         record(add_further_files(place), ["../victim"])
     manifest = json.loads((folder / "report" / "manifest.json").read_bytes())
@@ -137,7 +137,10 @@ def test_every_route_opens_a_what_if_with_further_files(tmp_path, monkeypatch):
     (folder / "report" / "data" / "further.csv").write_bytes(CONTENT)
 
     assert str(ceasefire.load(folder)) == str(made)
-    assert printed("effects", str(folder)) == effects and folders.stored(tmp_path, {"folder": "out"}) == page
+    assert (
+        printed("effects", str(folder)) == effects
+        and folders.stored_answer(tmp_path, {"folder": "out"}) == page
+    )
     assert "changed/notes.md" in printed("verify", str(folder))
     number = next(iter(json.loads((folder / "report" / "numbers.json").read_bytes())))
     printed("trace", number, "--report", str(folder))
