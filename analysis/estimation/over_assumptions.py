@@ -17,9 +17,10 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.between_sets import DRAWS, SEED, intraclass_correlation, posterior_means
+from analysis.estimation.differences import with_least_margin
 from analysis.estimation.estimates import Estimate, Floats, mean_estimate
 from analysis.estimation.estimators import PERCENTILES
-from analysis.estimation.reported import NORMAL_95, ONE_POINT
+from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95, ONE_POINT
 from analysis.estimation.verdicts import is_change
 from experiments.uncertainty.parameter_sets import BLOCK
 
@@ -170,8 +171,11 @@ class OverAssumptions:
 
 
 def _mean_effect(means: Floats, runs: int) -> Estimate:
-    """Estimate an effect on survival from its means in independent groups, which have some `runs` in all."""
-    return mean_estimate(means).from_sample(event=1 / runs)
+    """Estimate an effect on survival from its means in independent groups, which have some `runs` in all.
+
+    As for any difference of shares, the margin is at least three runs, since a sample can miss a rare difference.
+    """
+    return with_least_margin(mean_estimate(means), FEWEST_CHANGED_RUNS / runs)
 
 
 def _true_effects(set_effects: Floats, least: int = DRAWS) -> Floats:

@@ -185,6 +185,15 @@ def test_equal_runs_under_other_assumptions_have_a_margin_of_three_runs():
     assert [estimate.high for estimate in varied.tried[0][1:]] == pytest.approx([3 / 100] * 3)
 
 
+@pytest.mark.parametrize("noise", [1e-9, 1e-4, 1e-2, 0.3])
+def test_the_noise_of_control_variates_never_narrows_that_margin(noise):
+    random = np.random.default_rng(1)
+    ends = {"key": random.normal(0, noise, (2, 25))}
+    varied = OverAssumptions(1, random.normal(0, noise, (50, 20)), ends, {"key": (0, 1)})
+    assert varied.effect.high - varied.effect.low >= 6 / 1000 - 1e-12
+    assert all(estimate.high - estimate.low >= 6 / 100 - 1e-12 for estimate in varied.tried[0][1:])
+
+
 def test_only_an_interval_without_width_is_changed():
     wide = Estimate(0.5, 0.4, 0.6, p05=0.49, p95=0.51)
     assert wide.from_sample(event=1.0) == wide.exported == wide
