@@ -112,7 +112,7 @@ def test_the_runs_are_the_same_after_a_kill_on_two_workers_and_on_a_cluster(tmp_
     await_that(lambda: len(list(runs.glob("*.parquet"))) > 5, "the sets were not begun")
     kill_group(process)
     resumed = finish(command("killed", "--workers", "2", "--resume"), env)
-    assert resumed.returncode == 0 and "more runs: about" in resumed.stderr, resumed.stderr
+    assert resumed.returncode == 0 and "more runs, or about" in resumed.stderr, resumed.stderr
     with cluster(tmp_path, env, workers=1) as dask:
         remote = finish(command("remote", "--cluster", dask.address), env)
     assert remote.returncode == 0, remote.stderr

@@ -586,14 +586,12 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.long
 def test_the_command_stops_by_precision_and_says_so(tmp_path):
-    # In these runs, one design point first has an interval at 800 pairs, and the other has none at 1,000.
+    # In these runs, the intervals are 0.0207 and 0.0211 wide at 800 pairs.
     chances = ("--seed", "14", "--set", "model_version=12", "--set", "opportunities.russia_per_day=0.06")
-    limits = ("--precision", "9", "--runs", "1000", "--fixed-parameters")
+    limits = ("--precision", "0.0208", "--runs", "804", "--fixed-parameters")
     text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[3:])
-    assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in text
-    assert "At the limit of 1000 pairs 1 row is still wider or without an interval" in text
+    assert "Each row stopped once its interval was at most 0.0208 wide, checked after 200 pairs" in text
+    assert "At the limit of 804 pairs 1 row is still wider or without an interval" in text
     sizes = load(tmp_path / "out", ["arm", "point"]).groupby(["arm", "point"], observed=True).size()
-    assert sizes.min() == 800 and sizes.max() == 1000, (
-        "a row without an interval goes on, the other one stops"
-    )
-    assert "(800 to 1,000 runs, seed 14)" in " ".join(text.split())
+    assert sizes.min() == 800 and sizes.max() == 804, "the wider row goes on, and the other stops"
+    assert "(800 to 804 runs, seed 14)" in " ".join(text.split())
