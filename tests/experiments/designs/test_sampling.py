@@ -215,7 +215,7 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
     sweep_command("us-backing", posterior=6, runs=4, out=out, workers=1, settings=short, everything=True)
     said = capsys.readouterr().out
     paragraph = " ".join(said.split("\n\n")[1].split())
-    assert re.match(r"In the model, neither [^.]* nor [^.]* makes a clear difference", paragraph)
+    assert re.match(r"In the model, neither .* nor .* makes a clear difference", paragraph.split(". ")[0])
     assert (
         "Too few runs for an interval over calibrated parameter sets (24 runs, seed 1); it takes 20 sets"
         in " ".join(said.split())
