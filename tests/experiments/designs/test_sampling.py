@@ -220,7 +220,7 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
         "Too few runs for an interval over calibrated parameter sets (24 runs, seed 1); it takes 20 sets"
         in " ".join(said.split())
     )
-    assert "over all draws, which count as clusters" in said
+    assert "OVER ALL DRAWS, WHICH COUNT AS CLUSTERS" in said
     tables = SampledResults(out).tables()
     effect, over = tables["effect"], tables["over-sample"]
     assert len(over) == 12 and set(over["draws"]) <= {0, 1, 2, 3, 4, 5, 6} and set(effect["runs"]) == {24}
