@@ -94,7 +94,7 @@ class PackageResults(Result):
             f"{side}, signs" if side == FLEXIBLE_RUSSIA else f"{side} signs": each
             for side, each in self.acceptance.items()
         }
-        return signing | {"Lasts a year, if signed": self.survival, "Direct war in that year": self.war_risk}
+        return signing | {"Lasts a year, if signed": self.survival, "Direct war per year": self.war_risk}
 
     def _blocking(self, side: str) -> str:
         """Return the terms that block a side's signature, in words; empty if it accepts."""
@@ -138,7 +138,8 @@ class PackageResults(Result):
         sentences = [
             f"{self._finding}, according to the model.",
             " ".join(f"{side} {self._verdict(side)}." for side in ("Russia", "Ukraine")),
-            f"If it were signed, {survival} of cease-fires would last a year, with a risk of direct war of {risk}.",
+            f"If it were signed, {survival} of cease-fires would last a year, "
+            f"with a yearly risk of direct war of {risk}.",
         ]
         blocking = [self._blocking(side) or "none" for side in self.verdicts] + ["", ""]
         rows = [

@@ -99,7 +99,7 @@ Here $A_t$ counts the responses that have arrived at any of the partners' tiers,
 
 == Design of the experiments <sec-design>
 
-We report _one-year survival_ (the share of cease-fires still in force after a year, even amid major attacks), violations per year in force, and the yearly risk of direct war. Unless stated otherwise, Russia signs in good faith.
+We report _one-year survival_ (the share of cease-fires still in force after a year, even amid major attacks), and violations and the risk of direct war, both per year in force. Unless stated otherwise, Russia signs in good faith.
 All comparisons are paired: the plan and its baselines get the same parameters and random numbers @salmon2011. Each experiment removes or changes one part of the partners' commitment, and we examine its result at three levels.
 
 First, runs are spread over _calibrated parameter sets_, which are posterior draws of the #count("fitted") calibrated parameters, with four runs of each set. This gives the sizes in @sec-findings. Round brackets give their _#(data.interval)_ over the sets, from which we remove the variance that is due to the noise of the runs. Where four runs are too few for that, square brackets give the

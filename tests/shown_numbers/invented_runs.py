@@ -96,7 +96,7 @@ def _ceasefires(scenario, seed, replications):
         "days_survived": 365 * years,
         "held_residual": lasts - levels["survival"],
         "year_residual": lasts - levels["survival"],
-        "war_risk": levels["war_risk"] * (case_strength != 1),
+        "war_risk": levels["war_risk"] * years * (case_strength != 1),
         "violence": levels["violence"],
         "violence_before": levels["fighting_intensity"] * 365 * years,
         "responder_cost": levels["cost"] * years,
