@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from typing import Any
 
-SEMANTICS = 13
-SELECTABLE = (9, 10, 11, 12, 14)
+SEMANTICS = 14
+SELECTABLE = (9, 10, 11, 12, 13)
 """The versions that the setting ``model_version`` can select (`experiments.versioning.earlier_versions`)."""
 SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
