@@ -11,7 +11,6 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.evidence.patterns import NOT_COMPARED
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
@@ -108,8 +107,6 @@ def paper_tables(
             continue
         keys = [key.split(".") for key in about["columns"].values()]
         rows = [[*place, *(text(name, *key, *place) for key in keys)] for place in places]
-        if about["places"] == ["years"]:  # the study gives its horizons in days
-            rows = [[f"{float(days) / YEAR:g}", *row] for days, *row in rows]
         tables[name] = text_table((*about["places"], *about["columns"]), about["align"], rows)
     if results.is_stored(LEARNING):
         tables[LEARNING] = learning_table(numbers)
