@@ -110,7 +110,15 @@ def test_a_first_seed_needs_force_troops_and_a_refusal_of_the_middle_draft():
 
 @pytest.mark.slow
 def test_the_rule_puts_a_new_seed_first_and_one_that_signs_the_middle_draft_last(released):
-    assert precomputed.chosen_stakes(11) == [64, 21, 7, 78, 27, 161, 8]
+    assert seeds.flexible_seeds(Facts({}, model_version=11), precomputed.released_stakes()[11]) == [
+        64,
+        21,
+        7,
+        78,
+        27,
+        161,
+        8,
+    ]
     assert not TalksGame(64, model_version=11).propose(*MIDDLE).agreed
     assert seeds.flexible_seeds(released.facts, [8, 64, 21]) == [64, 21, 8]
 

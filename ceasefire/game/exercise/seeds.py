@@ -83,3 +83,8 @@ def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
     first = next(seed for seed in candidates if suits_new_player(facts, seed))
     others = [seed for seed in released if seed != first]
     return [first, *sorted(others, key=lambda seed: MIDDLE in facts.signable(seed, False))]
+
+
+def firm_seed(facts: Facts, released: int) -> int:
+    """Return the `released` seed if a firm Russia can sign under it, or else the lowest seed under which it can."""
+    return next(seed for seed in chain([released], count(1)) if facts.signable(seed, True))
