@@ -25,7 +25,7 @@ from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import relative
 from analysis.sensitivity.uncertainty import Uncertainty
 from analysis.storage.replays import Replays
-from analysis.talks.agreement import talks_rows
+from analysis.talks.agreement import talks_table
 from analysis.talks.experiment import talks_experiment
 from analysis.talks.terms_results import TermsResults
 from experiments.versioning.identity import ESTIMATOR
@@ -43,13 +43,13 @@ from tests.support.fixed_runs import (
 DIGESTS = {
     4: {
         "levels": -5727.457032007,
-        "differences": -4016.220813446,
+        "differences": -4016.220716607,
         "relative_changes": -3017.856436444,
         "rare_events": -9931.081290705,
         "posterior_intervals": -291.085149154,
         "effects_and_thresholds": 7.842089537,
         "events": -1351.609577576,
-        "talks": -2769.332899350,
+        "talks": -3468.086481013,
         "sampled_assumptions": -124.109086656,
         "sensitivity_indices": 155.614851185,
         "validation": -1188.380867758,
@@ -197,7 +197,7 @@ def events():
 def talks():
     for size in (8, 100):
         runs = fixed_talks(size, TALKS_MEANS)
-        yield talks_rows(runs, ["talks.pressure"])
+        yield talks_table(runs, ["talks.pressure"])
     experiment = talks_experiment(fixed_study("talks.pressure", [0.0, 0.2, 0.4], runs=size), runs)
     answers = [
         TermsResults(experiment, ["agreed", "agreed_line"]),
