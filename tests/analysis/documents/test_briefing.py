@@ -239,11 +239,17 @@ def test_every_answer_has_a_number():
             assert "[[" in text or "would change" in text, text
 
 
+def test_a_stored_briefing_states_the_arrival_time_that_it_simulated():
+    said = briefing_of(war_changes={"slow response": (0.001, 0.0005, 0.002)})
+    said.measured.study.named["case"]["slow response"]["response.preagreed_mean_hours"] = 36.0
+    assert "takes 42 hours on average" in said.largest_changes("war")
+
+
 def test_changes_named_are_the_largest_clear_ones():
     sure = {"slow response": (0.001, 0.0005, 0.002), "half believed": (-0.004, -0.005, -0.003)}
     unsure = {"war likelier": (0.1, -0.1, 0.3)}
     text = answer_to("war", war_changes=sure | unsure).change
-    assert text.index(CHANGES["half believed"].words) < text.index(CHANGES["slow response"].words)
+    assert text.index(CHANGES["half believed"].words) < text.index("takes 72 hours on average")
     assert "a year falls by" in text and "it rises by" in text and CHANGES["war likelier"].words not in text
     assert answer_to("war", war_changes=unsure).change.startswith(
         "these runs cannot tell whether any of the 10 changes tried"
