@@ -15,6 +15,7 @@ from ceasefire.game.exercise import lessons, precomputed, seeds
 from ceasefire.game.exercise.comparisons import LASTS, replayed_orders
 from ceasefire.game.exercise.facts import Facts, Figure, Play, draft_digits
 from ceasefire.game.exercise.parts import Exercise
+from ceasefire.game.exercise.story import order_caveat
 from ceasefire.game.guarantees import DRAFTS, Draft
 from ceasefire.game.order_effects import CEASEFIRES
 from ceasefire.game.treaties import RESPONSES, TREATIES, measures
@@ -305,6 +306,18 @@ def test_a_broken_promise_is_said_to_raise_no_expectation_in_the_current_version
     beliefs, bluffs = notes_on_a_promise_of_support(stored, seed=139)
     assert ["never more than was promised" in note for note in beliefs] == [True, False, False]
     assert BROKEN_PROMISE not in bluffs
+
+
+@pytest.mark.parametrize(("version", "hours"), [(12, 18), (13, 18), (14, 36)])
+def test_the_notes_describe_the_model_version_of_their_game(version, hours):
+    exercise = Exercise(precomputed.stored_facts(model_version=version), model_version=version)
+    draft = next(iter(exercise.facts.signable(8, False)))
+    play = exercise.facts.finished(Play(8, 2, draft.regime))
+    assert f"arrive in {hours} hours" in exercise.part(f"2/debrief/flexible/{play.path}")["note"]
+    assert ("too small to clash" in order_caveat(exercise.facts, "decline")) == (version < 13)
+    plays = [*exercise.facts.branches(Play(8, 2, draft.regime))][1:]
+    beliefs = " ".join(exercise.part(f"2/story/{each.path}")["belief"]["note"] for each in plays)
+    assert ("memory fades" in beliefs, "does not fade" in beliefs) == (version < 14, version >= 14)
 
 
 def test_the_cards_rank_the_options_by_the_gains_of_their_party(stored):
