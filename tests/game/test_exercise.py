@@ -311,11 +311,11 @@ def test_a_broken_promise_is_said_to_raise_no_expectation_in_the_current_version
 @pytest.mark.parametrize(("version", "hours"), [(12, 18), (13, 18), (14, 36)])
 def test_the_notes_describe_the_model_version_of_their_game(version, hours):
     exercise = Exercise(precomputed.stored_facts(model_version=version), model_version=version)
-    draft = next(iter(exercise.facts.signable(8, False)))
-    play = exercise.facts.finished(Play(8, 2, draft.regime))
+    starts = [Play(8, 2, draft.regime) for draft in exercise.facts.signable(8, False)]
+    play = exercise.facts.finished(starts[0])
     assert f"arrive in {hours} hours" in exercise.part(f"2/debrief/flexible/{play.path}")["note"]
     assert ("too small to clash" in order_caveat(exercise.facts, "decline")) == (version < 13)
-    plays = [*exercise.facts.branches(Play(8, 2, draft.regime))][1:]
+    plays = [start.then(order) for start in starts for order in RESPONSES]
     beliefs = " ".join(exercise.part(f"2/story/{each.path}")["belief"]["note"] for each in plays)
     assert ("memory fades" in beliefs, "does not fade" in beliefs) == (version < 14, version >= 14)
 
