@@ -28,6 +28,7 @@ from environment.frameworks.framework import (
     to_mapping,
 )
 from environment.frameworks.text import clauses, describe, differences
+from experiments.settings.scenario import listed_frameworks
 from tests.support.command_line import ceasefire
 
 STATES = ("FRA", "GBR", "UKR", "USA")
@@ -516,7 +517,7 @@ def test_any_value_under_any_key_gives_a_framework_or_one_message(key, value):
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("source", shipped())
+@pytest.mark.parametrize("source", listed_frameworks())
 def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
     source, tmp_path, monkeypatch
 ):

@@ -22,7 +22,7 @@ from tests.support.command_line import printed
 @pytest.mark.parametrize(
     ("plain", "underlying"),
     [
-        ({"arrival_hours": 18, "bad_faith": 0}, {}),
+        ({"arrival_hours": 36, "bad_faith": 0}, {}),
         ({"arrival_hours": "42"}, {EXTRA_DELAY: 36}),
         ({"arrival_hours": 4}, {EXTRA_DELAY: 0, MINIMUM_DELAY: 4}),
         ({"bad_faith": 0.3}, {"truce.unmeant": 0.3}),
