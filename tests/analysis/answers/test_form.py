@@ -11,7 +11,7 @@ import pytest
 from analysis.answers.changes import ChangeResults
 from analysis.answers.without_effect import study_notes
 from analysis.wording.deciding_rules import HIDDEN_CHANGE, IN_STEP, KNOWN_RELIABILITY
-from analysis.wording.limits import SIGNATURE_TRANSLATION, US_SIGNATURE_TRANSLATION
+from analysis.wording.limits import SIGNATURE_TRANSLATION, US_SIGNATURE_FORESEEN
 from analysis.wording.notes import RESTS_ON_GOOD_FAITH, Rank
 from ceasefire import Study
 from tests.support.invented_results import invented
@@ -168,11 +168,9 @@ def test_an_answer_says_what_russia_knows_and_how_the_partners_vote(fields, chan
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("key", "note"),
-    [("signature_day", SIGNATURE_TRANSLATION), ("us_signature_day", US_SIGNATURE_TRANSLATION)],
+    [("signature_day", SIGNATURE_TRANSLATION), ("us_signature_day", US_SIGNATURE_FORESEEN)],
 )
 def test_a_late_signature_says_what_russia_foresees_and_that_firmer_can_be_worse(key, note):
     answer = with_outcomes({"parameters": {key: [0, 90]}}, lambda _: (0.7, 1, 0.05)).answer()
-    assert note.brief in answer.paragraph and re.search(
-        "foresees|does not attack early to pre-empt", note.brief
-    )
+    assert note.brief in answer.paragraph and "foresees" in note.brief
     assert "firmer late guarantee can be worse" in " ".join(answer.footnotes())
