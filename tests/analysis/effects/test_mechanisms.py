@@ -69,7 +69,7 @@ def test_without_learning_refusals_leave_the_belief_in_the_last_tier_alone():
             "reliability": 0.0,
             "framework.deployment.half_life_days": 0,
         }
-        model = CeasefireModel(seed=2, days=90, **empty_promise, **{"us.changes_per_year": 0}, **settings)
+        model = CeasefireModel(seed=4, days=90, **empty_promise, **{"us.changes_per_year": 0}, **settings)
         first = model.datacollector.model_vars["belief_3"][0]
         model.run()
         return model.datacollector.model_vars["belief_3"][-1] / first
