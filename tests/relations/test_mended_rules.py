@@ -136,7 +136,7 @@ def test_r18_every_war_that_russia_starts_hits_a_force_on_the_line(designs):
 
 
 def test_r18_no_measure_without_fire_risks_a_war_at_the_top_of_every_range(designs):
-    ranges = read_sample({"method": "assumptions"}, "a test", 14)["keys"]
+    ranges = read_sample({"method": "assumptions"}, "a test")["keys"]
     top = {key: high for key, (_, high) in ranges.items() if key.endswith("war_weight")}
     without_fire = ["air_defence_deployment", "military_support", "reassurance_force_sea", "sanctions"]
     for each in designs:
