@@ -98,8 +98,11 @@ def test_a_paragraph_has_no_method_and_the_notes_do_not_repeat_it():
 
 @pytest.mark.slow
 def test_good_faith_is_the_basis_only_if_nothing_is_more_specific():
-    for key, basis in (("arrival_hours", RESTS_ON_GOOD_FAITH), ("reliability", KNOWN_RELIABILITY.brief)):
-        answer = with_outcomes({"parameters": {key: SETTINGS[key][:2]}}, lambda _: (0.7, 1, 0.05)).answer()
+    for parameters, basis in (
+        ({"arrival_hours": [6, 36]}, RESTS_ON_GOOD_FAITH),
+        ({"reliability": SETTINGS["reliability"][:2]}, KNOWN_RELIABILITY.brief),
+    ):
+        answer = with_outcomes({"parameters": parameters}, lambda _: (0.7, 1, 0.05)).answer()
         assert answer.paragraph.endswith(basis) and answer.text().count("good faith") == 1
 
 
