@@ -43,8 +43,8 @@ ASSUMPTIONS = {"reliability": (0.22, 0.8), "response.preagreed_mean_hours": (6, 
 RESIDUALS = ("violence_residual", "days_residual", "attacks_residual")
 
 
-def strength(reliability=0.41, arrival_hours=18.0, framework="multi-tier", left=1.0):
-    return 2 + WEIGHTS[framework] * left * reliability - (arrival_hours - 18) / 90
+def strength(reliability=0.41, arrival_hours=36.0, framework="multi-tier", left=1.0):
+    return 2 + WEIGHTS[framework] * left * reliability - (arrival_hours - 36) / 90
 
 
 def level(quantity, case_strength, luck=0.0):

@@ -35,7 +35,7 @@ from experiments.settings.reduced import ALL_FIGHT, EARLIER_RULE
 from experiments.settings.scenario import Scenario, resolve
 from tests.support.scripted_runs import ONE_TIER
 
-FRAMEWORKS = ("multi-tier", "ad-hoc", "article-5", "forward-tripwire", "observe-only")
+FRAMEWORKS = ("multi-tier", "ad-hoc", "collective-defence", "forward-tripwire", "observe-only")
 SURE = {"reliability": 1.0, "reliability.ukraine": 1.0}
 """Every state responds where the game's coalition honours a tier."""
 
