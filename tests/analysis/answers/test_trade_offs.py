@@ -24,7 +24,7 @@ def two_years():
 
 @pytest.mark.slow
 def test_the_leader_is_named_with_its_risk_and_that_of_the_runner_up(two_years):
-    cases, (levels, risks) = ranking_of(two_years), two_years.answer().sentences
+    cases, (levels, *_, risks) = ranking_of(two_years), two_years.answer().sentences
     assert (cases.best, cases.ranked) == (1, [1, 2, 0])
     survival = [100 * two_years.estimate("lasts", point).value for point in cases.ranked]
     assert percentages(levels)[:3] == pytest.approx(survival, abs=0.5)

@@ -95,7 +95,7 @@ def test_an_answer_with_bad_faith_does_not_claim_good_faith():
         ("drone", "ladder.deep_strike.gain"),
         ("energy", "ladder.deep_strike.gain"),
         ("France", "state.FRA.strength"),
-        ("arrival_hours", "arrival_hours = 18"),
+        ("arrival_hours", "arrival_hours = 36"),
     ],
 )
 def test_the_search_finds_everyday_words(word, key):
