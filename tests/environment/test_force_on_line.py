@@ -55,8 +55,10 @@ def test_a_major_attack_that_ends_the_cease_fire_hits_the_force_only_once():
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("to_war", [0, 1])
+@pytest.mark.parametrize("to_war", [1, 0])
 def test_russia_expects_the_cost_and_the_risk_of_hitting_the_force(to_war):
+    """If nobody responds to a war, the force is not hit either."""
+
     def advantage(option):
         settings = (
             RISK | option | {"payoff.peace_ends": 0, "payoff.direct_war": -400, "response.to_war": to_war}
@@ -65,7 +67,7 @@ def test_russia_expects_the_cost_and_the_risk_of_hitting_the_force(to_war):
         russia.weighs_war(Outlook(720.0, 1.0, 0.0, 0.5, True, 0.5))
         return russia.record["options"][1]
 
-    assert advantage(SPARED) - advantage({}) == pytest.approx(0.5 * (3.0 + 0.04 * 2.0 * 400))
+    assert advantage(SPARED) - advantage({}) == pytest.approx(to_war * 0.5 * (3.0 + 0.04 * 2.0 * 400))
 
 
 def effect_on_survival(half_life, runs):
