@@ -69,8 +69,10 @@ def has_good_drafts(signable: dict[Draft, list[int]]) -> bool:
 
 
 def suits_new_player(facts: Facts, seed: int) -> bool:
-    """Return whether a seed `has_good_drafts`, and following its hints usually leads to a deal."""
-    return has_good_drafts(facts.signable(seed, False)) and deal_chance(facts, seed) >= LOWEST_DEAL_CHANCE
+    """Return whether a seed `has_good_drafts`, and its hints usually lead to a deal, also from the `MIDDLE` draft."""
+    if not has_good_drafts(facts.signable(seed, False)):
+        return False
+    return all(deal_chance(facts, seed, openings) >= LOWEST_DEAL_CHANCE for openings in ([MIDDLE], DRAFTS))
 
 
 def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
