@@ -17,7 +17,7 @@ from ceasefire.game.exercise.facts import Facts, Figure, Play, draft_digits
 from ceasefire.game.exercise.parts import Exercise
 from ceasefire.game.exercise.story import order_caveat
 from ceasefire.game.guarantees import DRAFTS, Draft
-from ceasefire.game.order_effects import CEASEFIRES
+from ceasefire.game.order_effects import CEASEFIRES, seeks_decisive
 from ceasefire.game.treaties import RESPONSES, TREATIES, measures
 from experiments.versioning.identity import SEMANTICS
 
@@ -242,6 +242,14 @@ def test_a_lone_player_gets_a_decisive_cease_fire_under_every_stored_treaty(stor
             assert has_decisive_order(
                 stored.facts, Play(seed, precomputed.lone_ceasefire(seed), draft.regime)
             )
+
+
+def test_only_the_odd_tables_of_a_class_can_agree_on_force_and_half_have_a_decisive_order(stored):
+    by_table = dict(zip(CEASEFIRES, 3 * precomputed.class_seeds(), strict=True))
+    for table, seed in by_table.items():
+        guarantees = {draft.guarantee for draft in stored.facts.signable(seed, False)}
+        assert guarantees and ("force" in guarantees) == (table % 2 == 1)
+    assert sum(seeks_decisive(seed, table) for table, seed in by_table.items()) == 3
 
 
 def test_saved_talks_keep_their_cease_fire():

@@ -67,6 +67,17 @@ def firm_seed(path: Path = FILE) -> int:
     return int(_read(path)["firm_seed"])
 
 
+def class_seeds() -> list[int]:
+    """Return the default seeds of a class's odd and even tables.
+
+    The odd tables get a new player's seed. The even ones get the first that rules out force and has the same parity,
+    so that three of six tables have a decisive order.
+    """
+    facts, (first, *others) = Facts(_read(FILE)["facts"]), stakes()
+    alike = (seed for seed in others if seed % 2 == first % 2)
+    return [first, next(seed for seed in alike if not seeds.allows_force(facts.signable(seed, False)))]
+
+
 def released_stakes() -> dict[int, list[int]]:
     """Return the `stakes` of each earlier model version that keeps its numbers."""
     return {version: found for version in SELECTABLE if (found := stakes(released_file(version)))}

@@ -54,6 +54,11 @@ def deal_chance(facts: Facts, seed: int, openings: Sequence[Draft] = DRAFTS) -> 
     return fmean(chance_after((opening,)) for opening in openings)
 
 
+def allows_force(signable: Collection[Draft]) -> bool:
+    """Return whether any of the signable drafts has a guarantee of force."""
+    return any(draft.guarantee == "force" for draft in signable)
+
+
 def has_good_drafts(signable: dict[Draft, list[int]]) -> bool:
     """Return whether a seed's signable drafts, given with their rounds, make a good first game.
 
@@ -63,9 +68,8 @@ def has_good_drafts(signable: dict[Draft, list[int]]) -> bool:
     lasting = [draft for draft, rounds in signable.items() if len(rounds) == ROUNDS]
     is_narrow = len(lasting) >= FEWEST_SIGNABLE and len(signable) <= MOST_SIGNABLE
     has_choice = len({draft.guarantee for draft in lasting}) > 1
-    has_force = any(draft.guarantee == "force" for draft in signable)
     has_troops = any(draft.treaty.deployment != "none" for draft in signable)
-    return is_narrow and has_choice and has_force and has_troops and MIDDLE not in signable
+    return is_narrow and has_choice and allows_force(signable) and has_troops and MIDDLE not in signable
 
 
 def suits_new_player(facts: Facts, seed: int) -> bool:
