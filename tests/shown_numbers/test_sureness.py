@@ -247,4 +247,4 @@ def test_over_several_years_the_risk_of_direct_war_is_printed_for_the_whole_peri
     levels = answer_table(answer).query("compared_with == ''").groupby("quantity")["estimate"].max()
     assert levels["risk of direct war within 20 years"] == pytest.approx(0.9 * 5.395)
     assert levels["yearly risk of direct war"] == pytest.approx(5.395 / 20)
-    assert "years after a cease-fire has ended" in " ".join(results.about("war_risk").answer().notes)
+    assert "per year in force" in " ".join(results.about("war_risk").answer().notes)
