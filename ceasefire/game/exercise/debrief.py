@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from itertools import cycle
 
+from analysis.talks.assumed_terms import assumed_effects_in
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire.game.exercise import content, lessons
 from ceasefire.game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_orders, survival_of
@@ -14,7 +15,7 @@ from ceasefire.game.exercise.story import PROMISES, order_caveat
 from ceasefire.game.guarantees import GUARANTEES, Draft, guarantee_words
 from ceasefire.game.replies import reply_with_guarantee
 from ceasefire.game.talks_game import ROUNDS
-from ceasefire.game.treaties import ASSUMED_EFFECTS, RESPONSES
+from ceasefire.game.treaties import OPTIONS_ON_TABLE, RESPONSES
 from environment.support.formatting import counted, format_points, listed
 
 HEADS = [LABELS[name] for name in SHOWN]
@@ -43,7 +44,8 @@ def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debri
         _guarantees(facts, draft, play.seed, firm),
         signable_drafts(facts, play.seed, firm, draft),
     ]
-    note = " ".join([*ASSUMED_EFFECTS, LIMITS.format(hours=facts.arrival_hours)])
+    effects = assumed_effects_in(facts.model_version, OPTIONS_ON_TABLE)
+    note = " ".join([*effects, LIMITS.format(hours=facts.arrival_hours)])
     return {"sections": sections, "lessons": [each._asdict() for each in found], "note": note}
 
 

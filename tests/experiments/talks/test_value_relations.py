@@ -113,11 +113,14 @@ def as_term_and_as_setting(words, settings):
 
 @pytest.mark.parametrize(
     ("words", "settings"),
-    [({"army": "600"}, {"army": "600k", "army_exponent": 0}), ({"term": "5"}, {"guarantee_years": 5})],
+    [
+        ({"army": "600"}, {"army": "600k"}),
+        ({"army": "uncapped"}, {"army": "880k"}),
+        ({"term": "5"}, {"guarantee_years": 5}),
+    ],
     ids=str,
 )
 def test_a_term_gives_the_runs_of_its_setting(words, settings):
-    """A cap on the army changes only the rate of halting, and not the value of a new war as `army_exponent` does."""
     assert np.allclose(*as_term_and_as_setting({"deployment": "rear"} | words, settings))
 
 
