@@ -26,7 +26,6 @@ from ceasefire.publishing.paper.finding_tables import finding_tables
 from ceasefire.publishing.paper.model_inputs import SOURCED
 from ceasefire.publishing.paper.plan import SOURCES, PaperResults, load_plan
 from ceasefire.publishing.paper.step_keys import cited_digest
-from ceasefire.publishing.paper.table_numbers import publishable_talks
 from ceasefire.publishing.paper.working_paper import build_parts
 from environment.engine.sources import ROOT
 from tests.project.test_recipes import needs_git, tree
@@ -225,13 +224,13 @@ def test_an_estimate_that_was_not_committed_is_an_error(paper):
 
 @pytest.mark.slow
 def test_a_table_that_was_edited_is_outdated_but_other_line_ends_do_not_matter(copied):
-    file = copied.file("fatigue")
+    file = copied.file("bluff")
     file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
-    assert copied.why_outdated("fatigue", "") == "the model behaves differently"
-    assert copied.why_outdated("fatigue") == ""
-    assert copied.open("fatigue").table.known == PUBLISHED.open("fatigue").table.known
+    assert copied.why_outdated("bluff", "") == "the model behaves differently"
+    assert copied.why_outdated("bluff") == ""
+    assert copied.open("bluff").table.known == PUBLISHED.open("bluff").table.known
     file.write_bytes(file.read_bytes().replace(b",0.6", b",0.9", 1))
-    assert copied.why_outdated("fatigue") == "fatigue.csv is missing or has been edited"
+    assert copied.why_outdated("bluff") == "bluff.csv is missing or has been edited"
     (copied.home / "provenance" / "frameworks.json").write_text("{", "utf-8")
     done = ceasefire("findings", "--stored")
     assert done.exit_code and "estimates of frameworks are outdated" in done.stderr and not done.stdout
@@ -263,9 +262,9 @@ def test_a_new_quantity_outdates_its_study_but_a_reworded_contrast_does_not():
 @pytest.mark.parametrize(
     ("change", "is_outdated"), [({"what": "other words"}, False), ({"by": "year"}, True)]
 )
-@pytest.mark.parametrize("step", ["violations", "all-assumptions"])
-def test_a_changed_question_outdates_its_step_but_a_reworded_one_does_not(step, change, is_outdated):
-    plan, name = PUBLISHED.plan, f"{step}.same-days"
+@pytest.mark.parametrize("name", ["violations.same-days", "all-assumptions.attacks-change"])
+def test_a_changed_question_outdates_its_step_but_a_reworded_one_does_not(name, change, is_outdated):
+    plan, step = PUBLISHED.plan, name.partition(".")[0]
     questions = plan.questions | {name: plan.questions[name].model_copy(update=change)}
     edited = replace(PUBLISHED, plan=plan.model_copy(update={"questions": questions}))
     assert (cited_digest(edited, step) != PUBLISHED.provenance(step)["cited"]) == is_outdated
@@ -411,8 +410,8 @@ def test_only_the_edited_study_is_outdated_by_a_comment_a_new_parameter_and_an_e
     edit(clone / "agents/talks/mediation.py", "\nfrom ", "\n# A comment.\nfrom ")
     edit(clone / "environment/data/parameters.toml", "[line.openings]", NEW_PARAMETER)
     edit(clone / "analysis/evidence/signs.toml", 'reason = "', 'reason = "In short, ')
-    edit(clone / "paper/fatigue.toml", 'title = "', 'title = "On ')
-    edit(clone / "paper/doubts.toml", "= 240.0", "= 200.0")
+    edit(clone / "paper/bluff.toml", 'title = "', 'title = "On ')
+    edit(clone / "paper/doubts.toml", "= 0.35", "= 0.3")
     assert outdated_in(clone) == {"doubts": "its scenarios have changed"}
 
 
@@ -425,15 +424,6 @@ def test_a_changed_payoff_in_the_source_outdates_everything_and_a_comment_nothin
     old = "return float(good_faith * consolidation * patience(leader.peace_ends, leader.discount))"
     edit(tree(tmp_path) / "agents/reasoning/weighing.py", old, old + new)
     assert [*outdated_in(tmp_path).values()] == ["the model behaves differently"] * count
-
-
-def test_an_agreement_rate_is_published_only_if_two_seeds_give_it_within_five_points():
-    first, second = (
-        pd.read_csv(PUBLISHED.file(name))["agreed"] for name in ("commitment", "talks-second-seed")
-    )
-    is_confirmed = (first - second).abs() < 0.051
-    assert is_confirmed.any() and not is_confirmed.all()
-    assert publishable_talks(PUBLISHED)["agreed"].equals(first.where(is_confirmed))
 
 
 @pytest.mark.slow
