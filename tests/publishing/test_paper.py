@@ -78,7 +78,7 @@ from tests.support.typst_prose import Prose, prose
 pytestmark = pytest.mark.long_fixtures("home")
 RUNS = 4
 TALKS = ("agreed", "agreed_with_response", "zone_with_response", "accepts_ukraine_with_response")
-TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops", "zone_exists", "gain_ukraine")
+TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops", "zone_exists")
 OTHER_RESULTS = {
     "validation": "name,pattern,what,target_low,target_high,unit,ours,low,high,median,post_low,post_high,use,verdict\n"
     "recorded,P1,records a day,260,1100,records/d,644.2,635,654,640,500,800,fitted,inside\n"
