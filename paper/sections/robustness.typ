@@ -27,7 +27,7 @@ The others let Russia's motives vary between cease-fires; double both its wait f
 
 *What does not.* #claim("fragile-sizes") #claim("fragile-belief") #claim("fragile-speed")
 
-#if there("all-assumptions") [*A gain is not assured.* Every direction whose share we can estimate fails in some sets of assumptions (@tab-joint). #claim("samples") #claim("joint-violence") #claim("whole-shares") #claim("screened")]
+#if there("all-assumptions") [*A gain is not assured.* Every direction whose share we can estimate fails in some sets of assumptions (@tab-joint). #claim("samples") #claim("joint-violence") #claim("whole-shares") #claim("whole-risk") #claim("screened")]
 
 *Which results need the agents?* None of the directions needs separate decisions. If all partners share every random draw, they decide almost as one defender, and every entry of @tab-variants keeps its direction. #if supported("separate") [Separate decisions only lower the gain a little.] That variant keeps the US stance and states that differ in will; we have not built a game of two players. The supplement uses the agents to ask who takes part. What the directions do use is the course of a violation in time: its levels, its race with the response, and repeated calls from which Russia learns.
 
