@@ -28,6 +28,7 @@ from ceasefire.publishing.paper.plan import SOURCES, PaperResults, load_plan
 from ceasefire.publishing.paper.step_keys import cited_digest
 from ceasefire.publishing.paper.working_paper import build_parts
 from environment.engine.sources import ROOT
+from experiments.settings.scenario import listed_frameworks
 from tests.project.test_recipes import needs_git, tree
 from tests.support.command_line import ceasefire, python
 from tests.support.stored_sweeps import rendering_nothing
@@ -391,7 +392,7 @@ source = "a test"
 meaning = "a mechanism that is switched off"
 
 [line.openings]"""
-EVERYTHING = len(PUBLISHED.plan.steps) + 12 + 5
+EVERYTHING = len(PUBLISHED.plan.steps) + len(listed_frameworks()) + 5
 """The number of steps: the paper's, the briefings, web answers, Ask, the dashboard, package values and the exercise."""
 
 
