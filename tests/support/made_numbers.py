@@ -35,6 +35,7 @@ LEVELS = (
     "late",
     "no-attack",
     "commitment",
+    "talks-second-seed",
     "validation",
     "strength",
 )

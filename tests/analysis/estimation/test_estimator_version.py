@@ -4,8 +4,6 @@ Each kind of estimator is applied to fixed, invented runs. The digest of its est
 compared within a tolerance. Nothing is rounded, so a machine's last digits cannot tip it over a boundary.
 """
 
-from dataclasses import replace
-
 import numpy as np
 import pandas as pd
 import pytest
@@ -25,7 +23,7 @@ from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import relative
 from analysis.sensitivity.uncertainty import Uncertainty
 from analysis.storage.replays import Replays
-from analysis.talks.agreement import talks_table
+from analysis.talks.agreement import talks_rows
 from analysis.talks.experiment import talks_experiment
 from analysis.talks.terms_results import TermsResults
 from experiments.versioning.identity import ESTIMATOR
@@ -41,16 +39,16 @@ from tests.support.fixed_runs import (
 )
 
 DIGESTS = {
-    4: {
-        "levels": -5727.457032007,
-        "differences": -4016.220716607,
+    3: {
+        "levels": -5727.460902089,
+        "differences": -4016.227273756,
         "relative_changes": -3017.856436444,
-        "rare_events": -9931.081290705,
-        "posterior_intervals": -291.085149154,
+        "rare_events": -9931.111863897,
+        "posterior_intervals": -291.091913054,
         "effects_and_thresholds": 7.842089537,
         "events": -1351.609577576,
-        "talks": -3468.086481013,
-        "sampled_assumptions": -124.109086656,
+        "talks": -2769.332899350,
+        "sampled_assumptions": -124.128676126,
         "sensitivity_indices": 155.614851185,
         "validation": -1188.380867758,
     },
@@ -90,8 +88,7 @@ MORE_THAN_ALL_SETS = 2200
 
 def monte_carlo_table(size, **options):
     table = fixed_sweep(size, **options).table
-    for point in table.points.values():  # the intervals over sets have a digest of their own
-        point.arms.update({name: replace(arm, set_intervals=False) for name, arm in point.arms.items()})
+    table.withhold_set_intervals("they have a digest of their own")
     return table
 
 
@@ -197,7 +194,7 @@ def events():
 def talks():
     for size in (8, 100):
         runs = fixed_talks(size, TALKS_MEANS)
-        yield talks_table(runs, ["talks.pressure"])
+        yield talks_rows(runs, ["talks.pressure"])
     experiment = talks_experiment(fixed_study("talks.pressure", [0.0, 0.2, 0.4], runs=size), runs)
     answers = [
         TermsResults(experiment, ["agreed", "agreed_line"]),
