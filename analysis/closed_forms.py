@@ -356,7 +356,7 @@ def closed_forms(study: Study, scenarios: Sequence[Scenario]) -> ClosedForms:
     strengths = _Strengths(scenarios)
     if RELIABILITY in study.varied() and len(study.varied()) <= 2 and not _has_closed_form(scenarios):
         sentence = (
-            "Closed form: there is none with settings for single states, scheduled changes or a reputation."
+            "Closed form: there is none with settings for single states, dates or a believed reliability."
         )
         return ClosedForms(None, strengths, sentence)
     # One threshold can be stated only where nothing but reliability changes it from row to row.

@@ -202,9 +202,9 @@ def _groups(results: Results | ChangeResults, effect: LeadingEffect) -> dict[Cas
 
 def _settings_of(group: Group) -> dict[str, Any]:
     """Return the parameters and the clauses with which a group was run."""
-    scenario = group.scenario.canonical()
-    clauses = {FRAMEWORK + key: value for key, value in scenario["framework"].items()}
-    return {**scenario["parameters"], **clauses}
+    framework = group.scenario.canonical()["framework"]
+    clauses = {FRAMEWORK + key: value for key, value in framework.items()}
+    return {**group.scenario.values, **clauses}
 
 
 def _enough_runs(effect: LeadingEffect) -> int:

@@ -318,4 +318,4 @@ def scaled(key: str, value: float, factor: float) -> float:
 
 def defaults() -> dict[str, Value]:
     """Return the default value of every parameter by dotted key, and that of the switch `RULES_OF_14`."""
-    return {key: spec.value for key, spec in schema().items()} | {RULES_OF_14: 0}
+    return {key: spec.value for key, spec in schema().items()} | {RULES_OF_14: 1}

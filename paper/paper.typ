@@ -1,7 +1,7 @@
 #import "lib.typ": *
 
 #set document(title: data.plan.title, author: data.plan.authors, keywords: data.plan.keywords + ("model version " + str(data.model),), date: none)
-#set page(paper: "a4", margin: (x: 2.6cm, top: 2.2cm, bottom: 2.2cm), numbering: "1", footer: context {
+#set page(paper: "a4", margin: (x: 2.3cm, top: 2.2cm, bottom: 2.2cm), numbering: "1", footer: context {
   set text(size: 8.5pt, fill: quiet)
   align(center, counter(page).display("1"))
 })

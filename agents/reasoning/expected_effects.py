@@ -2,13 +2,15 @@
 
 A forecast (`agents.reasoning.forecast`) gives the chance and the size of a response under each US stance. The effects
 of that response follow from the rules that the simulation applies (`environment.events.effects`). Ukraine's own action
-needs no forecast, since neither its size nor the stance matters.
+needs no forecast, since neither its size nor the stance matters. If it shares a tier with the partners, their
+reputation and their delay scale only their part of the response.
 
 `level` is a level of violation, `REFERENCE`, `OPEN_WAR` or `WAR_ONCE_SIGNED`. `ramp` is the force's deployed share.
 """
 
 from __future__ import annotations
 
+import math
 from typing import Any
 
 import numpy as np
@@ -25,17 +27,17 @@ from agents.reasoning.beliefs import (
     discredited_row,
     trust,
 )
-from agents.reasoning.choice import belief_mean, by_gravity, deliverable
+from agents.reasoning.choice import belief_mean, by_gravity, deliverable, promptness
 from agents.reasoning.delivery import OPEN_WAR, REFERENCE, WAR_ONCE_SIGNED, Forecast, Promised
 from agents.reasoning.doctrine import learned_force
 from agents.reasoning.expected_response import idle_denial
-from agents.reasoning.ladder import ATTACK, LANES, fill_danger
+from agents.reasoning.ladder import ATTACK, LANES, due_on_clock, fill_danger
 from environment.engine.array_types import Array4
 from environment.engine.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.engine.compiler.kernel import compiled
 from environment.engine.record_types import LeaderRecord
 from environment.engine.reuse import reused
-from environment.parties import AT_START, CAME, LESSER, MAJOR, Outlook, Situation
+from environment.parties import AT_START, CALLED, CAME, LESSER, MAJOR, Outlook, Situation
 from environment.rules.tiers import (
     answered_share,
     days_of_exchanges,
@@ -93,8 +95,30 @@ def has_forecast(leader: LeaderRecord, k: int) -> bool:
 
 
 @compiled
+def _has_local_part(leader: LeaderRecord, k: int, level: int) -> bool:
+    """Return whether Ukraine's local action at a tier of its partners is expected apart from their response."""
+    return bool(leader.local_delay[k] < math.inf and level < OPEN_WAR)
+
+
+@compiled
 def forecast_chance(leader: LeaderRecord, k: int, level: int, hours: float, stance: int) -> float:
     """Return a leadership's probability that the response which is forecast against it comes."""
+    chance = _trusted_chance(leader, k, level, hours, stance)
+    if _has_local_part(leader, k, level):
+        return max(chance, _first_chance(leader, k, level, hours, stance))
+    return chance
+
+
+@compiled
+def _first_chance(leader: LeaderRecord, k: int, level: int, hours: float, stance: int) -> float:
+    """Return the chance of a forecast response without the trust that the partners have gained or lost."""
+    chance = _entry(leader, leader.forecast_chance, k, level, stance, credit_lost(leader, hours))
+    return float(min(1.0, chance * leader.credibility))
+
+
+@compiled
+def _trusted_chance(leader: LeaderRecord, k: int, level: int, hours: float, stance: int) -> float:
+    """Return the chance of a forecast response, times the leadership's trust in the tier."""
     about = belief_row(leader, k, MAJOR if level >= ATTACK else LESSER)
     credited_chance = leader.forecast_chance[OWN, stance, k, level]
     credited = min(1.0, credited_chance * trust(leader, about, k, hours))
@@ -142,6 +166,20 @@ def fill_chances(leader: LeaderRecord, seen: Situation, k: int, mildest_level: i
 
 
 @compiled
+def _promptness_after(leader: LeaderRecord, seen: Situation, k: int, delay: float) -> float:
+    """Return the factor on a response that takes `delay` hours. Only the time beyond its hour in the plan counts."""
+    is_called = seen.tiers[k] == CALLED
+    _, planned_hour = due_on_clock(is_called, leader.trigger[k], leader.opens[k], leader.expected[k])
+    return promptness(leader.opens[k] + delay - planned_hour, leader.delay_discount)
+
+
+@compiled
+def tier_promptness(leader: LeaderRecord, seen: Situation, k: int) -> float:
+    """Return the factor by which the expected delay of its first part lowers the belief in tier `k` (R21)."""
+    return _promptness_after(leader, seen, k, min(leader.delay[k], leader.local_delay[k]))
+
+
+@compiled
 def trust_in_partners(leader: LeaderRecord, about: int, hours: float, stance: int) -> float:
     """Return how fully a leadership expects Ukraine's partners to answer a breach, averaged over their tiers (R32)."""
     total = 0.0
@@ -176,17 +214,42 @@ def expected_size(leader: LeaderRecord, k: int, level: int, hours: float, stance
     local = _entry(leader, leader.forecast_local, k, level, stance, lost)
     if leader.has_doctrine and leader.by_partners[k]:
         fighting_share = learned_force(leader, MAJOR if level >= ATTACK else LESSER, k, fighting_share, hours)
-    return strength, strength * fighting_share, local
+    size = strength, strength * fighting_share, local
+    if not _has_local_part(leader, k, level):
+        return size
+    trusted_chance = _trusted_chance(leader, k, level, hours, stance)
+    return _in_proportion(size, trusted_chance, _first_chance(leader, k, level, hours, stance))
 
 
 @compiled
-def _size_in_case(
-    leader: LeaderRecord, k: int, level: int, hours: float, stance: int, has_come: bool
-) -> Size:
-    """Return `expected_size`, unless a substantial force has come, of which the leadership knows more."""
-    strength, force, local = expected_size(leader, k, level, hours, stance)
-    if not has_come:
-        return strength, force, local
+def _in_proportion(size: Size, partners_weight: float, local_weight: float) -> Size:
+    """Return a size whose parts have their own weights, once the whole is multiplied by the larger of the two."""
+    larger_weight = max(partners_weight, local_weight)
+    if larger_weight == 0.0:
+        return size
+    strength, force, local = size
+    partners_share = partners_weight / larger_weight
+    return strength * partners_share, force * partners_share, local * local_weight / larger_weight
+
+
+@compiled
+def _size_in_case(leader: LeaderRecord, seen: Situation, k: int, level: int) -> Size:
+    """Return `expected_size` with less of a part that is late. Of a force that has come, the leadership knows more."""
+    size = expected_size(leader, k, level, seen.hours, seen.stance)
+    if seen.tiers[k] == CAME:
+        return _size_that_came(leader, k, size)
+    if not _has_local_part(leader, k, level):
+        return size
+    decay_belief(leader, OWN, k, seen.hours)
+    partners_promptness = _promptness_after(leader, seen, k, leader.delay[k])
+    local_promptness = _promptness_after(leader, seen, k, leader.local_delay[k])
+    return _in_proportion(size, partners_promptness, local_promptness)
+
+
+@compiled
+def _size_that_came(leader: LeaderRecord, k: int, expected: Size) -> Size:
+    """Return the size of a response once a substantial force has come."""
+    strength, force, local = expected
     fighting_share = force / strength if strength > 0.0 else 0.0
     if leader.has_doctrine:
         fighting_share = leader.facing[k]
@@ -243,9 +306,8 @@ def value_responses(leader: LeaderRecord, seen: Situation) -> None:
     for k in range(leader.tiers):
         if not has_forecast(leader, k):
             continue
-        has_come = seen.tiers[k] == CAME
-        lesser = _size_in_case(leader, k, REFERENCE, seen.hours, seen.stance, has_come)
-        major = _size_in_case(leader, k, ATTACK, seen.hours, seen.stance, has_come)
+        lesser = _size_in_case(leader, seen, k, REFERENCE)
+        major = _size_in_case(leader, seen, k, ATTACK)
         _value_tier(leader, k, lesser, major, seen.ramp)
         if seen.level > 0:  # index 0 stands for stopping now, which owes the response to the current level
             plan.extra_cost[k, 0] = plan.extra_cost[k, seen.level]

@@ -16,7 +16,6 @@ from analysis.answers.result import EstimateRow, Result
 from analysis.answers.study_notes import early_period_notes
 from analysis.answers.without_effect import scenario_notes, simulated_settings
 from analysis.estimation.arms import BLOCK_COLUMN, YEAR, Arm
-from analysis.estimation.differences import with_least_margin
 from analysis.estimation.estimates import FEWEST_CHANGED_RUNS, Estimate, Paired
 from analysis.estimation.estimators import FEWEST_SETS, conditional_level
 from analysis.estimation.quantities import LASTS
@@ -328,7 +327,7 @@ class OutlookResults(Result):
         parameter_sets = runs[COLUMN].to_numpy()
         difference = (first_mean - second_mean).by_block(parameter_sets).to_estimate()
         least_margin = FEWEST_CHANGED_RUNS / first_count
-        return replace(with_least_margin(difference, least_margin), runs=first_count)
+        return replace(difference.with_least_margin(least_margin), runs=first_count)
 
     @property
     def _is_improved_by_attack(self) -> bool:

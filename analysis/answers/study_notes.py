@@ -22,12 +22,12 @@ from analysis.wording.labels import (
     RELIABILITY,
     define_framework,
 )
-from analysis.wording.limits import failure_notes, survival_interval_notes
+from analysis.wording.limits import failure_notes
 from analysis.wording.notes import (
     ADJUSTED,
-    DILUTED_RISK,
     GOOD_FAITH,
     NO_FORECAST,
+    PER_YEAR_IN_FORCE,
     RELIABILITY_NOTE,
     SCALED_RISKS,
     Note,
@@ -56,7 +56,7 @@ class StudyNotes(StudyFacts):
     @property
     def shows_sets(self) -> bool:
         """Whether the intervals that are shown are those over parameter sets."""
-        return self.calibrated and not self.table.why_withheld
+        return self.calibrated
 
     def is_over_sets(self, row: Estimate, is_change: bool = False) -> bool:
         """Return whether an estimate is shown with its 90% interval. A change between chosen cases never is."""
@@ -103,8 +103,6 @@ class StudyNotes(StudyFacts):
         size = self.size
         if not self.calibrated:
             return Note(f"{marks}: {MONTE_CARLO}s {self.basis_words} ({size}).", Rank.STANDING)
-        if reason := self.table.why_withheld:
-            return Note(f"{marks}: {MONTE_CARLO}s, which cover only simulation error ({size}). {reason}")
         set_count = min(len(set(arm.runs[COLUMN])) for arm in arms)
         if set_count < FEWEST_SETS:
             minimum = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
@@ -135,13 +133,6 @@ class StudyNotes(StudyFacts):
     def caveats(self) -> list[str]:
         """The notes on failed runs, on the scenarios and on the frameworks, which every answer and chart repeats."""
         return [*failure_notes(self.failed), *study_caveats(self.study, *self.changes)]
-
-    @property
-    def interval_limits(self) -> list[Note]:
-        """The notes on this study's 90% intervals of survival, if it has any."""
-        levels = [self.table.row(self.table.survival, point) for point in self.table.points]
-        is_shown = self.shows_sets and any(level.p05 < level.p95 for level in levels)
-        return survival_interval_notes(self.given_bad_faith) if is_shown else []
 
     @cached_property
     def limit_notes(self) -> list[str]:
@@ -193,7 +184,7 @@ class StudyNotes(StudyFacts):
     @property
     def yearly_risk_notes(self) -> list[Note]:
         """The notes for an answer that states this risk per year, whatever its period."""
-        return [DILUTED_RISK] if self.risk_period else self.risk_notes
+        return [PER_YEAR_IN_FORCE] if self.risk_period else self.risk_notes
 
     @property
     def assumptions(self) -> list[Note]:

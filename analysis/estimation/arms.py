@@ -45,12 +45,15 @@ class Arm:
         unknown, which matters only for quantities about requests to partners.
     set_intervals
         Whether estimates from calibrated runs get a 90% interval over parameter sets.
+    is_faith_uncertain
+        Whether each run draws if Russia signs in bad faith. Survival then has no such interval.
     """
 
     runs: Runs
     days: float = YEAR
     partners: Sequence[int] | None = None
     set_intervals: bool = True
+    is_faith_uncertain: bool = False
 
     def __len__(self) -> int:
         return len(self.runs["days_survived"])

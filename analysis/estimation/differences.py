@@ -27,7 +27,6 @@ from analysis.estimation.even_spread import error_factor
 from analysis.estimation.quantity_types import Quantity
 from analysis.estimation.rare_events import few_runs
 from analysis.estimation.reported import (
-    CONFIDENCE,
     FEWEST_CHANGED_RUNS,
     NOTHING,
     ROUNDING_ERROR,
@@ -46,7 +45,6 @@ def absolute_difference(
     subtracted: Sequence[Arm],
     *,
     cases: int = 1,
-    comparisons: int = 1,
 ) -> Estimate:
     """Estimate the sum of a quantity in some arms minus its sum in as many others, which have the same replications.
 
@@ -57,8 +55,8 @@ def absolute_difference(
         return _linearised(quantity, arms[: len(added)], arms[len(added) :])
 
     arms = [*added, *subtracted]
-    estimate = with_interval(change(arms), quantity, added, subtracted, scale=cases, comparisons=comparisons)
-    estimate = with_valuation_error(estimate, change, arms, confidence=1 - (1 - CONFIDENCE) / comparisons)
+    estimate = with_interval(change(arms), quantity, added, subtracted, scale=cases)
+    estimate = with_valuation_error(estimate, change, arms)
     most = len(added) * quantity.bounds[1]
     rarest = few_runs(quantity, _without_shared(added, subtracted))
     return replace(estimate.limited(-most, most), few_runs=rarest)
@@ -133,7 +131,6 @@ def with_interval(
     subtracted: Sequence[Arm],
     *,
     scale: float = 1.0,
-    comparisons: int = 1,
 ) -> Estimate:
     """Return any comparison of a quantity between paired arms with its 95% Monte Carlo interval.
 
@@ -145,15 +142,12 @@ def with_interval(
         The arms on its two sides.
     scale
         How far the comparison moves if the quantity moves by 1.
-    comparisons
-        The number of intervals that must hold at once (Bonferroni).
     """
     arms = [*added, *subtracted]
     if len(change.influence) < 2 or math.isnan(change.value):
         return NOTHING
-    confidence = 1 - (1 - CONFIDENCE) / comparisons
     units = change.by_block(arms[0].blocks)
-    estimate = units.to_estimate(confidence, few=0)
+    estimate = units.to_estimate(few=0)
     is_unchanged = estimate.value == estimate.error == 0
     if is_unchanged and _scenarios(quantity, added) == _scenarios(quantity, subtracted):
         return replace(estimate, low=0.0, high=0.0)  # however few the runs are
@@ -166,12 +160,11 @@ def with_interval(
     is_constant = estimate.error <= ROUNDING_ERROR * abs(estimate.value)
     if is_constant or units.deciding < FEW:
         size = min(int(np.count_nonzero(block_sums(quantity.over(arm), arm.blocks))) for arm in arms)
-        estimate = with_least_margin(estimate, t_quantile(size, confidence) * estimate.error)
+        estimate = estimate.with_least_margin(t_quantile(size) * estimate.error)
         largest_influence = float(np.abs(units.influence).max()) / len(units.influence)
         event = max(event, largest_influence, scale * _typical_event(quantity, arms))
     estimate = estimate.with_error_times(error_factor(change.influence, arms[0].even_sets))
-    estimate = with_least_margin(estimate, (FEWEST_CHANGED_RUNS + math.log(comparisons)) * event)
-    return replace(estimate, comparisons=comparisons)
+    return replace(estimate.with_least_margin(FEWEST_CHANGED_RUNS * event), event=event)
 
 
 def with_width(
@@ -187,15 +180,6 @@ def with_width(
     if not is_same(estimate.low, estimate.high):
         return estimate
     return with_interval(paired, quantity, added, subtracted, scale=scale)
-
-
-def with_least_margin(estimate: Estimate, margin: float) -> Estimate:
-    """Return an estimate whose interval, if it has one, reaches at least some margin to either side."""
-    if math.isclose(margin, abs(estimate.value)):  # rounding must not decide whether zero is included
-        margin = abs(estimate.value)
-    low = float(np.minimum(estimate.low, estimate.value - margin))
-    high = float(np.maximum(estimate.high, estimate.value + margin))
-    return replace(estimate, low=low, high=high)
 
 
 def _typical_event(quantity: Quantity, arms: Sequence[Arm]) -> float:

@@ -17,7 +17,6 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimation.between_sets import DRAWS, SEED, intraclass_correlation, posterior_means
-from analysis.estimation.differences import with_least_margin
 from analysis.estimation.estimates import Estimate, Floats, mean_estimate
 from analysis.estimation.estimators import PERCENTILES
 from analysis.estimation.reported import FEWEST_CHANGED_RUNS, NORMAL_95, ONE_POINT
@@ -175,7 +174,7 @@ def _mean_effect(means: Floats, runs: int) -> Estimate:
 
     As for any difference of shares, the margin is at least three runs, since a sample can miss a rare difference.
     """
-    return with_least_margin(mean_estimate(means), FEWEST_CHANGED_RUNS / runs)
+    return mean_estimate(means).with_least_margin(FEWEST_CHANGED_RUNS / runs)
 
 
 def _true_effects(set_effects: Floats, least: int = DRAWS) -> Floats:

@@ -59,11 +59,6 @@ def adjusted_years_in_force(arm: Arm) -> Floats:
     return adjusted_outcome(arm.runs, "days_survived") / YEAR
 
 
-def years_to_horizon(arm: Arm) -> Floats:
-    """Return the horizon in years, however long the cease-fire lasted."""
-    return arm.each * arm.days / YEAR
-
-
 def one_year_survival(arm: Arm) -> Floats:
     """Return the adjusted indicator of surviving one year; unadjusted for longer runs without `YEAR_RESIDUAL`."""
     if YEAR_RESIDUAL in arm.runs:

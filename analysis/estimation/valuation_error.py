@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from analysis.estimation.arms import Arm
-from analysis.estimation.estimates import CONFIDENCE, Estimate, Floats, Paired, t_quantile
+from analysis.estimation.estimates import Estimate, Floats, Paired, t_quantile
 from experiments.talks.revaluation import BATCH, REVALUED
 
 if TYPE_CHECKING:
@@ -26,7 +26,6 @@ def with_valuation_error(
     statistic: Callable[[Sequence[Arm]], Paired],
     arms: Sequence[Arm],
     bounds: tuple[float, float] = (-math.inf, math.inf),
-    confidence: float = CONFIDENCE,
 ) -> Estimate:
     """Return an estimate whose error and interval include the error of the package values.
 
@@ -44,19 +43,17 @@ def with_valuation_error(
     first, repeated = statistic(arms), statistic([_repeated(arm) for arm in arms])
     change = repeated - first
     batches = arms[0].column(BATCH).astype(np.int64)
-    found = widened(estimate, change.value + change.influence, batches, confidence)
+    found = widened(estimate, change.value + change.influence, batches)
     return found.limited(*bounds)
 
 
-def widened(
-    estimate: Estimate, changes: Floats, batches: NDArray[np.int64], confidence: float = CONFIDENCE
-) -> Estimate:
+def widened(estimate: Estimate, changes: Floats, batches: NDArray[np.int64]) -> Estimate:
     """Return a mean with the error of the package values, given by how much each run changed in its repetition."""
     error = _valuation_error(changes, batches)
     if error == 0:
         return estimate
     # The effects have a known mean of 0, so each batch is a degree of freedom.
-    margin = t_quantile(len(np.unique(batches)) + 1, confidence) * error
+    margin = t_quantile(len(np.unique(batches)) + 1) * error
     return replace(
         estimate,
         low=estimate.value - math.hypot(estimate.value - estimate.low, margin),

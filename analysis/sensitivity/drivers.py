@@ -28,7 +28,6 @@ WIDEST_INTERVAL = 0.5
 
 Wider intervals say little about indices that lie between 0 and 1.
 """
-IMPOSSIBLE = "A true index is never negative; an estimate below 0 is sampling error."
 SCREENING_MEASURES = ["mu", "mu_star", "strength"]
 MOST_SCREENED = 10
 """Number of top-ranked parameters that are listed even if their effect cannot be distinguished from noise."""

@@ -196,18 +196,22 @@ def reportable(indices: SobolIndices) -> SobolIndices:
             for column in columns:
                 frame[column] = np.array([share.columns(name)[column] for share in shares], float)
     for name in ("first", "total"):
-        table[f"{name}_naive"] = table[f"{name}_naive"].clip(upper=1.0).where(table[name].notna())
+        table[f"{name}_naive"] = table[f"{name}_naive"].clip(0.0, 1.0).where(table[name].notna())
     if not indices.exceeds_noise:
         table[["rank" + end for end in ENDS]] = math.nan
     return replace(indices, table=table, pairs=pairs, additive=_possible_share(additive, indices))
 
 
 def _possible_share(index: Estimate, among: SobolIndices) -> Estimate:
-    """Return an index cut at 1. One beyond that is dropped unless its interval includes 1 and is at most 1 wide."""
-    may_be_one = index.low <= 1 and index.high - index.low <= 1
-    if (abs(index.value) > 1 and not may_be_one) or not among.exceeds_noise:
+    """Return an index cut to the range from 0 to 1.
+
+    One outside that range is dropped unless its interval reaches the range and is at most as wide.
+    """
+    is_possible = 0 <= index.value <= 1
+    may_be_at_an_end = index.low <= 1 and index.high >= 0 and index.high - index.low <= 1
+    if not (among.exceeds_noise and (is_possible or may_be_at_an_end)):
         return Estimate()
-    return index.within(-1.0, 1.0).from_sample()
+    return index.within(0.0, 1.0).from_sample()
 
 
 def interval_columns(name: str, value: Floats, resampled: Floats) -> dict[str, Floats]:

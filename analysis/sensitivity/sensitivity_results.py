@@ -21,7 +21,7 @@ from analysis.estimation.vocabulary import Measure
 from analysis.figures.factor_chart import FactorChart
 from analysis.formats.tables import Table, caption_text, text_table
 from analysis.sensitivity.any_quantity import ParameterRanking, Status, stored_rankings
-from analysis.sensitivity.drivers import IMPOSSIBLE, WIDEST_INTERVAL
+from analysis.sensitivity.drivers import WIDEST_INTERVAL
 from analysis.storage.results_folder import ResultsFolder
 from analysis.wording.assumptions import assuming, assuming_briefly
 from analysis.wording.labels import framework_subject
@@ -327,8 +327,6 @@ class SensitivityResults(Result):
         method = [DEFINITIONS[sample.method]]
         if not self._is_sobol:
             method.append(f"Values: {self._axis(self._measure)}.")
-        elif any(round(row.estimate.value, 2) < 0 for row in self.estimate_rows()):
-            method.append(IMPOSSIBLE)
         noise = (
             "Simulation noise is removed." if study.runs > 1 else "One run cannot tell an effect from noise."
         )

@@ -12,11 +12,12 @@ from analysis.answers.result import EstimateRow, Result
 from analysis.estimation.estimates import Estimate
 from analysis.figures.case_rows import Case
 from analysis.figures.colours import BLACK, Colour
+from analysis.talks.assumed_terms import assumed_effects_in
 from analysis.wording.notes import Note, Rank
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS
 from environment.support.formatting import BARE, between, format_percent, format_points, listed
 from environment.talks.packages import code_of, issue_of, options_of
-from environment.talks.sentences import assumed_effects, package_sentence
+from environment.talks.sentences import package_sentence
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -88,13 +89,14 @@ class PackageResults(Result):
     war_risk: Estimate
     changed: str
     package_values: str = "simulated"
+    model_version: int | None = None
 
     def _rows(self) -> dict[str, Estimate]:
         signing = {
             f"{side}, signs" if side == FLEXIBLE_RUSSIA else f"{side} signs": each
             for side, each in self.acceptance.items()
         }
-        return signing | {"Lasts a year, if signed": self.survival, "Direct war in that year": self.war_risk}
+        return signing | {"Lasts a year, if signed": self.survival, "Direct war per year": self.war_risk}
 
     def _blocking(self, side: str) -> str:
         """Return the terms that block a side's signature, in words; empty if it accepts."""
@@ -138,7 +140,8 @@ class PackageResults(Result):
         sentences = [
             f"{self._finding}, according to the model.",
             " ".join(f"{side} {self._verdict(side)}." for side in ("Russia", "Ukraine")),
-            f"If it were signed, {survival} of cease-fires would last a year, with a risk of direct war of {risk}.",
+            f"If it were signed, {survival} of cease-fires would last a year, "
+            f"with a yearly risk of direct war of {risk}.",
         ]
         blocking = [self._blocking(side) or "none" for side in self.verdicts] + ["", ""]
         rows = [
@@ -175,7 +178,7 @@ class PackageResults(Result):
         if FLEXIBLE_RUSSIA in self.verdicts:
             brief += " A flexible Russia crosses red lines at a price."
         description = f"{package} {self.changed}" if self.changed else package
-        effects = assumed_effects(options_of(code_of(self.package)))
+        effects = assumed_effects_in(self.model_version, options_of(code_of(self.package)))
         warnings = [Note(sentence, Rank.WARNING) for sentence in effects]
         return [*warnings, description, Note(" ".join(method), brief=brief)]
 

@@ -161,9 +161,18 @@ def framework_title(framework: str, study: Study | None = None) -> str:
         if sum(study.files[file].get("name") == name for file in same_title) > 1:
             return f"{title} ({numbered_name(name, framework, study)})"
         return f"{title} ({name})" if len(same_title) > 1 else str(title)
-    if framework in frameworks.shipped():
-        return frameworks.short_title(frameworks.load(framework))
-    return str(framework)
+    if framework not in frameworks.shipped():
+        return str(framework)
+    meant = _meant(framework, study)
+    title = frameworks.short_title(frameworks.load(meant))
+    return title if meant == framework else f"{title} ({framework})"
+
+
+def _meant(framework: str, study: Study | None) -> str:
+    """Return the framework for which a name stands in a study's model version, or else in the current one."""
+    from experiments.settings.scenario import meant_framework
+
+    return meant_framework(framework, study.model_version() if study else None)
 
 
 SHORT_NAMES = {
@@ -193,6 +202,8 @@ def define_framework(framework: str, study: Study) -> str:
         return ""
     if framework in SHORT_NAMES:
         return DEFINITIONS.get(framework, "")
+    if (meant := _meant(framework, study)) != framework:
+        return f"{framework} is another name for the framework {meant}."
     return f"{framework_subject(framework, study)} is the framework {framework}."
 
 
@@ -200,6 +211,8 @@ def framework_subject(framework: str, study: Study) -> str:
     """Return one of a study's frameworks as a sentence names it."""
     if framework in SHORT_NAMES and framework not in study.files:
         return SHORT_NAMES[framework]
+    if (meant := _meant(framework, study)) != framework:
+        return f"{SHORT_NAMES[meant]} ({framework})"
     return f"“{framework_title(framework, study)}”"
 
 

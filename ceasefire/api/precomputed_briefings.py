@@ -12,13 +12,13 @@ from analysis.documents.briefing.measurements import Selection, scenario_of
 from analysis.results import Results
 from analysis.storage.results_folder import ukraine_alone_frame
 from ceasefire.api.briefings import loopholes
-from environment.frameworks import framework as frameworks
 from environment.frameworks.names import UKRAINE_ACTS
 from environment.support.user_files import write_file
 from experiments.designs.design import FULL, Design, Group
 from experiments.designs.study import Study
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.running.progress import say
+from experiments.settings.scenario import listed_frameworks
 from experiments.storage.journal import journal
 from experiments.sweep import design_of
 
@@ -68,7 +68,7 @@ def main(*names: str) -> None:
     """Regenerate the briefings on some built-in frameworks, or on all. An interrupted call keeps its finished runs."""
     shipped.FOLDER.mkdir(exist_ok=True)
     with journal("briefings") as kept:
-        for name in names or frameworks.shipped():
+        for name in names or listed_frameworks():
             study = shipped.precomputed_study(name, shipped.RUNS)
             briefing = Briefing(simulate(study, kept), Assessment(loopholes(scenario_of(study))))
             write_file(shipped.FOLDER / f"{name}.json", shipped.text_of(briefing))

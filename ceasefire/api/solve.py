@@ -80,7 +80,7 @@ def solve(
     >>> import ceasefire
     >>> coarse = {"opportunities.value_points": 1, "readiness.initial": 1, "readiness.wear": 0}
     >>> coarse["cohesion.fatigue_highest"] = 0
-    >>> gains = ceasefire.solve("article-5", runs=0, reliability=0.9, settings=coarse).summary()
+    >>> gains = ceasefire.solve("collective-defence", runs=0, reliability=0.9, settings=coarse).summary()
     >>> bool(gains["gain"][0] < gains["monitoring_only"][0])
     True
     """

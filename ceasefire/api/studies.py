@@ -18,6 +18,7 @@ from experiments.designs.study import load_study, parse_study
 from experiments.designs.study_checks import check_lengths, check_names
 from experiments.designs.study_files import files_of, with_files
 from experiments.settings.plain_names import horizon_of
+from experiments.settings.scenario import listed_frameworks
 
 DESIGN_KEYS = {"parameters", "points", "frameworks", "named", "together", "sample"}
 """A dictionary with one of these keys describes a whole study; any other is a grid of values."""
@@ -227,7 +228,7 @@ def add_framework(framework: Framework, files: dict[str, Any]) -> str:
     A built-in framework keeps its name. A changed one that still has the name of another is renamed.
     """
     table, name = frameworks.to_mapping(framework), framework.name
-    if name in frameworks.shipped() and table == frameworks.to_mapping(frameworks.load(name)):
+    if name in listed_frameworks() and table == frameworks.to_mapping(frameworks.load(name)):
         return name
     number = 1
     while name in frameworks.shipped() or files.get(f"{name}.toml", table | {"name": name}) != table | {

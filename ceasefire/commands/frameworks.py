@@ -13,7 +13,6 @@ from environment.data import tables
 from environment.errors import BadInput, ManyFaults
 from environment.frameworks.framework import (
     Framework,
-    caveats,
     from_text,
     leaves,
     load,
@@ -29,7 +28,7 @@ from environment.support.toml_files import is_toml
 from experiments.designs.study import name_of
 from experiments.settings.clauses import announce_adjustments, with_clauses
 from experiments.settings.plain_names import stored_framework
-from experiments.settings.scenario import resolve
+from experiments.settings.scenario import listed_frameworks, meant_framework, resolve
 
 
 def _load(name: str, settings: Mapping[str, Any]) -> Framework:
@@ -37,7 +36,8 @@ def _load(name: str, settings: Mapping[str, Any]) -> Framework:
     if unknown:
         raise BadInput("--set", unknown[0], "a key of the framework, e.g. framework.tier_2.deadline_hours=48")
     changes = {key.removeprefix("framework."): value for key, value in settings.items()}
-    loaded = load(stored_framework(name), known_states=[state.iso3 for state in tables.states()])
+    source = meant_framework(stored_framework(name), None)
+    loaded = load(source, known_states=[state.iso3 for state in tables.states()])
     framework, adjustments = with_clauses(loaded, changes, f"framework {name}")
     announce_adjustments(adjustments)
     return framework
@@ -45,10 +45,9 @@ def _load(name: str, settings: Mapping[str, Any]) -> Framework:
 
 def list_command() -> None:
     """Print the name and title of each built-in framework."""
-    for name in shipped():
+    for name in listed_frameworks():
         print(filled(short_title(_load(name, {})), first=f"{name:<20} ", rest=" " * 21))
-    print("", *(filled(caveat) for caveat in caveats(shipped())), sep="\n")
-    print("ceasefire frameworks show NAME describes one in plain English, clause by clause.")
+    print("\nceasefire frameworks show NAME describes one in plain English, clause by clause.")
 
 
 def show_command(name: str, settings: Mapping[str, Any]) -> None:
@@ -96,8 +95,6 @@ def new_command(name: str, source: str) -> None:
     except FileExistsError:
         raise BadInput("NAME", name, f"a new file ({path} exists; nothing was written)") from None
     print(f"{path}: written. Edit it, then run: ceasefire frameworks check {path}")
-    for caveat in caveats([source]):
-        print(filled(caveat))
 
 
 HEAD = """\

@@ -22,11 +22,7 @@ KINDS = {
     "events": "ceasefire effects DIR --quantity NAME --by FIELD",
 }
 """For each kind of built-in, a command that uses one."""
-FOLDERS = {
-    "studies": study.SHIPPED,
-    "scenarios": scenario.SHIPPED,
-    "frameworks": frameworks.DATA / "frameworks",
-}
+FOLDERS = {"studies": study.SHIPPED, "scenarios": scenario.SHIPPED}
 
 
 class Entry(NamedTuple):
@@ -38,13 +34,12 @@ class Entry(NamedTuple):
     name: str
     title: str
     description: str
-    caveats: Sequence[str]
     topic: str = ""
     key: str = ""
 
     def as_json(self) -> dict[str, object]:
         """Return the entry for programs, which know a quantity by its released name."""
-        texts = {"title": self.title, "description": self.description, "caveats": self.caveats}
+        texts = {"title": self.title, "description": self.description}
         if not self.key:
             return {"name": self.name, **texts}
         return {"name": released_name(self.key), **texts, "preferred_name": self.name, "topic": self.topic}
@@ -56,12 +51,14 @@ def built_ins(kind: str) -> list[Entry]:
         return [*_quantities()]
     if kind == "events":
         return [*_events()]
+    if kind == "frameworks":
+        listed = map(frameworks.load, scenario.listed_frameworks())
+        return [Entry(framework.name, framework.title, framework.summary) for framework in listed]
     entries = []
     for path in FOLDERS[kind].glob("*.toml"):
         table = read_toml(path)
         description = table["question" if kind == "studies" else "summary"]
-        caveats = frameworks.caveats([path.stem]) if kind == "frameworks" else []
-        entries.append(Entry(path.stem, table["title"], description, caveats))
+        entries.append(Entry(path.stem, table["title"], description))
     return sorted(entries)
 
 
@@ -79,16 +76,14 @@ def _quantities() -> Iterator[Entry]:
                 title, unit, note = relative.words, relative.unit, f"The baseline is {baseline}."
             else:
                 title, unit, note = SURVIVAL_NAMES[key], "%" if key == "survival" else "percentage points", ""
-            yield Entry(name_of(key), title, f"Unit: {unit}. {note}".strip(), [], topic, key)
+            yield Entry(name_of(key), title, f"Unit: {unit}. {note}".strip(), topic, key)
 
 
 def _events() -> Iterator[Entry]:
     from analysis.estimation.event_kinds import EVENTS  # loads NumPy
 
     for name, kind in EVENTS.items():
-        yield Entry(
-            name, kind.title, f"Fields: {kind.describe_fields() or 'none'}. {kind.remark}".strip(), []
-        )
+        yield Entry(name, kind.title, f"Fields: {kind.describe_fields() or 'none'}. {kind.remark}".strip())
 
 
 def list_command(kind: str | None, form: str) -> None:
@@ -115,7 +110,7 @@ def _lines(kind: str, entries: Sequence[Entry], described: bool) -> Iterator[str
             yield f"\n {topic}"
         label = f"  {entry.name}"
         title = frameworks.short_title(frameworks.load(entry.name)) if kind == "frameworks" else entry.title
-        for text in (title, entry.description if described else "", *entry.caveats):
+        for text in (title, entry.description if described else ""):
             for line in textwrap.wrap(text, max(text_width() - indent, 20), break_on_hyphens=False):
                 yield label.ljust(indent) + line
                 label = ""

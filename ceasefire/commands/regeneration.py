@@ -21,9 +21,9 @@ from ceasefire.page.dashboard import precomputed as dashboard
 from ceasefire.publishing.paper.committed import CommittedEstimates
 from ceasefire.publishing.paper.plan import STUDIES, PaperPlan, PaperResults, with_wording_of
 from environment.errors import CeasefireError
-from environment.frameworks import framework as frameworks
 from environment.support.formatting import format_duration
 from experiments.running.workers import processors
+from experiments.settings.scenario import listed_frameworks
 from experiments.talks import shipped as package_values
 from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import current_key
@@ -59,7 +59,7 @@ def basis(plan: PaperPlan) -> str:
 def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:
     """Return why each outdated step is outdated, by name: the estimates, then the package's precomputed files."""
     reasons = {name: estimates.why_outdated(name) for name in estimates.plan.steps}
-    reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in frameworks.shipped()}
+    reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in listed_frameworks()}
     reasons |= {"web answers": answers.why_outdated(), "package values": package_values.why_outdated()}
     reasons["estimates of Ask"] = ask_estimates.why_outdated()
     reasons["curves of the dashboard"] = dashboard.why_outdated()

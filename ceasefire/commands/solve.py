@@ -10,10 +10,11 @@ from ceasefire.commands.output import Output, print_json
 from ceasefire.commands.stopping import stoppable
 from ceasefire.solvers.exact.result import COMPARISON, write_comparison, write_framework
 from ceasefire.solvers.exact.solution_text import SolvedFramework, as_text
-from environment.frameworks import framework as frameworks
 from environment.frameworks.names import PLAN
 from experiments.settings.plain_names import stored_framework
+from experiments.settings.scenario import listed_frameworks, load_framework
 from experiments.storage.export_folder import one_message, retire_export
+from experiments.versioning.earlier_versions import selected_version
 
 
 def solve_command(
@@ -30,8 +31,9 @@ def solve_command(
     details: bool = False,
 ) -> None:
     """Solve frameworks and print the result. The parameters are the options of ``ceasefire solve``."""
-    chosen = list(frameworks.shipped()) if everything else [*map(stored_framework, names)] or [PLAN]
-    output = Output(form, out, _file_names(chosen) if out else ())
+    version = selected_version(settings, "--set")
+    chosen = listed_frameworks(version) if everything else [*map(stored_framework, names)] or [PLAN]
+    output = Output(form, out, _file_names(chosen, version) if out else ())
     details = details or game or elsewhere  # only the full report shows these two
     done: list[str] = []
 
@@ -76,10 +78,10 @@ def solve_command(
         print(f"Policies, reduced scenarios and figures in {out}.")
 
 
-def _file_names(chosen: Sequence[str]) -> list[str]:
+def _file_names(chosen: Sequence[str], model_version: int | None) -> list[str]:
     """Return the names of the files that are written for some frameworks."""
     files = figure_names("figures/exploitability")
-    for name in (frameworks.load(each).name for each in chosen):
+    for name in (load_framework(each, model_version).name for each in chosen):
         files += [name + ending for ending in (".npz", ".json", ".txt", "-moves.csv", "-game.efg")]
         files += [*table_names(f"{name}-states"), *figure_names(f"figures/{name}-policy")]
     return files

@@ -21,7 +21,6 @@ from analysis.estimation.residuals import RESIDUAL_COLUMNS
 from environment.errors import BadInput, nearest
 from environment.support.formatting import listed
 from environment.talks.packages import Space, code_of, issue_of
-from environment.talks.sentences import assumed_effects
 from experiments.designs.study import DEFAULT_SEED
 from experiments.settings.scenario import Scenario
 from experiments.talks import terms
@@ -69,7 +68,7 @@ ISSUES = {
         ),
     ),
     "army": OpenIssue(
-        "Ukraine's army", "the size of Ukraine's army", "A smaller army halts fewer attacks.",
+        "Ukraine's army", "the size of Ukraine's army", "A smaller army weakens Ukraine's defence.",
         (
             Term("uncapped", "No ceiling", "no army limit"),
             Term("800", "At most 800,000", "army of 800,000"),
@@ -85,8 +84,7 @@ ISSUES = {
         ),
     ),
 }  # fmt: skip
-ASSUMED_EFFECTS = assumed_effects(option for name in ISSUES for option in issue_of(name).options)
-"""A sentence on the terms of the table that move survival by assumption, if there are any."""
+OPTIONS_ON_TABLE = tuple(option for name in ISSUES for option in issue_of(name).options)
 RESPONSES = ("decline", "support", "force")
 DAYS = 1095
 RUNS = 400

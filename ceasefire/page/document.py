@@ -96,6 +96,7 @@ def exercise_page(files: bool = False, home: bool = True) -> str:
         home=home,
         opening=screens.opening(),
         stakes=precomputed.stakes(),
+        class_seeds=precomputed.class_seeds(),
         firm_seed=precomputed.firm_seed(),
         released=precomputed.released_stakes(),
         lone=precomputed.lone_ceasefires(),

@@ -23,10 +23,10 @@ from analysis.estimation.quantities import COMMITMENTS_KEPT, HOLDS
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
 from ceasefire.page.request import CeasefireRequest
-from environment.frameworks.framework import caveats, shipped
 from environment.frameworks.names import PLAN
 from environment.support.formatting import format_points
 from experiments.designs.study import DEFAULT_SEED, override
+from experiments.settings.scenario import listed_frameworks
 from experiments.sweep import COMPARE_RUNS
 from experiments.uncertainty.parameter_sets import COLUMN
 
@@ -60,7 +60,7 @@ def compared(
 
 
 def framework_estimates(runs: int = RUNS, known: Known | None = None) -> dict[str, dict[str, Any]]:
-    """Compare the built-in frameworks at the default settings, except those that carry a caveat.
+    """Compare the built-in frameworks at the default settings.
 
     Returns
     -------
@@ -68,7 +68,7 @@ def framework_estimates(runs: int = RUNS, known: Known | None = None) -> dict[st
         By framework: one-year survival (``holds``), the risk of direct war (``war``) and the paired difference in
         survival from the plan (``more``), each as returned by `row_as_json`.
     """
-    names = [PLAN, *(name for name in shipped() if name != PLAN and not caveats([name]))]
+    names = [PLAN, *(name for name in listed_frameworks() if name != PLAN)]
     study = override(comparison(tuple(names), {}), "the web app", runs=runs)
     table = results_in_memory(study, known).table
     return {

@@ -23,8 +23,8 @@ from ceasefire.page.tools.analysts import briefing
 from ceasefire.page.tools.negotiation import talks
 from ceasefire.page.tools.setting_list import settings
 from environment.errors import BadInput, CeasefireError
-from environment.frameworks import framework as frameworks
 from experiments.running.warmup import warm
+from experiments.settings.scenario import listed_frameworks
 from experiments.storage.export_folder import set_aside
 from experiments.storage.export_record import RECORD, entries_of, record_text
 from experiments.storage.quarantine import rescue_others
@@ -70,7 +70,7 @@ def write_page(out: str, url: str = "") -> Path:
         write_json(folder / "data" / "talks.json", negotiations)
         data = stored(folder / "data")
         (folder / "briefing").mkdir()
-        for name in frameworks.shipped():
+        for name in listed_frameworks():
             try:
                 (folder / "briefing" / f"{name}.html").write_text(briefing(name), "utf-8", newline="\n")
             except CeasefireError:  # no precomputed briefing for this model version

@@ -114,7 +114,7 @@ def parameter_pages() -> Iterator[Subpage]:
 
 def framework_pages() -> Iterator[Subpage]:
     """Yield a page with the clauses and sources of each built-in framework."""
-    for name in frameworks.shipped():
+    for name in scenario.listed_frameworks():
         clauses = f"```text\n{describe(frameworks.load(name))}\n```"
         yield Subpage(f"framework-{name}", name, [clauses], key=name)
 

@@ -4,3 +4,5 @@ PLAN = "multi-tier"
 """The agreed plan, which is the default framework."""
 OBSERVE_ONLY, UKRAINE_ACTS = "observe-only", "ukraine-acts"
 """The frameworks of the baselines "monitoring only" and "Ukraine alone". Stored runs use the same names for arms."""
+RENAMED = {"article-5": "collective-defence"}
+"""Names that stand for another built-in framework. Only model versions 9 to 13 read their own files."""

@@ -11,7 +11,7 @@ from environment.parameters import Spec
 from environment.support.formatting import exact, filled
 from experiments.settings.omissions import Omission, omissions_in
 from experiments.settings.plain_names import UNDERLYING, VIOLATOR, plain_framework
-from experiments.settings.scenario import resolve
+from experiments.settings.scenario import listed_frameworks, resolve
 from experiments.settings.search import FILLERS, LONGEST_QUERY, index_of, listed_names, ranked
 from experiments.settings.table import CLAUSE, all_settings
 
@@ -111,7 +111,7 @@ def _listing(
 
 def _matching_frameworks(query: str) -> list[str]:
     """Return a paragraph on the built-in frameworks that match a query best, in a list that is empty if none does."""
-    built_in = {name: frameworks.load(name) for name in frameworks.shipped()}
+    built_in = {name: frameworks.load(name) for name in listed_frameworks()}
     titles = {name: framework.title for name, framework in built_in.items()}
     summaries = {name: framework.summary for name, framework in built_in.items()}
     best = ranked(query, index_of(summaries, titles))[:MOST_FRAMEWORKS]

@@ -3,14 +3,14 @@
 There is one engine. A rule that changes gets a parameter, and one value of that parameter gives the earlier rule. An
 earlier version is therefore data, in ``model_versions/``: its defaults (``N.json``), its posterior draws (``N.csv``),
 its presets and ranges, with its values of the later parameters (``N.toml``), and the values of the exercise's treaties
-(``N.npy``, see `game.treaties.package_values`). A version that is not yet the default is selected in the same way.
+(``N.npy``, see `game.treaties.package_values`).
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -22,7 +22,6 @@ from environment.support.toml_files import read_toml
 from experiments.versioning import identity
 
 FOLDER = Path(__file__).parents[1] / "model_versions"
-NEXT = Path(__file__).with_name("next_version.toml")
 KEY = "model_version"
 
 
@@ -43,7 +42,7 @@ class EarlierVersion:
     @property
     def posterior(self) -> Path:
         """The file of the version's posterior draws."""
-        return FOLDER / f"{min(self.number, identity.SEMANTICS)}.csv"
+        return FOLDER / f"{self.number}.csv"
 
     def instead_of(self, defaults: Mapping[str, Value]) -> dict[str, Value]:
         """Return this version's defaults in place of the current ones."""
@@ -65,24 +64,9 @@ class EarlierVersion:
 @cache
 def earlier_version(number: int) -> EarlierVersion:
     """Read a version of the model other than the current one."""
-    if number > identity.SEMANTICS:
-        return _next_version(number)
     defaults = json.loads((FOLDER / f"{number}.json").read_text("utf-8"))["defaults"]
     tables = read_toml(FOLDER / f"{number}.toml") | {"later": later_parameters(number)}
     return EarlierVersion(number, defaults, **tables)
-
-
-def _next_version(number: int) -> EarlierVersion:
-    """Return a version that is not yet the default: the current one, with the changes in `NEXT`."""
-    current, changes = earlier_version(identity.SEMANTICS), read_toml(NEXT)
-    ranges = {**current.ranges, **changes["ranges"]}
-    return replace(
-        current,
-        number=number,
-        defaults={**current.defaults, **current.later, **changes["defaults"]},
-        later={},
-        ranges={key: ends for key, ends in ranges.items() if ends[0] < ends[1]},
-    )
 
 
 @cache

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from typing import Any
 
-SEMANTICS = 13
-SELECTABLE = (9, 10, 11, 12, 14)
+SEMANTICS = 14
+SELECTABLE = (9, 10, 11, 12, 13)
 """The versions that the setting ``model_version`` can select (`experiments.versioning.earlier_versions`)."""
 SELECTED = "model_version_selected"
 """The key of provenance.json that says that the study selected an earlier version."""
-ESTIMATOR = 3
+ESTIMATOR = 4
 """The version of the estimators. Increment it whenever the same runs can give other published estimates."""
 LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row

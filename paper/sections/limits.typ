@@ -6,16 +6,19 @@
 balance of collapses and renunciations, and with it the share of each part of the plan, is weakly constrained. Several values were chosen after seeing results, including the timing of the strategic reviews, the value of fire during an
 incursion, the limit on how much earlier breaches rally the partners, and the value of US backing to Ukraine. The plan itself is known only from press reports, which differ. A language model wrote the code and this text, chose the assumed values and their ranges, and selected and coded historical cases. These and all reviews of this work are _model-labelled_: no expert has checked them.
 
+*Some defaults lie at the edge of their range,* for lack of a sourced value. Russia signs in good faith, its motives are the same in every cease-fire, and partners do not tire in quiet periods. #claim("edges")
+Partners also sign at once and for the longest term offered, their commission attributes as well as any, coalition forces fire only in a major attack, pledges against troops always hold, and Russia keeps the whole value of its fire during a major attack.
+
 *The usual intervals cover only the calibrated parameters.* Their ends are estimated from four runs per parameter set and can be off by several points. #data.nested #claim("quote-sample")
 
 *Ukraine's role is narrow.* By default its strength does not deter a renunciation, which handicaps Ukraine alone as a baseline. It cannot provoke Russia into a new war or drag its partners into one, and its restraint under a guarantee is assumed. The model therefore says nothing about
 moral hazard or entrapment @snyder1984. Ukraine hardly ever renounces a cease-fire, even under daily strikes, so one can last in name only.
 
-*Russia's learning is simple.* By default it knows the partners' reliability and hardly revises that belief, and the optional reputation has no empirical estimate. Russia never violates in order to learn, and does not tell one partner from another, so Europe's responses vouch for the United States.
+*Russia's learning is simple.* It starts out knowing the partners' reliability, and no data estimate how fast it would revise that belief. Russia never violates in order to learn, and does not tell one partner from another, so Europe's responses vouch for the United States.
 It weighs attacks and war separately (@sec-parts). Partners cannot free-ride.
 
-*Preventive war is built in.* If Russia foresees a late guarantee, @eq-window makes it strike first, and a firmer guarantee strengthens that motive. The window is not limited by the value of war, so against very reliable partners Russia can start a war that is otherwise worth nothing to it. This bears on a late or slowly built guarantee, and works against the plan.
+*Preventive war is built in.* If Russia foresees a late guarantee, @eq-window makes it strike first, and a firmer guarantee strengthens that motive. This bears on a late or slowly built guarantee, and works against the plan.
 
 *Much is left out:* casualties, nuclear escalation, the economy, public opinion and winter. A force's effect is assumed to be proportional to its size, so the model cannot say how many troops are needed.
-By default, only partners that respond can be drawn into war, so both baselines have no risk of direct war by assumption. The odds of direct war multiply a general rate for disputes by assumed factors, and are untested against a nuclear power. The model's subject is a war in which people die. It is not for predicting what a government will do, for military planning, or for arguing that a
+Only partners that exchange fire can be drawn into war, so both baselines have no risk of direct war by assumption. The odds of direct war multiply a general rate for disputes by assumed factors, and are untested against a nuclear power. The model's subject is a war in which people die. It is not for predicting what a government will do, for military planning, or for arguing that a
 commitment is safe.

@@ -12,7 +12,7 @@ There is little evidence that small tripwire forces deter @reiter2021 @musgrave2
 #cite(<charap2025>, form: "prose") consider a promise to fight for Ukraine not credible. They propose _snapback_ instead: sanctions, money and arms that a new attack would activate by law, beside a stronger Ukrainian army.
 
 A threat deters only as far as it is believed, and scholars disagree about where that belief comes from. #cite(<press2005>, form: "prose") finds that leaders in a crisis judge a threat by power and interests, and hardly by past conduct.
-#cite(<weisiger2015>, form: "prose") find that past conduct predicts later challenges, and that its effect extends beyond the circumstances of the original dispute. We simulate a Russia of each kind.
+#cite(<weisiger2015>, form: "prose") find that past conduct predicts later challenges, and that its effect extends beyond the circumstances of the original dispute. Our Russia is of the second kind, and we also simulate the first.
 
 Neither remedy need reach small violations. Certainty of punishment deters crime more than its severity does @nagin2013, and doubt about the perpetrator weakens deterrence between states @baliga2020.
 States seize land by fait accompli more often than they gain it by threats @altman2017, and they often advance in small steps @maass2021. A plan that responds to severe breaches may therefore leave lesser ones

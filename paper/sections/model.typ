@@ -31,7 +31,7 @@ within #p("verification.attack_hours"), and Ukraine defends itself against it wi
 
 *A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Each of its measures, such as sanctions or strikes, has a _punishment_ and a _denial_ rate (@tab-parameters). A violation is halted at the sum of the denial rates and that of Ukraine's return fire, divided by its resistance. Partners who send combat forces may exchange fire with Russian forces, but coalition forces are assumed to do so only in a major attack or an open war.
 The base probability that an exchange becomes direct war is #ppct("war.per_exchange"), the historical rate for uses of force between states
-@gibler2016. We multiply it by assumed factors for the type of response, its strength and the severity of the breach. Ukraine's local action has only
+@gibler2016. We multiply it by assumed factors for the type of response, its strength and the severity of the breach. A measure that exchanges no fire with the partners risks no direct war. Ukraine's local action has only
 #ppct("halting.local_in_attack") of its usual effect against a major attack, because Ukraine would resist such an attack even without a plan.
 
 *A cease-fire can end in three ways.* It _collapses_ if a major attack continues for #p("endings.collapse_hours"). A party can _renounce_ it
@@ -60,10 +60,10 @@ with a median of #data.violators.marginally units, so attacks pay only at unusua
 At each review, Russia compares a new war with the peace. It renounces the cease-fire with probability $Q_t$, where
 $ "logit" Q_t = lambda [ (1 - delta) thin w thin rho_t - (D_t - F_t) - Omega_t ], quad D_t = sum_n b_(n t) thin K_n . $ <eq-renounce>
 The value of war $w$ is a hidden trait, drawn uniformly in each run from an assumed range (#prange("abrogation.war_value")). The army's readiness $rho_t$ falls with fighting and recovers with rest. Ukraine's strength denies Russia the
-share $delta$ of that value, which is zero by default. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, made up like $C$ from payoffs such as those in @tab-parameters. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations. It starts at a calibrated share of its full value, and the gap halves every #p("payoff.peace_half_life_days") as the cease-fire consolidates. The precision $lambda$ is assumed.
+share $delta$ of that value, which is zero by default. A Ukrainian army smaller than today's raises the value, by a ratio contest with an assumed exponent. The deterrent $D_t$ sums over the partners' tiers: $b_(n t)$ is Russia's belief that tier $n$ would respond to an open war, and $K_n$ is the cost of that response, made up like $C$ from payoffs such as those in @tab-parameters. The value of the peace $Omega_t$ is calibrated separately from the one that restrains violations. It starts at a calibrated share of its full value, and the gap halves every #p("payoff.peace_half_life_days") as the cease-fire consolidates. The precision $lambda$ is assumed.
 $F_t$ is a _closing window_ @powell2006, the cost that Russia avoids by going to war before the protection is complete:
 $ F_t = h / (h + d) dot e^(-(h + d) tau) / (1 + (h + d) \/ gamma) dot (D^* - D_t). $ <eq-window>
-Here $h$ is the rate at which Russia expects an unenforced peace to end, $d$ is its discount rate, $tau$ is the time until the guarantee is signed, $gamma$ is the rate at which the force builds up, and $D^*$ is the deterrent of the full force.
+Here $h$ is the rate at which Russia expects an unenforced peace to end, $d$ is its discount rate, $tau$ is the time until the guarantee is signed, $gamma$ is the rate at which the force builds up, and $D^*$ is the deterrent of the full force. Measures that need no forces, such as sanctions, apply in full from the signature, so that share of $D^*$ enters the window without the factor for the build-up. In the window, no deterrent exceeds the value of the war, since Russia need not fight it. Russia foresees a late US signature, which opens a second window, but no other scheduled change.
 
 If Russia signs in _bad faith_, under pressure or to gain a pause @werner2005, then $Omega_t$ is zero. _Good faith_ means only that the peace has a value, which a new war may still exceed.
 
@@ -76,7 +76,7 @@ $ "logit" P_i = "logit" r & + "will"_i + "solidarity" + "backing" + "severity" +
 States are more willing if other states respond (solidarity), if the United States backs them, if the breach is severe and, up to a limit, if there were earlier breaches (record). Exposure to Russia,
 fatigue, doubt about the perpetrator and fear of war make them less willing @snyder1984. Without prior agreement they respond less often, since refusing breaks no
 promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of requests they share one random draw. If a tier is automatic, a state's own
-circumstances can raise its probability but not lower it.
+circumstances can raise its probability of answering a breach, but not lower it. In an open war, every state decides for itself.
 
 A coalition state that responds sends combat forces with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
 probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody sends them unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
@@ -84,22 +84,23 @@ probability is #ppct("response.fights_usa"), and in the tier that it leads, nobo
 
 The stance of the United States is public, and follows a Markov chain. It starts _conditional_, and leaves that state at a rate of #p("us.changes_per_year"), to become _committed_ with a probability of #ppct("us.lean") and otherwise _disengaged_. It returns at a rate of #p("us.returns_per_year"). A disengaged United States blocks the third tier. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
-A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This time runs from the partners' decision, not from the breach. It is optimistic: past enforcers often took days to fire (@sec-validation), and NATO's response to Russian drones over Poland @devdiscourse2025 suggests #sourced("precedent") in all.
+A response arrives after #p("response.preagreed_minimum_hours") plus a random delay with a mean of #p("response.preagreed_mean_hours"). This time runs from the partners' decision, not from the breach. Its mean of #sourced("precedent") fits NATO's response to Russian drones over Poland @devdiscourse2025, but past enforcers often took days to fire (@sec-validation).
 
 == What Russia believes <sec-beliefs>
 
-Russia's initial belief in a response does not come from the plan's text. By default it knows the partners' reliability, and expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
+Russia's initial belief in a response does not come from the plan's text. By default it starts out knowing the partners' reliability, and expects what each measure would deliver with the strength that arrives, by @eq-promise, within #p("beliefs.waits_hours"), or within #p("beliefs.waits_in_war_hours") in an open war.
 The shorter wait is the time from the third tier's call to a collapse, and we use it for the second tier too.
 Russia first expects each tier at its announced time and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It then learns from how soon, and how often, at least #ppct("beliefs.force_that_counts") of all partners' strength arrives. This threshold is Russia's own; those of Appendix B record whether a tier was delivered.
 
-By default, Russia _learns by tier_. It multiplies its forecast by $(N + a) \/ (N + e)$, where $a$ counts that tier's responses, $e$ those that it expected, and $N$ is #p("beliefs.strength"). Both counts fade with a half-life of #p("beliefs.half_life_days"). The third tier supplies most of the deterrent but is seldom called, so refusals at the second hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
-Two optional rules depart from it. Russia may start with a mistaken belief about $r$. And it may _learn a reputation_, as #cite(<weisiger2015>, form: "prose") would expect, which multiplies its initial forecast for every tier and for an open war:
+Russia _learns a reputation_, as #cite(<weisiger2015>, form: "prose") would expect, which multiplies its initial forecast for every tier and for an open war:
 $ R_t = (1 + s thin A_t) / (1 + s thin E_t). $ <eq-reputation>
-Here $A_t$ counts the responses that have arrived at any of the partners' tiers, and $E_t$ those that Russia's initial forecasts implied. The _spillover_ $s$ is zero by default. If responses are Poisson events, $R_t$ is the posterior mean of a factor with a Gamma prior of mean one and variance $s$.
+Here $A_t$ counts the responses that have arrived at any of the partners' tiers. $E_t$ counts those that were due by Russia's initial forecast for each breach, given its severity, the evidence and the US stance. If responses are Poisson events, $R_t$ is the posterior mean of a factor with a Gamma prior of mean one and variance $s$, the _spillover_. We assume $s$ to be #p("beliefs.spillover"). Its range (#prange("beliefs.spillover")) runs from the spread of published rates at which alliances were honoured to that of partners who come either always or never.
+Each tier also has its own record: the multiplier for that tier is $(N R_t + a) \/ (N + e)$, where $a$ counts its responses, $e$ those that were due, and $N$ is #p("beliefs.strength"). Both counts fade with a half-life of #p("beliefs.half_life_days").
+Without spillover, Russia only _learns by tier_. The third tier supplies most of the deterrent but is seldom called, so refusals at the second then hardly change Russia's fear of a major attack or of a war. This resembles the view of #cite(<press2005>, form: "prose").
 
 == Design of the experiments <sec-design>
 
-We report _one-year survival_ (the share of cease-fires still in force after a year, even amid major attacks), violations per year in force, and the yearly risk of direct war. Unless stated otherwise, Russia signs in good faith.
+We report _one-year survival_ (the share of cease-fires still in force after a year, even amid major attacks), and violations and the risk of direct war, both per year in force. Unless stated otherwise, Russia signs in good faith.
 All comparisons are paired: the plan and its baselines get the same parameters and random numbers @salmon2011. Each experiment removes or changes one part of the partners' commitment, and we examine its result at three levels.
 
 First, runs are spread over _calibrated parameter sets_, which are posterior draws of the #count("fitted") calibrated parameters, with four runs of each set. This gives the sizes in @sec-findings. Round brackets give their _#(data.interval)_ over the sets, from which we remove the variance that is due to the noise of the runs. Where four runs are too few for that, square brackets give the

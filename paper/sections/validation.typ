@@ -26,4 +26,4 @@ Our first recorded prediction, whose baseline is the first two weeks, therefore 
 We keep that prediction and record a second with the later baseline, without an outside timestamp. The miss concerns the course of violence without enforcement, so the model should not be used for the first weeks of a cease-fire; our results compare whole years with and without partners.
 The model cannot test whether Minsk failed for lack of enforcement, because it assumes that enforcement deters.
 
-#if there("signs") [*Directional tests.* We changed single settings and compared the direction of each effect with theory. #claim("signs") The failures concern the speed, cost and standard of attribution, and the number of Ukrainian violations. None varies the partners' commitment, and we draw no conclusion about monitoring here.]
+#if there("signs") [*Directional tests.* We changed single settings and compared the direction of each effect with theory. #claim("signs") The failures concern the speed and cost of attribution, and the number of Ukrainian violations. None varies the partners' commitment, and we draw no conclusion about monitoring here.]

@@ -64,7 +64,10 @@ def test_before_the_signature_only_the_partners_wait_for_the_guarantee() -> None
 def test_reported_arrival_times_and_strengths_match_the_log() -> None:
     found, model = state_activities(reliability=0.8)
     arrived = {(row.tier, row.time / HOUR): row.x for row in model.log if row.event == Event.RESPONSE_ARRIVED}
-    due = [each for each in found if each.what == SENDS and each.until and each.until < model.now / HOUR]
+    [closed] = [
+        row.time / HOUR for row in model.log if row.event == Event.CASE_CLOSED
+    ]  # nothing arrives later
+    due = [each for each in found if each.what == SENDS and each.until and each.until < closed]
     delivered = [each for each in found if each.what == DELIVERED]
     assert len(due) > 10 and all((each.tier, each.until) in arrived for each in due)
     assert len(delivered) > 10 and all(arrived[each.tier, each.since] == each.strength for each in delivered)

@@ -17,7 +17,7 @@ from environment.model import CeasefireModel
 from experiments.compose import compose
 from experiments.settings.scenario import Scenario, resolve
 from tests.support.corrections import EARLIER_STRENGTH
-from tests.support.scripted_runs import own_parties
+from tests.support.scripted_runs import ONE_TIER, own_parties
 from tests.theory.theory_worlds import IN_PLACE, NEVER, ONE_CHOICE, STILL, situation, tier
 
 HOUR = 3_600_000
@@ -39,7 +39,7 @@ def test_belief_is_scaled_by_what_is_deployed():
     assert deliverable(0.6, 0.0, 0.0) == 0.0
 
 
-def scripted(folder: Path, reliability: float, framework: str = "article-5", **changes: Any) -> Scenario:
+def scripted(folder: Path, reliability: float, framework: str = ONE_TIER, **changes: Any) -> Scenario:
     """Return a scenario in which Russia attacks regardless of its beliefs and tier 1 has the given reliability."""
     plain = STILL | IN_PLACE | tier(1, "breach", 0, ("sanctions",))
     plain |= {"rules.russia": f"{own_parties(folder, 5, 2)}:Striker", "opportunities.russia_per_day": 0.1}
@@ -152,8 +152,8 @@ def test_consecutive_failures_to_respond_break_deterrence(a, b, critical, runs):
     given = ONE_CHOICE | {"rules.russia": "rational", "reliability": a / (a + b), "beliefs.strength": a + b}
     for carried, order in ((runs - 1, 0), (runs, 1)):  # failures of an earlier truce count alike
         earlier = given | {"carried.failed.tier_1": carried}
-        assert russia(compose(resolve("article-5", settings=earlier))).at_opportunity(probe) == order
-    party = russia(compose(resolve("article-5", settings=given)))
+        assert russia(compose(resolve(ONE_TIER, settings=earlier))).at_opportunity(probe) == order
+    party = russia(compose(resolve(ONE_TIER, settings=given)))
     for unanswered in range(runs):
         assert party.at_opportunity(probe) == 0, unanswered
         party.learns(0, False, 0.0)

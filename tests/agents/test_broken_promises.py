@@ -111,7 +111,7 @@ def test_a_discredited_promise_deters_at_most_as_one_that_was_never_believed(wai
 
 
 def test_credibility_returns_with_time():
-    _, before, after = scripted(PENALTY | BLUFF)
+    _, before, after = scripted(PENALTY | BLUFF | {"beliefs.spillover": 0.0})  # a reputation would not fade
     first, soon, later = (
         expected_answer(record, 2, MAJOR, 24.0 * days)
         for record, days in ((before, 0), (after, 6), (after, 5000))

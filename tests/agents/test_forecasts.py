@@ -30,6 +30,7 @@ from tests.relations.valuations import gain_from_war, russia_in
 from tests.support.scripted_runs import begins, ceases, play
 
 FEW = {"coalition_members": "UK,France", "state.USA.takes_part": 0}
+NO_REPUTATION = {"beliefs.spillover": 0.0}
 
 
 def plan(settings=None):
@@ -129,7 +130,9 @@ def test_partners_who_always_come_keep_their_trust_and_those_who_never_do_lose_i
         "beliefs.half_life_days": 1e6,
         "beliefs.strength": 5,
     }  # the prior weighs as much as the failures
-    assert after_five_breaches(hidden_failure | five_for_five) == pytest.approx(0.5, abs=1e-3)
+    trust = after_five_breaches(hidden_failure | five_for_five | NO_REPUTATION)
+    assert trust == pytest.approx(0.5, abs=1e-3)
+    assert after_five_breaches(hidden_failure | five_for_five) == pytest.approx(trust / (1 + 5), abs=1e-3)
 
 
 @pytest.mark.slow
@@ -144,15 +147,25 @@ def test_the_closed_form_weighs_the_last_tier_as_russias_plan_does():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("settings", [{}, FEW])
+@pytest.mark.parametrize("settings", [{}, FEW, {"model_version": 13}])
 def test_the_talks_scale_the_forecast_by_the_trust_that_russia_would_have(settings):
     case = plan(settings)
     memory = Memory()
-    memory.learn(case, {"stance_at_end": CONDITIONAL}, code=0, ended=0)
+    memory.learn(
+        case, {"stance_at_end": CONDITIONAL, "partners_came": 0.0, "partners_due": 0.0}, code=0, ended=0
+    )
     assert memory.believed() == promised_mean(case) > 0.0
 
-    memory.counts = {"carried.kept.tier_2": 1.0, "carried.failed.tier_2": 6.0, "carried.failed.tier_3": 2.0}
-    russia = russia_in(plan(settings | memory.counts))
+    if memory.spillover:
+        memory.came, memory.due = 1.0, 4.0
+    else:
+        memory.counts = {
+            "carried.kept.tier_2": 1.0,
+            "carried.failed.tier_2": 6.0,
+            "carried.failed.tier_3": 2.0,
+        }
+    assert memory.believed() < promised_mean(case)
+    russia = russia_in(plan(settings | memory.settings()))
     forecasts = russia.beliefs.promised.forecasts
     means = [russia.beliefs.mean(tier, 0.0) * forecasts[tier][-1][0].strength for tier in (1, 2)]
     assert memory.believed() == pytest.approx(np.mean(means))

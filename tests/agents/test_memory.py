@@ -116,9 +116,14 @@ def test_remembered_counts_equal_the_belief_counts_minus_the_prior(framework):
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("rule", [{"us.changes_per_year": 0}, EARLIER_STRENGTH], ids=["trust", "Beta"])
+@pytest.mark.parametrize(
+    "rule", [{"us.changes_per_year": 0, "model_version": 13}, EARLIER_STRENGTH], ids=["trust", "Beta"]
+)
 def test_carrying_the_final_counts_into_a_new_run_preserves_beliefs(rule):
-    """Trust takes the carried calls as due under the initial US stance, so it needs that stance to be constant."""
+    """Trust takes the carried calls as due under the initial US stance, so it needs that stance to be constant.
+
+    From model version 14, talks carry the partners' reputation instead of their counts.
+    """
     first = compose(resolve("multi-tier", settings=SETTINGS | rule), 7, 0)
     outcomes = first.run()
     carried = {

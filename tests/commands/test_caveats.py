@@ -1,4 +1,4 @@
-"""Every output that shows article-5 says what it lacks and names collective-defence."""
+"""article-5 stands for collective-defence. Outputs of earlier model versions say what their own file lacks."""
 
 from __future__ import annotations
 
@@ -12,18 +12,25 @@ from matplotlib.figure import Figure
 from matplotlib.text import Text
 
 import ceasefire
+from analysis.documents.briefing.annexes import annex_studies
 from analysis.documents.briefing.cases import brief_study
 from analysis.figures import frame
 from ceasefire.api.briefings import briefing
 from ceasefire.page.dashboard import pictures as mesa_pictures
 from ceasefire.page.request import CeasefireRequest, playback
-from ceasefire.page.tools import analysts, folders
+from ceasefire.page.tools import folders
 from environment.frameworks import framework as frameworks
+from environment.talks.packages import code_of
+from experiments.settings.scenario import listed_frameworks
+from experiments.talks.setting import resolve_talks
+from experiments.talks.terms import ceasefire as treaty_scenario
 from tests.support.command_line import printed
 
 NAME = "article-5"
 (CAVEAT,) = frameworks.caveats([NAME])
-SHORT = ("--days", "10")
+OF_13 = {"model_version": 13}
+SHORT = ("--days", "10", "--set", "model_version=13")
+OLD_TITLE = frameworks.load(NAME).title
 
 
 def has_caveat(text: object) -> bool:
@@ -56,12 +63,60 @@ def test_the_fair_framework_differs_from_the_plan_only_in_the_tiers_of_the_partn
     assert fair["tier_2.trigger"].value == "expanded"
 
 
-@pytest.mark.quick_cases(4)
+@pytest.mark.parametrize(
+    "words", [("frameworks", "list"), ("list",), ("list", "frameworks", "--format", "json")]
+)
+def test_lists_leave_out_article_5(words):
+    text = printed(*words)
+    assert "collective-defence" in text and NAME not in text
+
+
+def test_only_earlier_versions_list_article_5():
+    assert {*frameworks.shipped()} - {*listed_frameworks()} == {NAME}
+    assert listed_frameworks(13) == [*frameworks.shipped()]
+
+
+def test_article_5_is_shown_loaded_and_copied_as_collective_defence(tmp_path):
+    fair = ceasefire.Framework.load("collective-defence")
+    assert ceasefire.Framework.load(NAME) == fair
+    assert printed("frameworks", "show", NAME) == printed("frameworks", "show", fair.name)
+    printed("frameworks", "new", "own", "--from", NAME, cwd=tmp_path)
+    assert ceasefire.Framework.load(tmp_path / "own.toml").to_dict()["tier_2"] == fair.to_dict()["tier_2"]
+
+
+def test_a_briefing_has_the_title_and_the_annexes_of_the_framework_that_is_meant():
+    def cases(name, settings):
+        return {key: study.named for key, study in annex_studies(name, settings, 8, 1).items()}
+
+    assert brief_study(NAME, {}, 2, 1).title == frameworks.load("collective-defence").title
+    assert brief_study(NAME, OF_13, 2, 1).title == OLD_TITLE
+    assert cases(NAME, {}) == cases("collective-defence", {}) != cases(NAME, OF_13)
+
+
+@pytest.mark.parametrize("terms", [{}, {"deployment": "rear"}, {"binding": "two-sided"}])
+def test_the_terms_of_a_treaty_change_the_tiers_of_the_framework_that_is_meant(terms):
+    def framework_of(guarantee, settings):
+        code = code_of({"guarantee": guarantee, "term": "15"} | terms)
+        return treaty_scenario(resolve_talks(settings=settings), code).framework
+
+    assert framework_of(NAME, {}) == framework_of("collective-defence", {})
+    assert len(framework_of(NAME, OF_13).tiers) == 1
+
+
+@pytest.mark.slow
+def test_no_file_of_a_current_comparison_describes_the_old_file(tmp_path, unrendered):
+    folder = tmp_path / "runs"
+    size = ("--runs", "4", "--workers", "1", "--days", "10")
+    answer = printed("compare", "plan", NAME, *size, "--out", str(folder))
+    assert f"collective defence ({NAME})" in answer
+    for text in (answer, *((folder / name).read_text("utf-8") for name in ("answer.md", "runs.csv"))):
+        assert OLD_TITLE not in text and not has_caveat(text)
+
+
+@pytest.mark.quick_cases(2)
 @pytest.mark.parametrize(
     "words",
     [
-        ("frameworks", "show", "{}"),
-        ("frameworks", "new", "own", "--from", "{}"),
         ("run", "--framework", "{}", *SHORT),
         ("run", "--framework", "{}", "--events", *SHORT),
         ("run", "--framework", "{}", "--format", "json", *SHORT),
@@ -73,20 +128,19 @@ def test_commands_print_the_caveat_only_for_article_5(words, name, tmp_path):
     assert has_caveat(printed(*(word.format(name) for word in words), cwd=tmp_path)) == (name == NAME)
 
 
-def test_the_list_of_frameworks_and_python_objects_have_the_caveat():
-    run = ceasefire.run(NAME, days=10)
+def test_python_objects_have_the_caveat():
+    run = ceasefire.run(NAME, days=10, **OF_13)
     figure = Figure()
     run.plot(figure.subplots())
-    shown = [printed("frameworks", "list"), ceasefire.Framework.load(NAME), run, run.text, run._repr_html_()]
-    assert [has_caveat(each) for each in (*shown, texts_of(figure))] == [True] * 6
+    shown = [run.scenario.framework, run, run.text, run._repr_html_()]
+    assert [has_caveat(each) for each in (*shown, texts_of(figure))] == [True] * 5
 
 
 @pytest.mark.slow
 def test_the_web_app_and_the_dashboard_have_the_caveat():
-    asked = {"framework": NAME, "settings": {"scenario.days": 10}}
+    asked = {"framework": NAME, "settings": {"scenario.days": 10} | OF_13}
     assert playback(CeasefireRequest.parse(asked))["caveats"] == [CAVEAT]
-    assert analysts.settings()["caveats"][NAME] == [CAVEAT]
-    assert has_caveat(mesa_pictures.everybody(ceasefire.build(NAME, days=10)))
+    assert has_caveat(mesa_pictures.everybody(ceasefire.build(NAME, days=10, **OF_13)))
 
 
 @pytest.mark.long
@@ -119,9 +173,9 @@ def test_a_sweep_with_article_5_as_a_named_case_has_the_caveat(tmp_path, unrende
 def test_a_briefing_and_a_solution_have_the_caveat(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("ceasefire.api.briefings.loopholes", lambda scenario: [])
-    result = briefing(brief_study(NAME, {}, 2, 1), {}, 1)
+    result = briefing(brief_study(NAME, OF_13, 2, 1), {}, 1)
     page = result.files["brief.html"].decode().partition("<table")[0]
     coarse = {"opportunities.value_points": 1, "readiness.initial": 1, "readiness.wear": 0}
-    solved = ceasefire.solve(NAME, runs=0, settings=coarse | {"cohesion.fatigue_highest": 0})
+    solved = ceasefire.solve(NAME, runs=0, settings=OF_13 | coarse | {"cohesion.fatigue_highest": 0})
     shown = (result, page, " ".join(result.to_dict()["notes"]), solved, solved.details())
     assert [has_caveat(each) for each in shown] == [True] * 5

@@ -8,7 +8,6 @@ import pytest
 from analysis.estimation import quantity_names
 from analysis.estimation.event_kinds import EVENTS
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES
-from environment.frameworks import framework as frameworks
 from experiments.designs import study
 from experiments.settings import scenario
 from tests.support.command_line import ceasefire, printed
@@ -16,7 +15,7 @@ from tests.support.command_line import ceasefire, printed
 NAMES = {
     "studies": [*study.shipped_studies()],
     "scenarios": [*scenario.shipped()],
-    "frameworks": [*frameworks.shipped()],
+    "frameworks": scenario.listed_frameworks(),
     "quantities": [*quantity_names.NAMES.values(), *LISTED_QUANTITIES],
     "events": [*EVENTS],
 }
@@ -56,11 +55,6 @@ def test_quantities_are_listed_by_topic_and_keep_their_released_names_in_json():
     ]
     entries = json.loads(printed("list", "quantities", "--format", "json"))["quantities"]
     assert {"strikes", "war-by", "spared", "gain", "major_attacks"} <= {entry["name"] for entry in entries}
-
-
-def test_frameworks_are_listed_with_their_caveats():
-    caveats, text = frameworks.caveats(NAMES["frameworks"]), " ".join(printed("list").split())
-    assert caveats and all(caveat in text for caveat in caveats)
 
 
 def test_an_unknown_kind_is_refused_with_the_valid_ones():

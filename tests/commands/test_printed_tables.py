@@ -82,9 +82,10 @@ def test_tables_show_commitments_kept_and_the_risk_of_war(tmp_path):
     assert estimated.tolist() == pytest.approx(kept.tolist())
     assert "a Russia that attacks less renounces more" not in " ".join(text.split())
     assert headline_of(results)["kept"].max() == pytest.approx(kept.max())
+    risks = runs["war_risk"].sum() / runs["days_survived"].sum() * 365
     for output in (text, printed("effects", "out", cwd=tmp_path)):
         table = table_in(output, "partners' reliability")
-        for label, risk in zip(("50%", "100%"), runs["war_risk"].mean() * 365 / 240, strict=True):
+        for label, risk in zip(("50%", "100%"), risks, strict=True):
             assert risk > 1e-3 and is_shown(
                 table[label]["risk of direct war per year"].split()[0], 100 * risk
             )

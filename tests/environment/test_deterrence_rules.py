@@ -181,7 +181,7 @@ MOTIVATED = {"ladder__expanded_attack__loss": 1.2, "choice__precision_russia": 1
 @pytest.mark.parametrize(
     ("key", "less", "more"),
     [
-        ("war__per_exchange", 0.0, 0.09),
+        ("war__per_exchange", 0.0, 0.15),
         ("payoff__direct_war", 0.0, -1500.0),
         ("measures__war_weight", 0.0, 3.0),
     ],

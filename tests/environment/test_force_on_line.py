@@ -12,7 +12,7 @@ from experiments.settings.scenario import resolve
 from tests.support.corrections import change, survival_by_block
 from tests.support.scripted_runs import NO_BACKGROUND, begins, play, simulate
 
-OPTION = {"tripwire.in_war": 1}
+SPARED = {"tripwire.in_war": 0}
 RISK = {"war.per_exchange": 0.04, "tripwire.war_weight": 2.0, "tripwire.cost": 3.0}
 RENOUNCED_ON_DAY_30 = RISK | NO_BACKGROUND | {
     "abrogation.war_value": 1000, "endings.review_phase": 0, "endings.review_days": 30, "reliability": 0,
@@ -23,7 +23,7 @@ RENOUNCED_ON_DAY_30 = RISK | NO_BACKGROUND | {
 
 
 def test_a_renunciation_hits_the_deployed_part_of_the_force():
-    spared, hit = (simulate("forward-tripwire", RENOUNCED_ON_DAY_30 | each) for each in ({}, OPTION))
+    spared, hit = (simulate("forward-tripwire", RENOUNCED_ON_DAY_30 | each) for each in (SPARED, {}))
     (row,) = hit.find(Event.TRIPWIRE_HIT)
     assert (row.x, row.y, row.z) == pytest.approx((0.0, 0.04 * 2.0 * 0.5, 0.5))
     assert hit.outcomes["utility_russia"] == pytest.approx(spared.outcomes["utility_russia"] - 3.0 * 0.5)
@@ -33,14 +33,14 @@ def test_a_renunciation_hits_the_deployed_part_of_the_force():
 
 
 def test_the_exchange_can_become_a_direct_war():
-    run = simulate("forward-tripwire", RENOUNCED_ON_DAY_30 | OPTION | {"war.per_exchange": 1.0})
+    run = simulate("forward-tripwire", RENOUNCED_ON_DAY_30 | {"war.per_exchange": 1.0})
     assert run.outcomes["war_after"] and run.outcomes["ending"] == "abrogation"
     assert "and it becomes direct war" in sentence(*run.find(Event.TRIPWIRE_HIT))
 
 
 def test_a_force_behind_the_line_is_not_hit():
     assert (
-        simulate("multi-tier", RENOUNCED_ON_DAY_30 | OPTION).rows
+        simulate("multi-tier", RENOUNCED_ON_DAY_30 | SPARED).rows
         == simulate("multi-tier", RENOUNCED_ON_DAY_30).rows
     )
 
@@ -55,8 +55,10 @@ def test_a_major_attack_that_ends_the_cease_fire_hits_the_force_only_once():
 
 
 @pytest.mark.quick_cases(1)
-@pytest.mark.parametrize("to_war", [0, 1])
+@pytest.mark.parametrize("to_war", [1, 0])
 def test_russia_expects_the_cost_and_the_risk_of_hitting_the_force(to_war):
+    """If nobody responds to a war, the force is not hit either."""
+
     def advantage(option):
         settings = (
             RISK | option | {"payoff.peace_ends": 0, "payoff.direct_war": -400, "response.to_war": to_war}
@@ -65,12 +67,12 @@ def test_russia_expects_the_cost_and_the_risk_of_hitting_the_force(to_war):
         russia.weighs_war(Outlook(720.0, 1.0, 0.0, 0.5, True, 0.5))
         return russia.record["options"][1]
 
-    assert advantage({}) - advantage(OPTION) == pytest.approx(0.5 * (3.0 + 0.04 * 2.0 * 400))
+    assert advantage(SPARED) - advantage({}) == pytest.approx(to_war * 0.5 * (3.0 + 0.04 * 2.0 * 400))
 
 
 def effect_on_survival(half_life, runs):
     settings = {"framework.deployment.half_life_days": half_life}
-    without, with_option = (resolve("forward-tripwire", settings=settings | each) for each in ({}, OPTION))
+    without, with_option = (resolve("forward-tripwire", settings=settings | each) for each in (SPARED, {}))
     return change(survival_by_block(with_option, runs, 2), survival_by_block(without, runs, 2))
 
 

@@ -107,7 +107,8 @@ def test_the_army_scales_the_calibrated_rate_of_halting(army, factor):
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
-        ({"army": 600_000}, 40),
+        ({"army": 600_000}, 40 * (7**0.5 + 8**0.5) / (7**0.5 + 6**0.5)),
+        ({"army": 600_000, "army_exponent": 0}, 40),
         ({"army_exponent": 1}, 40),
         ({"army": 600_000, "army_exponent": 1}, 40 * 1500 / 1300),
         ({"army": 1_400_000, "army_exponent": 1}, 40 * 1500 / 2100),

@@ -21,7 +21,7 @@ from experiments.settings.scenario import SHIPPED, resolve
 from experiments.talks.setting import resolve_talks
 from tests.support.talks_tables import table_of
 
-FRAMEWORK = frameworks.DATA / "frameworks" / "article-5.toml"
+FRAMEWORK = frameworks.DATA / "frameworks" / "snapback.toml"
 SETTINGS = {"reliability": 0.1, "verification.delay_hours": 6, "framework.tier_1.deadline_hours": 300}
 ROW = pd.DataFrame([SETTINGS]).astype("float32").iloc[0]
 
@@ -91,13 +91,13 @@ def test_a_horizon_that_is_not_a_number_is_refused(days):
 
 def test_a_row_and_paths_resolve_to_the_same_scenario():
     scenario = resolve(FRAMEWORK, SHIPPED / "minsk.toml", ROW, np.int64(5))
-    assert scenario.digest() == resolve("article-5", "minsk", SETTINGS, 5).digest()
+    assert scenario.digest() == resolve("snapback", "minsk", SETTINGS, 5).digest()
     assert {type(value) for value in scenario.settings.values()} <= {int, float}
 
 
 @pytest.mark.slow
 def test_every_entry_point_gives_the_run_of_the_built_in_values():
-    expected = ceasefire.run("article-5", settings=SETTINGS, days=5, seed=3, replication=2)
+    expected = ceasefire.run("snapback", settings=SETTINGS, days=5, seed=3, replication=2)
     numbers = {"days": np.array(5), "seed": np.float64(3), "replication": np.int8(2)}
     assert ceasefire.run(FRAMEWORK, settings=ROW, **numbers).log.equals(expected.log)
     for model in (

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from environment.engine.compiled_scenario import RUSSIA, UKRAINE
+from environment.frameworks import framework as frameworks
 from environment.log import Event
 from environment.model import CeasefireModel
 from environment.rules.draws import HOUR
@@ -15,6 +16,7 @@ from environment.state import UNAUTHORISED
 from tests.support.scripted_runs import (
     DENIAL,
     FRAMEWORKS,
+    ONE_TIER,
     RECORD,
     SETTLES,
     Act,
@@ -545,7 +547,7 @@ def test_p65_a_tier_that_needs_deployed_forces_is_weaker_before_deployment():
 def test_p66_a_tier_due_within_72_h_that_opens_at_0_is_called_at_once_and_delivered_in_time():
     run = play(
         begins(0),
-        framework="article-5",
+        framework=ONE_TIER,
         framework__tier_1__opens_hours=0,
         framework__tier_1__expected_hours=24,
         framework__tier_1__deadline_hours=72,
@@ -659,7 +661,10 @@ FIRST_HOURS = {
 
 @pytest.mark.parametrize("framework", FRAMEWORKS, ids=lambda name: f"{FIRST_HOURS[name][0]} {name}")
 def test_a_major_attack_opens_the_tiers_of_each_built_in_framework_on_time(framework):
-    run, (_, expected) = play(begins(7, sector=4), framework=framework), FIRST_HOURS[framework]
+    file = str(
+        frameworks.DATA / "frameworks" / f"{framework}.toml"
+    )  # the name article-5 stands for another one
+    run, (_, expected) = play(begins(7, sector=4), framework=file), FIRST_HOURS[framework]
     assert tiers_opened(run) == expected and len(run.find(Event.CASE_OPENED)) == 1
     assert {row.tier for row in run.find(DELIVERED)} == set(expected)
 
@@ -670,7 +675,7 @@ def test_p86_multi_tier_europe_never_asks_the_united_states():
 
 
 def test_p87_shelling_opens_a_case_under_the_plan_but_not_under_article_5():
-    assert not play(begins(0, level=2), framework="article-5", scenario__days=5).find(Event.CASE_OPENED)
+    assert not play(begins(0, level=2), framework=ONE_TIER, scenario__days=5).find(Event.CASE_OPENED)
     assert play(begins(0, level=2), scenario__days=5).find(Event.CASE_OPENED)
 
 
@@ -759,7 +764,7 @@ def test_p100_ukraines_grievance_stops_growing_once_tier_2_is_delivered():
 
 
 def test_p101_ukraines_grievance_stops_growing_once_a_collective_tier_is_delivered():
-    assert _grievance("article-5", 25) == _grievance("article-5", 60)
+    assert _grievance(ONE_TIER, 25) == _grievance(ONE_TIER, 60)
 
 
 def _grievance(framework: str, hour: float) -> float:

@@ -30,6 +30,7 @@ from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.settings.reduced import HOURS_IN_TICK, reduced
 from experiments.settings.scenario import Scenario, resolve
+from tests.support.scripted_runs import ONE_TIER
 from tests.support.tiers import long_except
 
 YEAR = 365.0 * 24.0
@@ -313,7 +314,7 @@ def test_the_payoff_of_direct_war_is_discounted_from_its_outbreak():
     wars = 0
     for replication in REPLICATIONS:
         (rows, paid), (same, free) = (
-            run(scenario("article-5", **settings, payoff__direct_war=w), replication) for w in (-60.0, 0.0)
+            run(scenario(ONE_TIER, **settings, payoff__direct_war=w), replication) for w in (-60.0, 0.0)
         )
         assert rows == same
         gap = paid["utility_russia"] - free["utility_russia"]

@@ -15,7 +15,7 @@ from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.settings.scenario import resolve, without_partners, without_response
 from tests.environment.test_golden import SETTINGS
-from tests.support.scripted_runs import begins, ceases, hours, play, sees
+from tests.support.scripted_runs import ONE_TIER, begins, ceases, hours, play, sees
 
 LAPSES, ENTERS = Event.FRAMEWORK_LAPSES, Event.FRAMEWORK_IN_FORCE
 OPENED, DELIVERED, ARRIVED = Event.TIER_OPENED, Event.TIER_DELIVERED, Event.RESPONSE_ARRIVED
@@ -123,7 +123,9 @@ def test_a_term_of_zero_days_has_the_violence_and_the_ending_of_ukraine_alone(fr
 
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
-    ("framework", "rule"), [("article-5", {}), ("multi-tier", UKRAINE_TOO), ("forward-tripwire", UKRAINE_TOO)]
+    ("framework", "rule"),
+    [(ONE_TIER, {}), ("multi-tier", UKRAINE_TOO), ("forward-tripwire", UKRAINE_TOO)],
+    ids=["one-tier", "multi-tier", "forward-tripwire"],
 )
 def test_a_term_of_zero_days_that_leaves_no_tier_equals_observe_only_draw_for_draw(framework, rule):
     scenario = resolve(framework, settings=SETTINGS | rule | {"entry.term_days": 0})

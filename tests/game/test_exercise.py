@@ -15,8 +15,9 @@ from ceasefire.game.exercise import lessons, precomputed, seeds
 from ceasefire.game.exercise.comparisons import LASTS, replayed_orders
 from ceasefire.game.exercise.facts import Facts, Figure, Play, draft_digits
 from ceasefire.game.exercise.parts import Exercise
+from ceasefire.game.exercise.story import order_caveat
 from ceasefire.game.guarantees import DRAFTS, Draft
-from ceasefire.game.order_effects import CEASEFIRES
+from ceasefire.game.order_effects import CEASEFIRES, seeks_decisive
 from ceasefire.game.treaties import RESPONSES, TREATIES, measures
 from experiments.versioning.identity import SEMANTICS
 
@@ -110,7 +111,15 @@ def test_a_first_seed_needs_force_troops_and_a_refusal_of_the_middle_draft():
 
 @pytest.mark.slow
 def test_the_rule_puts_a_new_seed_first_and_one_that_signs_the_middle_draft_last(released):
-    assert precomputed.chosen_stakes(11) == [64, 21, 7, 78, 27, 161, 8]
+    assert seeds.flexible_seeds(Facts({}, model_version=11), precomputed.released_stakes()[11]) == [
+        64,
+        21,
+        7,
+        78,
+        27,
+        161,
+        8,
+    ]
     assert not TalksGame(64, model_version=11).propose(*MIDDLE).agreed
     assert seeds.flexible_seeds(released.facts, [8, 64, 21]) == [64, 21, 8]
 
@@ -235,6 +244,14 @@ def test_a_lone_player_gets_a_decisive_cease_fire_under_every_stored_treaty(stor
             )
 
 
+def test_only_the_odd_tables_of_a_class_can_agree_on_force_and_half_have_a_decisive_order(stored):
+    by_table = dict(zip(CEASEFIRES, 3 * precomputed.class_seeds(), strict=True))
+    for table, seed in by_table.items():
+        guarantees = {draft.guarantee for draft in stored.facts.signable(seed, False)}
+        assert guarantees and ("force" in guarantees) == (table % 2 == 1)
+    assert sum(seeks_decisive(seed, table) for table, seed in by_table.items()) == 3
+
+
 def test_saved_talks_keep_their_cease_fire():
     assert TalksGame.load(TalksGame(8, ceasefire=6).record()).ceasefire == 6
     assert "ceasefire" not in TalksGame(8).record() and TalksGame.load(TalksGame(8).record()).ceasefire == 1
@@ -297,6 +314,18 @@ def test_a_broken_promise_is_said_to_raise_no_expectation_in_the_current_version
     beliefs, bluffs = notes_on_a_promise_of_support(stored, seed=139)
     assert ["never more than was promised" in note for note in beliefs] == [True, False, False]
     assert BROKEN_PROMISE not in bluffs
+
+
+@pytest.mark.parametrize(("version", "hours"), [(12, 18), (13, 18), (14, 36)])
+def test_the_notes_describe_the_model_version_of_their_game(version, hours):
+    exercise = Exercise(precomputed.stored_facts(model_version=version), model_version=version)
+    starts = [Play(8, 2, draft.regime) for draft in exercise.facts.signable(8, False)]
+    play = exercise.facts.finished(starts[0])
+    assert f"arrive in {hours} hours" in exercise.part(f"2/debrief/flexible/{play.path}")["note"]
+    assert ("too small to clash" in order_caveat(exercise.facts, "decline")) == (version < 13)
+    plays = [start.then(order) for start in starts for order in RESPONSES]
+    beliefs = " ".join(exercise.part(f"2/story/{each.path}")["belief"]["note"] for each in plays)
+    assert ("memory fades" in beliefs, "does not fade" in beliefs) == (version < 14, version >= 14)
 
 
 def test_the_cards_rank_the_options_by_the_gains_of_their_party(stored):

@@ -12,7 +12,6 @@ import pytest
 from docx import Document
 
 from analysis.formats.table_files import csv_text
-from analysis.wording.limits import BAD_FAITH_INTERVAL, WITHHELD_INTERVAL
 from analysis.wording.notes import SAME_DAYS
 from ceasefire.api.sweeps import compare
 from ceasefire.page.article.answers import questions
@@ -229,7 +228,7 @@ def test_the_downloaded_code_gives_the_same_answer_table_chart_and_memo(
         (0.5, "violations", False),
     ],
 )
-def test_a_chance_of_bad_faith_withholds_only_the_intervals_that_the_library_warns_of(
+def test_a_chance_of_bad_faith_withholds_the_same_intervals_as_in_the_library(
     chance, quantity, is_withheld, few_runs, tmp_path, monkeypatch
 ):
     monkeypatch.chdir(tmp_path)
@@ -238,10 +237,8 @@ def test_a_chance_of_bad_faith_withholds_only_the_intervals_that_the_library_war
     (tmp_path / "question.py").write_text(shown["code"], "utf-8")
     results = runpy.run_path("question.py")["results"]
     served, full = (pd.read_csv(io.StringIO(text)) for text in (shown["csv"], csv_text(results.tidy())))
-    assert served["estimate"].equals(full["estimate"]) and full["p05"].notna().any()
-    assert served["p05"].isna().all() == is_withheld
-    assert (WITHHELD_INTERVAL in " ".join(shown["notes"])) == is_withheld
-    assert (BAD_FAITH_INTERVAL in results.answer().notes) == is_withheld
+    pd.testing.assert_frame_equal(served, full)
+    assert served.query("quantity == @quantity")["p05"].isna().all() == is_withheld
 
 
 @pytest.mark.slow

@@ -119,7 +119,7 @@ def test_a_file_on_a_disk_answers_by_keyboard_on_a_phone(browser, tmp_path):
         page.locator("nav a[href='#ask']").press("Enter")
         for _ in page.locator("[data-q]").all():
             page.keyboard.press("Tab")
-        for key in ("Tab", "Tab", "Tab", "ArrowRight", "ArrowRight", "Tab", "Tab", "Tab", "ArrowRight"):
+        for key in ("Tab", "Tab", "Tab", "ArrowRight", "Tab", "Tab", "Tab", "ArrowRight"):
             page.keyboard.press(key)
         chosen = "plan 0.41 72 agreed open 0.25"
         assert squares(page) == expected_squares(chosen)
@@ -161,7 +161,7 @@ def test_each_preset_has_its_squares_and_back_returns(opened):
         assert opened.is_visible("#reply") and opened.is_visible("#ask .blocks path")
     opened.go_back()
     opened.wait_for_selector("#ask-finding:has-text('nobody replaces it')")
-    assert notches(opened) == "plan 0.41 18 other open 0"
+    assert notches(opened) == "plan 0.41 36 other open 0"
 
 
 CLICK_THROUGH = """(moves) => moves.map(([name, value]) => {
@@ -200,7 +200,7 @@ def test_an_export_says_that_it_cannot_answer_and_names_the_nearest_case(context
     page.check("[name=partners][value='0.9']")
     assert "cannot answer" in page.inner_text("#more-status") and not page.is_visible("#simulate")
     page.locator("#nearest").get_by_role("button", name=PRESETS["us"].words).click()
-    assert squares(page) == expected_squares("us") and notches(page) == "plan 0.41 18 other open 0"
+    assert squares(page) == expected_squares("us") and notches(page) == "plan 0.41 36 other open 0"
 
 
 @pytest.mark.slow_cases(1)
@@ -271,26 +271,26 @@ def test_the_controls_follow_what_is_set_under_more(opened):
     for typed, notch in {"60": "0.6", "55": "other"}.items():
         reliability.fill(typed)
         reliability.press("Tab")
-        assert notches(opened) == f"plan {notch} 18 agreed open 0"
+        assert notches(opened) == f"plan {notch} 36 agreed open 0"
         assert opened.is_visible("#ask-finding") == (notch != "other")
     opened.check("[name=partners][value='0.2']")
     assert squares(opened) == expected_squares("broken") and "own=" not in opened.url
     for words, value, shown, control in (
-        ("framework", "ad-hoc", "other 0.2 18 other open 0", "[name=response][value=snapback]"),
-        ("state.USA.takes_part", "0", "snapback 0.2 18 other open 0", "[name=us][value=without]"),
+        ("framework", "ad-hoc", "other 0.2 36 other open 0", "[name=response][value=snapback]"),
+        ("state.USA.takes_part", "0", "snapback 0.2 36 other open 0", "[name=us][value=without]"),
     ):
         setting(opened, words).select_option(value)
         assert notches(opened) == shown and not opened.is_visible("#ask-finding")
         opened.check(control)
         assert opened.is_visible("#ask-finding") and squares(opened) == expected_squares(notches(opened))
     opened.check("[name=response][value=plan]")
-    assert notches(opened) == "plan 0.2 18 without open 0" and opened.is_visible("#ask-finding")
+    assert notches(opened) == "plan 0.2 36 without open 0" and opened.is_visible("#ask-finding")
     setting(opened, "scenario").select_option("certain")
     assert notches(opened) == "plan 0.2 other without open 0"
     setting(opened, "earliest step 2").fill("30")
-    for control in ("[name=arrival_hours][value='18']", "[name=us][value=agreed]"):
+    for control in ("[name=arrival_hours][value='36']", "[name=us][value=agreed]"):
         opened.check(control)
-    kept = {"reliability": 0.2, "arrival_hours": 18, "framework.tier_2.opens_hours": 30}
+    kept = {"reliability": 0.2, "arrival_hours": 36, "framework.tier_2.opens_hours": 30}
     assert in_address(opened.url, "own") == {"scenario": "certain", "settings": kept}
 
 
@@ -317,13 +317,13 @@ def test_a_what_if_is_provisional_at_first_and_ends_with_a_memo(more):
     more.click("#simulate")
     assert "smaller number first" in more.inner_text("#more-status")
     more.get_by_label("Partners' reliability, in").fill("20–70 %")
-    more.check("[name=arrival_hours][value='36']")
+    more.check("[name=arrival_hours][value='18']")
     more.click("#simulate")
     more.wait_for_selector("#more-answer:has-text('Provisional. This rests on only 100 runs')")
     more.wait_for_selector("#more-status:has-text('2,000 runs')")
-    assert notches(more) == "plan other 36 agreed open 0" and not more.is_visible("#ask-finding")
+    assert notches(more) == "plan other 18 agreed open 0" and not more.is_visible("#ask-finding")
     lead = more.inner_text("#more-answer .lead")
-    assert all(words in lead for words in ("Germany stays out", "between 20% and 70%", "36 hours"))
+    assert all(words in lead for words in ("Germany stays out", "between 20% and 70%", "18 hours"))
     memo = Document(io.BytesIO(downloaded(more, "Memo (Word)")))
     assert memo.paragraphs[0].text == more.inner_text("#more-answer h3")
     assert any("instead of 41%" in each.text for each in memo.paragraphs)

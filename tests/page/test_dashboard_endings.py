@@ -38,24 +38,29 @@ ALL_ARRIVE = {
     "verification.quality": 1, "war.per_exchange": 0, "halting.protected_hours": 24, "response.effort_fatigue": 0,
 }  # fmt: skip
 TEMPTED = {"violator": "strongly"}
+IN_13 = {"model_version": 13}
+"""Keeps the runs that were picked for a rare ending."""
 ENDINGS = [
     (EARLY_ATTACK, "Russia renounces.*new war .23.7 points. above the peace .20.2.*too little new help"),
-    ({**TEMPTED, "framework": "ad-hoc", "replication": 7}, "Russia renounces.*peace was worth more.* 1%"),
+    (
+        {**IN_13, **TEMPTED, "framework": "ad-hoc", "replication": 7},
+        "Russia renounces.*peace was worth more.* 1%",
+    ),
     ({"bad_faith": 1, "replication": 2}, "bad faith.*help arrives for the war at tier 3"),
     ({"bad_faith": 1, "framework": "observe-only"}, "no response from partners"),
     ({"abrogation.grievance": 1000}, "Ukraine renounces.*no partner had responded"),
-    ({"abrogation.grievance": 1000, "replication": 5}, "Ukraine renounces.*peace was worth more"),
+    ({**IN_13, "abrogation.grievance": 1000, "replication": 5}, "Ukraine renounces.*peace was worth more"),
     ({**TEMPTED, "framework": "none"}, "collapses.*Lyman began on day 77.*120 hours.*asks no partner"),
-    ({**TEMPTED, "framework": "article-5"}, "collapses.*At tier 1, 0 of 36 states"),
+    ({**IN_13, **TEMPTED, "framework": "article-5"}, "collapses.*At tier 1, 0 of 36 states"),
     (
         {**ATTACK, "verification.attack_evident": 0, "verification.delay_hours": 500},
         "collapses.*24 hours.*not verified",
     ),
     ({**TEMPTED, "framework": "collective-defence", "replication": 5}, "direct war.*Pokrovsk.*at tier 2"),
     ({**TEMPTED, "framework": "forward-tripwire", "replication": 5}, "direct war.*stationed on the line"),
-    ({"replication": 10}, "collapses.*At tier 2, 24 of 35 states.*68%.*not certain"),
+    ({**IN_13, "replication": 10}, "collapses.*At tier 2, 24 of 35 states.*68%.*not certain"),
     (
-        {"bad_faith": 1, "framework": "forward-tripwire", "tripwire.in_war": 1},
+        {"bad_faith": 1, "framework": "forward-tripwire"},
         "hits the partners’ force on the contact line",
     ),
     (

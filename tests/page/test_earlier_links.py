@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from itertools import product
 from pathlib import Path
 from urllib.parse import quote
 
@@ -10,6 +11,7 @@ import pytest
 
 from ceasefire.page.document import single_file, stored
 from ceasefire.page.tools.setting_list import settings
+from environment.frameworks.framework import load
 from experiments.versioning.identity import SEMANTICS
 from tests.support.browsers import hosted, open_page, visit
 
@@ -55,6 +57,52 @@ def test_a_negotiation_and_a_designed_plan_keep_their_version(context, served):
     page = open_page(context.new_page(), f"{served.address}#design={design}&{WATCHED}&at=design")
     page = open_page(context.new_page(), page.url)
     assert page.text_content("#design-command").endswith("--set model_version=11")
+
+
+def test_a_link_keeps_the_arrival_time_of_its_version(context, served):
+    """Up to version 13 the default was 18 hours, which links left out. A reopened address must mean the same."""
+    context.route("**/api/{ask,design}", lambda route: route.abort("aborted"))
+    links = {"ask": "run=1-5&model=13&at=ask", "design": "run=1-5&model=13&at=design"}
+    for (tool, link), hours in product(links.items(), (None, 36, 72)):
+        address = f"{served.address}#partners=0.6&{link}" + (f"&arrival_hours={hours}" if hours else "")
+        expected = {"reliability": 0.6, "model_version": 13} | ({"arrival_hours": hours} if hours else {})
+        for _ in range(2):
+            page = context.new_page()
+            with page.expect_request(f"**/api/{tool}") as asked:
+                open_page(page, address)
+                if tool == "design":
+                    page.click("#design-compare")
+            assert asked.value.post_data_json["settings"] == expected
+            assert page.locator("[name=arrival_hours]:checked").input_value() == str(hours or 18)
+            address = page.url
+            page.close()
+
+
+@pytest.mark.parametrize(
+    ("link", "settings"),
+    [
+        ("v=6&game=1-0", {}),
+        ("game=1-0", {}),
+        ("v=6&game=1-0&arrival_hours=36", {"arrival_hours": 36}),
+        ("v=7&game=1-0", {}),
+        ("v=7&game=1-0&arrival_hours=18", {"arrival_hours": 18}),
+    ],
+)
+def test_a_game_keeps_the_arrival_time_of_its_version(context, served, link, settings):
+    address = f"{served.address}#seat=russia&{link}"
+    for _ in range(2):
+        page = context.new_page()
+        with page.expect_request("**/api/seat") as asked:
+            open_page(page, address)
+        assert asked.value.post_data_json["settings"] == settings
+        address = page.url
+
+
+def test_a_replay_of_article_5_has_the_framework_of_its_version(context, served):
+    choice = quote('{"framework":"article-5","settings":{"scenario.days":10}}')
+    for model, title in {13: "One collective tier", SEMANTICS: load("collective-defence").title}.items():
+        page = open_page(context.new_page(), f"{served.address}#run=1-5&model={model}&cease-fire={choice}")
+        assert page.inner_text("#which").startswith(title) and not page.inner_text("#notice")
 
 
 def test_the_article_says_that_it_has_the_current_version(context, served):

@@ -53,7 +53,7 @@ def test_the_headline_equals_compare(opened: Page, default_comparison: Results) 
         default_comparison.estimate(f"major_attacks{case}").value for case in ("_ukraine_alone", "")
     )
     quoted = [*map(int, re.findall(r"\d+", opened.inner_text("#verdict")))]
-    assert quoted == [numbers(opened)[2], 100, numbers(opened)[1], 41, 18, round(100 * (1 - plan / alone)), 5]
+    assert quoted == [numbers(opened)[2], 100, numbers(opened)[1], 41, 36, round(100 * (1 - plan / alone)), 5]
 
 
 def test_the_dots_of_the_sweeps_read_on_their_axes_as_in_their_data(opened: Page) -> None:

@@ -24,13 +24,13 @@ from docs._site.listings import parameter_pages
 from docs.lists import outdated_pages
 from environment.engine.agenda import EventKind
 from environment.engine.compiler.kernel import ROOT, RULES, rule_sources
-from environment.frameworks import framework as frameworks
 from environment.log import Event
 from environment.narration import sentences
 from environment.parameters import COMBINED, schema
 from environment.rules.draws import STREAMS
 from environment.talks import parameters as talks
 from experiments.settings.plain_names import UNDERLYING
+from experiments.settings.scenario import listed_frameworks
 from experiments.settings.table import spec_of
 from tests.support.markdown import DOCUMENTS, rows, text, ticked
 
@@ -94,7 +94,7 @@ def listed(page: str, heading: str) -> set[str]:
 
 
 def test_the_reference_matches_the_frameworks_parameters_and_study_keys() -> None:
-    assert listed("frameworks", "Frameworks") == set(frameworks.shipped())
+    assert listed("frameworks", "Frameworks") == set(listed_frameworks())
     assert (
         len(listed("parameters", "The main parameters") & {*schema(), *COMBINED, *UNDERLYING, "incentive"})
         == 13

@@ -41,11 +41,12 @@ def test_the_story_is_in_the_log_of_its_run():
 
 @pytest.mark.slow
 def test_russia_learns_what_the_page_says():
-    start, model, beliefs = story()[0][0], ceasefire.CeasefireModel(seed=SEED), []
-    for hours in (start, start + 72):
+    start, model = story()[0][0], ceasefire.CeasefireModel(seed=SEED)
+    for hours in (start, start + 79):
         model.run_until(hours)
-        beliefs.append(model.datacollector.model_vars["belief_2"][-1])
-    assert "from {:.0%} to {:.0%}".format(*beliefs) in PAGE
+    for tier in (2, 3):
+        beliefs = model.datacollector.model_vars[f"belief_{tier}"][-2:]
+        assert "from {:.0%} to {:.0%}".format(*beliefs) in PAGE
 
 
 def class_of_guide(name: str) -> type:

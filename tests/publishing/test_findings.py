@@ -222,6 +222,7 @@ def results(tmp_path, monkeypatch):
         monkeypatch.setattr(stored, "stale", list)
     monkeypatch.setattr("ceasefire.game.exercise.precomputed.why_outdated", str)
     monkeypatch.setattr("ceasefire.page.dashboard.precomputed.why_outdated", str)
+    monkeypatch.setattr("ceasefire.page.ask.estimates.why_outdated", str)
     return PaperResults(load_plan(), tmp_path)
 
 
@@ -236,11 +237,11 @@ def test_stored_results_are_not_simulated_again(results, tmp_path, monkeypatch):
         == len(set(every))
         == len({*results.plan.studies, *results.plan.other_results} - {*STUDIES})
     )
-    for name, file in (("signs", "signs.csv"), ("term", "ledger")):
+    for name, file in (("signs", "signs.csv"), ("bluff", "ledger")):
         (tmp_path / name).mkdir()
         (tmp_path / name / file).touch()
-    mark_finished(tmp_path / "term")
-    assert {*every} - {*left()} == {results.command("signs"), results.command("term")}
+    mark_finished(tmp_path / "bluff")
+    assert {*every} - {*left()} == {results.command("signs"), results.command("bluff")}
     monkeypatch.setattr(shipped, "stale", lambda: ["none", "ad-hoc"])
     assert left()[0] == f"python -m {shipped.__name__} none ad-hoc"
     monkeypatch.setattr("ceasefire.page.dashboard.precomputed.why_outdated", lambda: "it has no key")
@@ -268,26 +269,26 @@ def test_the_default_results_folder_changes_with_the_model(monkeypatch):
 
 @pytest.mark.slow
 def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(results, monkeypatch):
-    claim_folder(results, "backing")
-    results.folder("backing").mkdir()
-    (results.folder("backing") / "notes.txt").write_text("mine", "utf-8")
-    claim_folder(results, "backing")
+    claim_folder(results, "arming")
+    results.folder("arming").mkdir()
+    (results.folder("arming") / "notes.txt").write_text("mine", "utf-8")
+    claim_folder(results, "arming")
     monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
     with pytest.raises(BadInput, match=r"behaves differently.*move this folder away"):
-        claim_folder(results, "backing")
-    claim_folder(results, "backing", movable=True)
-    assert (results.home / "backing-outdated-1" / "notes.txt").read_text("utf-8") == "mine"
-    assert not results.is_stored("backing") and key_of_runs(results, "backing")["probe"] == "0" * 16
+        claim_folder(results, "arming")
+    claim_folder(results, "arming", movable=True)
+    assert (results.home / "arming-outdated-1" / "notes.txt").read_text("utf-8") == "mine"
+    assert not results.is_stored("arming") and key_of_runs(results, "arming")["probe"] == "0" * 16
 
 
 @pytest.mark.slow
 def test_new_estimators_keep_the_runs_of_a_sweep_but_not_a_finished_table(results, monkeypatch):
-    for name in ("backing", "learning"):
+    for name in ("arming", "learning"):
         claim_folder(results, name)
         results.folder(name).mkdir()
     monkeypatch.setattr(identity, "ESTIMATOR", 99)
-    claim_folder(results, "backing")
-    assert key_of_runs(results, "backing")["estimator"] == 99
+    claim_folder(results, "arming")
+    assert key_of_runs(results, "arming")["estimator"] == 99
     with pytest.raises(BadInput, match="estimators have changed"):
         claim_folder(results, "learning")
 
@@ -316,10 +317,7 @@ def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
 def test_every_study_of_the_paper_has_the_runs_of_the_headline():
     headline = comparison((), {})
     exceptions = {"large-sample": (10 * headline.runs, headline.seed), "treaty-five-years": (1000, 2)}
-    exceptions |= dict.fromkeys(
-        ("signal", "lesser-calls", "bluff-learning", "spillover"), (1000, headline.seed)
-    )
-    second_seeds = {"belief": 2, "bluff-learning": 2, "cases": 3, "variants": 3, "factorial": 3}
+    second_seeds = {"belief": 2, "cases": 3, "variants": 3, "factorial": 3}
     exceptions |= {f"{name}-second-seed": (1000, seed) for name, seed in second_seeds.items()}
     for name, each in load_plan().studies.items():
         study = load_study(ROOT / each.source if each.study.endswith(".toml") else each.study)
@@ -347,20 +345,16 @@ def test_the_checks_of_the_treaty_repeat_its_cases():
         assert values_of(changed) == values_of(expected) != values_of(resolve()), case
 
 
-@pytest.mark.quick_cases(1)
-@pytest.mark.parametrize(
-    ("name", "check"),
-    [
-        ("belief", "belief-second-seed"),
-        ("signal", "belief-second-seed"),
-        ("bluff-learning", "bluff-learning-second-seed"),
-    ],
-)
-def test_a_second_seed_repeats_a_study_at_the_lowest_and_the_highest_spillover(name, check):
-    first, second = (load_plan().studies[each].load() for each in (name, check))
-    rows = [row for row in first.rows() if row["beliefs.spillover"] != 1]
-    assert {0.3, 1.5} <= {row["beliefs.spillover"] for row in rows}
-    assert all(row in second.rows() and first.settings_at(row) == second.settings_at(row) for row in rows)
+@pytest.mark.parametrize("name", ["belief", "cases", "variants", "factorial"])
+def test_a_second_seed_repeats_every_case_of_its_study(name):
+    first, second = (load_plan().studies[each].load() for each in (name, f"{name}-second-seed"))
+    assert first.rows() == second.rows()
+    assert all(first.settings_at(row) == second.settings_at(row) for row in first.rows())
+
+
+def test_the_fast_partners_among_varied_assumptions_have_the_default_speed():
+    settings = load_study(ROOT / "paper" / "joint-fast.toml").settings
+    assert values_of(resolve(settings=settings)) == values_of(resolve())
 
 
 def test_the_plan_without_its_second_tier_differs_in_nothing_else():
@@ -388,8 +382,8 @@ def test_the_papers_talks_are_a_subset_of_the_built_in_study():
 
 def test_a_failed_step_raises_an_error_with_its_command(results, monkeypatch):
     monkeypatch.setattr(paper, "run_part", lambda words, workers: 1)
-    with pytest.raises(RunFailed, match=r"ceasefire sweep paper/term.toml .* ended with exit code 1"):
-        paper.make_results(results, "term", None)
+    with pytest.raises(RunFailed, match=r"ceasefire sweep paper/bluff.toml .* ended with exit code 1"):
+        paper.make_results(results, "bluff", None)
 
 
 @pytest.mark.slow

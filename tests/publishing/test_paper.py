@@ -78,7 +78,7 @@ from tests.support.typst_prose import Prose, prose
 pytestmark = pytest.mark.long_fixtures("home")
 RUNS = 4
 TALKS = ("agreed", "agreed_with_response", "zone_with_response", "accepts_ukraine_with_response")
-TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops", "zone_exists", "gain_ukraine")
+TALKS = (*TALKS, "accepts_russia_with_response", "agreed_with_troops", "zone_exists")
 OTHER_RESULTS = {
     "validation": "name,pattern,what,target_low,target_high,unit,ours,low,high,median,post_low,post_high,use,verdict\n"
     "recorded,P1,records a day,260,1100,records/d,644.2,635,654,640,500,800,fitted,inside\n"
@@ -105,9 +105,7 @@ OTHER_RESULTS = {
     "war,0.011,0.009,0.013,0.005,0,0.041,400,40\nharm,0.025,0.01,0.04,,,,400,40\nhelp,0.4,0.35,0.45,,,,400,40\n",
 }
 """Invented CSV results of validation and talks, which would be slow to simulate."""
-OTHER_RESULTS |= dict.fromkeys(
-    ("talks-second-seed", "pressure", *PRESSURE_CHECKS), OTHER_RESULTS["commitment"]
-)
+OTHER_RESULTS |= dict.fromkeys(("pressure", *PRESSURE_CHECKS), OTHER_RESULTS["commitment"])
 OTHER_RESULTS["contribution-drivers"] = (SOURCES.parent / "docs/findings/contribution-drivers.csv").read_text(
     "utf-8"
 )
@@ -161,8 +159,7 @@ def home(tmp_path_factory):
     endings += "renounced_by_ukraine,0,0,0\ndirect_war,0.01,0,0.02\n"
     (folder / "all-assumptions" / "harm-endings.csv").write_text(endings, encoding="utf-8")
     words = 'title = "Talks"\nquestion = "Who accepts?"\nruns = 9\n'
-    for name in ("commitment", "talks-second-seed"):
-        (folder / name / "study.toml").write_text(words, encoding="utf-8")
+    (folder / "commitment" / "study.toml").write_text(words, encoding="utf-8")
     return folder
 
 
@@ -235,7 +232,7 @@ def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(
     names = (
         "frameworks.posterior.holds.multi-tier", "united-states.posterior.holds.agreed",
         "frameworks.holds.marginally.multi-tier",
-        "modules.holds.marginally.all-modules", "assumptions.lasts.marginally.as-assumed", "term.holds.marginally.5475",
+        "assumptions.holds.marginally.as-assumed", "guarantee-years.holds.marginally.50",
     )  # fmt: skip
     for name in names:
         assert built.numbers[name].value == pytest.approx(compared.table.row("holds", 0).value), name
@@ -397,13 +394,13 @@ def test_a_number_has_the_same_name_in_the_paper_and_in_the_report_of_its_study(
 def test_numbers_of_every_kind_of_step_can_be_traced(built, home, tmp_path):
     assert (built.numbers["reliability.pairs"].value, built.numbers["commitment.pairs"].value) == (RUNS, 9)
     assert built.numbers["commitment.agreed_with_response.1.firm"].interval == "[0.50, 0.70]"
-    for name in ("motives", "commitment", "doubts", "lesser"):
+    for name in ("violations", "commitment", "doubts"):
         shutil.copytree(home / name, tmp_path / name)
     write_paper(built.files, tmp_path / "paper")
     for name in (
-        "motives.pairs",
-        "lesser.level-added.1",
-        "motives.holds.marginally.equal",
+        "violations.pairs",
+        "violations.level.1",
+        "violations.holds.marginally.defaults",
         "commitment.agreed_with_response.1.firm",
         "doubts.posterior.added.sharing-0",
     ):
@@ -619,7 +616,7 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
 
 FINDINGS = {finding["name"]: finding for finding in PAGE["findings"]}
 SMALL_STUDIES = {
-    "whole": VARIED_ASSUMPTIONS,
+    "whole": ["all-assumptions", "joint-fast"],
     "talks": ["commitment"],
     "pressure": ["pressure"],
     "drivers": ["contribution-drivers"],
@@ -728,11 +725,12 @@ def test_results_of_another_model_are_refused(results, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("name", "found"), [("fatigue", "at fixed parameters"), ("backing", "runs of fatigue")]
+    ("name", "found"), [("frequent-reviews", "at fixed parameters"), ("bluff", "runs of frequent-reviews")]
 )
 def test_runs_at_fixed_parameters_and_runs_of_another_study_are_refused(name, found, tmp_path, monkeypatch):
     monkeypatch.setattr(sweep, "run_rounds", run_here)
-    study = override(load_study(SOURCES / "fatigue.toml"), "test", days=5, fixed_parameters=name == "fatigue")
+    study = load_study(SOURCES / "frequent-reviews.toml")
+    study = override(study, "test", days=35, fixed_parameters=name == study.name)
     sweep.run_sweep(study, tmp_path / name, runs=2, progress=False)
     mark_finished(tmp_path / name)
     with pytest.raises(BadInput, match=found):
@@ -891,9 +889,9 @@ def test_damaged_and_unfinished_studies_are_refused(main_study, tmp_path):
 
 
 def test_a_difference_between_points_is_paired(built):
-    table = built.studies["reliability"].tables["strongly"]
+    table = built.studies["reliability"].table
     expected = estimate_change(QUANTITIES[LASTS], *(table.points[point].arms[""] for point in (9, 2)))
-    assert built.numbers["reliability.rest"].value == pytest.approx(expected.value)
+    assert built.numbers["reliability.rest.marginally"].value == pytest.approx(expected.value)
 
 
 def test_every_quantity_can_be_estimated(reliability):

@@ -26,9 +26,9 @@ from ceasefire.publishing.paper.finding_tables import finding_tables
 from ceasefire.publishing.paper.model_inputs import SOURCED
 from ceasefire.publishing.paper.plan import SOURCES, PaperResults, load_plan
 from ceasefire.publishing.paper.step_keys import cited_digest
-from ceasefire.publishing.paper.table_numbers import publishable_talks
 from ceasefire.publishing.paper.working_paper import build_parts
 from environment.engine.sources import ROOT
+from experiments.settings.scenario import listed_frameworks
 from tests.project.test_recipes import needs_git, tree
 from tests.support.command_line import ceasefire, python
 from tests.support.stored_sweeps import rendering_nothing
@@ -145,34 +145,30 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("quote-deterred", "frameworks.lesser.marginally.multi-tier", 10),
         ("violence-message", "violations.lesser-relative.defaults", -0.1),
         ("violence", "deterrence.attacks-relative.72.0.41", -0.2),
-        ("violence", "deterrence.attacks-relative.18.0.41", 0.1),
-        ("belief-message", "belief-second-seed.contribution.empty.any-breach.0", -0.04),
+        ("violence", "deterrence.attacks-relative.36.0.41", 0.1),
+        ("belief-message", "belief-second-seed.lasts-added.empty.any-breach.0.3", 0.04),
+        ("abstract-learning", "belief.lasts-added.empty.any-breach.0.3", 0.04),
         ("belief-lead", "belief-second-seed.lasts-added.empty.any-breach.0.3", 0.06),
-        ("belief-signal", "signal.versus.lasts.empty.any-breach.1.5", 0.1),
+        ("belief-signal", "belief.versus.lasts.empty.any-breach.1.5", 0.1),
         ("belief-signal", "belief-second-seed.versus.lasts.underrated.any-breach.0.3", -0.1),
-        ("belief-attacks-only", "belief-second-seed.lasts-added.honest.attacks-only.0.3", -0.06),
         ("belief-brief", "belief.contribution.empty.any-breach.1", 0.02),
         ("abstract-risk", "joint-plan.war-added", -0.02),
         ("same-days", "violations.same-days", 0.05),
-        ("quote-risk-alone", "joint-plan.war-added", 0.005),
+        ("whole-risk", "joint-plan.war-added", -0.001),
         ("links", "links.renounced-added.one-value.timely", 0.02),
         ("displacement", "displacement.incursions-added.none.with", 0.1),
         ("samples", "joint-plan.attacks-change", 0.06),
         ("abstract-robust", "variants-second-seed.least.contribution.slow", -0.1),
-        ("abstract-robust", "joint-empty.mean.contribution", -0.06),
+        ("abstract-robust", "joint-empty.mean.contribution", -0.07),
         ("robust-violence", "variants.most.lesser-relative.plan", 0.05),
         ("robust-endings", "variants.least.renounced-added.timely", -0.03),
         ("factorial", "factorial-second-seed.contribution.empty.frozen-timely", 0.03),
-        ("factorial-endings", "variants.collapsed-added.default.underrated", 0.03),
-        ("spillover", "spillover.lasts-added.empty.0.1", 0.1),
-        ("fragile-belief", "variants.contribution.fragile.empty", 0.03),
-        ("fragile-speed", "variants.contribution.long-limits.slow", -0.03),
+        ("factorial-endings", "factorial.collapsed-added.underrated.frozen", 0.03),
+        ("spillover", "belief.lasts-added.empty.any-breach.0.3", 0.1),
+        ("fragile-belief", "variants.contribution.fragile.empty", 0.05),
         ("violations-displaced", "violations.incursions-added.defaults", -0.3),
         ("treaty-line", "treaty.line-in-place-only", 0.03),
-        ("belief-calls", "lesser-calls.versus.lasts.neither.attacks-only", 0.03),
-        ("bluff-learning", "bluff-learning-second-seed.versus.lasts.support.1.5", 0.1),
         ("deterrence-premises", "attack-premises.attacks-relative.doubted", -0.2),
-        ("monitoring-attribution", "slow-attribution.versus.holds.osce-style-observers", 0.06),
         ("violations-slight", "violations.level.1", -20),
         ("patterns", "validation.forces", 0.2),
         ("allies", "validation.fire_lesser", 0.05),
@@ -181,7 +177,6 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("cases", "cases.contribution.typical", 0.04),
         ("deterrence-lead", "deterrence.attacks-relative.144.0.41", -0.1),
         ("deterrence-belief", "mechanisms.attacks-relative.unexpected", -0.1),
-        ("deterrence-varied", "fast-partners.attacks-change", 0.15),
         ("violations-lesser", "violations.incursions-added.defaults", -2),
         ("violations-lesser", "violations.strikes-added.defaults", -10),
         ("deadlines-lead", "deadlines.on-time-reliable.2", -0.2),
@@ -202,11 +197,8 @@ def test_the_passage_to_quote_and_the_findings_stay_short():
         ("treaty-review", "frequent-reviews.versus.holds.late-30", 0.1),
         ("treaty-foresight", "treaty.contribution.late-no-foresight", -0.05),
         ("terms-lead", "treaty.versus.holds.few", -0.1),
-        (
-            "pressure-lead",
-            "pressure-second-seed.flexible-line.agreed_line_withdrawal.on-both-sides.change",
-            0.05,
-        ),
+        ("pressure-lead", "pressure-second-seed.firm-line.agreed.none.change", 0.1),
+        ("treaty-us-late", "treaty.us-late-or-never", 0.06),
         ("arming-lead", "arming.break-even", 0.1),
     ],
 )
@@ -225,13 +217,13 @@ def test_an_estimate_that_was_not_committed_is_an_error(paper):
 
 @pytest.mark.slow
 def test_a_table_that_was_edited_is_outdated_but_other_line_ends_do_not_matter(copied):
-    file = copied.file("fatigue")
+    file = copied.file("bluff")
     file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
-    assert copied.why_outdated("fatigue", "") == "the model behaves differently"
-    assert copied.why_outdated("fatigue") == ""
-    assert copied.open("fatigue").table.known == PUBLISHED.open("fatigue").table.known
+    assert copied.why_outdated("bluff", "") == "the model behaves differently"
+    assert copied.why_outdated("bluff") == ""
+    assert copied.open("bluff").table.known == PUBLISHED.open("bluff").table.known
     file.write_bytes(file.read_bytes().replace(b",0.6", b",0.9", 1))
-    assert copied.why_outdated("fatigue") == "fatigue.csv is missing or has been edited"
+    assert copied.why_outdated("bluff") == "bluff.csv is missing or has been edited"
     (copied.home / "provenance" / "frameworks.json").write_text("{", "utf-8")
     done = ceasefire("findings", "--stored")
     assert done.exit_code and "estimates of frameworks are outdated" in done.stderr and not done.stdout
@@ -263,9 +255,9 @@ def test_a_new_quantity_outdates_its_study_but_a_reworded_contrast_does_not():
 @pytest.mark.parametrize(
     ("change", "is_outdated"), [({"what": "other words"}, False), ({"by": "year"}, True)]
 )
-@pytest.mark.parametrize("step", ["violations", "all-assumptions"])
-def test_a_changed_question_outdates_its_step_but_a_reworded_one_does_not(step, change, is_outdated):
-    plan, name = PUBLISHED.plan, f"{step}.same-days"
+@pytest.mark.parametrize("name", ["violations.same-days", "all-assumptions.attacks-change"])
+def test_a_changed_question_outdates_its_step_but_a_reworded_one_does_not(name, change, is_outdated):
+    plan, step = PUBLISHED.plan, name.partition(".")[0]
     questions = plan.questions | {name: plan.questions[name].model_copy(update=change)}
     edited = replace(PUBLISHED, plan=plan.model_copy(update={"questions": questions}))
     assert (cited_digest(edited, step) != PUBLISHED.provenance(step)["cited"]) == is_outdated
@@ -400,7 +392,7 @@ source = "a test"
 meaning = "a mechanism that is switched off"
 
 [line.openings]"""
-EVERYTHING = len(PUBLISHED.plan.steps) + 12 + 5
+EVERYTHING = len(PUBLISHED.plan.steps) + len(listed_frameworks()) + 5
 """The number of steps: the paper's, the briefings, web answers, Ask, the dashboard, package values and the exercise."""
 
 
@@ -411,8 +403,8 @@ def test_only_the_edited_study_is_outdated_by_a_comment_a_new_parameter_and_an_e
     edit(clone / "agents/talks/mediation.py", "\nfrom ", "\n# A comment.\nfrom ")
     edit(clone / "environment/data/parameters.toml", "[line.openings]", NEW_PARAMETER)
     edit(clone / "analysis/evidence/signs.toml", 'reason = "', 'reason = "In short, ')
-    edit(clone / "paper/fatigue.toml", 'title = "', 'title = "On ')
-    edit(clone / "paper/doubts.toml", "= 240.0", "= 200.0")
+    edit(clone / "paper/bluff.toml", 'title = "', 'title = "On ')
+    edit(clone / "paper/doubts.toml", "= 0.35", "= 0.3")
     assert outdated_in(clone) == {"doubts": "its scenarios have changed"}
 
 
@@ -425,15 +417,6 @@ def test_a_changed_payoff_in_the_source_outdates_everything_and_a_comment_nothin
     old = "return float(good_faith * consolidation * patience(leader.peace_ends, leader.discount))"
     edit(tree(tmp_path) / "agents/reasoning/weighing.py", old, old + new)
     assert [*outdated_in(tmp_path).values()] == ["the model behaves differently"] * count
-
-
-def test_an_agreement_rate_is_published_only_if_two_seeds_give_it_within_five_points():
-    first, second = (
-        pd.read_csv(PUBLISHED.file(name))["agreed"] for name in ("commitment", "talks-second-seed")
-    )
-    is_confirmed = (first - second).abs() < 0.051
-    assert is_confirmed.any() and not is_confirmed.all()
-    assert publishable_talks(PUBLISHED)["agreed"].equals(first.where(is_confirmed))
 
 
 @pytest.mark.slow

@@ -40,6 +40,11 @@ PLANNED_DECISIONS = Excuse(
     "Each due tier adds a decision to the plan, unless it alone falls on a review",
     {"framework.case.quiet_hours": 1},  # cases and reviews then keep one clock
 )
+SECOND_CALLS = Excuse(
+    "Partners that did not respond are asked again if the breach becomes a major attack",
+    {"response.asks_again": 0},  # the forces of both calls then count for the second
+)
+CHANGING_WILL = Excuse("Political will follows a weekly mean-reverting process", {"cohesion.will_spread": 0})
 EXCUSES = (
     SOLIDARITY,
     RESTRAINT,
@@ -49,6 +54,8 @@ EXCUSES = (
     UNBOUND_US,
     STEPWISE_DEPLOYMENT,
     PLANNED_DECISIONS,
+    SECOND_CALLS,
+    CHANGING_WILL,
 )
 
 EMPTY = "support_suspension"

@@ -15,7 +15,6 @@ from tests.relations.valuations import gain_from_war, russia_in, temptations
 
 RUNS, SEED = 16, 7
 OUTCOMES = ("days_survived", "violence", "violations_4", "violations_5", "war_risk")
-OF_14 = {"model_version": 14}
 LATE_US = {"us_signature_day": 120}
 ALL_SIGN = {"signature_day": 90}
 DISENGAGED = {"schedule.out.day": 0, "schedule.out.us.stance": "disengaged"}
@@ -26,7 +25,7 @@ TOLERANCE = 0.1
 
 
 def runs(settings, count=RUNS):
-    return compiled.simulate_many(scenario(OF_14 | settings), SEED, range(count))
+    return compiled.simulate_many(scenario(settings), SEED, range(count))
 
 
 def differing_runs(left, right):
@@ -35,7 +34,7 @@ def differing_runs(left, right):
 
 
 def events_before(day, settings, replication):
-    log, _ = compiled.run_to_array(scenario(OF_14 | settings), SEED, replication)
+    log, _ = compiled.run_to_array(scenario(settings), SEED, replication)
     return log[log["time"] < day * 86_400_000].tolist()
 
 
@@ -93,7 +92,7 @@ def test_the_first_year_does_not_depend_on_the_horizon_if_the_us_signs_after_it(
 )
 def test_no_change_before_the_us_signature_is_foreseen(change, designs):
     for each in designs:
-        settings = OF_14 | each.settings | {"us_signature_day": 180}
+        settings = each.settings | {"us_signature_day": 180}
         unchanged, changing = (russia_in(scenario(given)).record for given in (settings, settings | change))
         assert unchanged.tobytes() == changing.tobytes(), each.number
         assert events_before(120, settings, 0) == events_before(120, settings | change, 0), each.number
@@ -101,7 +100,7 @@ def test_no_change_before_the_us_signature_is_foreseen(change, designs):
 
 def gain_on_day_45(settings):
     """Return Russia's gain from a new war on day 45, with its foresight."""
-    case = scenario(OF_14 | {"abrogation.war_value": 45} | settings)
+    case = scenario({"abrogation.war_value": 45} | settings)
     in_force = case.world.entry_day <= 45
     stance = STANCES.index(case.world.p.us_initial_stance)
     return gain_from_war(russia_in(case), 45, 0.5 * in_force, in_force, stance)
@@ -137,7 +136,7 @@ def test_r18_every_war_that_russia_starts_hits_a_force_on_the_line(designs):
 
 
 def test_r18_no_measure_without_fire_risks_a_war_at_the_top_of_every_range(designs):
-    ranges = read_sample({"method": "assumptions"}, "a test", 14)["keys"]
+    ranges = read_sample({"method": "assumptions"}, "a test")["keys"]
     top = {key: high for key, (_, high) in ranges.items() if key.endswith("war_weight")}
     without_fire = ["air_defence_deployment", "military_support", "reassurance_force_sea", "sanctions"]
     for each in designs:
@@ -151,12 +150,12 @@ def test_r18_no_measure_without_fire_risks_a_war_at_the_top_of_every_range(desig
 
 def test_more_reliable_partners_never_tempt_russia_more(designs):
     for each in designs:
-        steps = [temptations(OF_14 | each.settings | {"reliability": r}) for r in (0, 0.22, 0.41, 0.745, 1)]
+        steps = [temptations(each.settings | {"reliability": r}) for r in (0, 0.22, 0.41, 0.745, 1)]
         assert np.diff(steps, axis=0).max() <= TOLERANCE, each.number
 
 
 def deciding(design, rule):
-    return OF_14 | design.asking(design.states) | {design.last + "decision": rule}
+    return design.asking(design.states) | {design.last + "decision": rule}
 
 
 def test_r13_in_an_open_war_an_automatic_tier_leaves_each_state_to_decide(designs):

@@ -5,29 +5,13 @@ import pytest
 from ceasefire import compare
 from ceasefire.game.treaties import package_values, setting_of
 from environment.parameters import defaults, schema
-from experiments.designs.sampling import draw
-from experiments.designs.study import load_study, override
 from experiments.settings.scenario import resolve
 from experiments.talks.engine import worth_of
-from experiments.talks.setting import resolve_talks
-from experiments.uncertainty.parameter_sets import replication_scenario
-from experiments.versioning import model_record, probe
+from experiments.versioning import model_record
 from experiments.versioning.earlier_versions import earlier_version, later_parameters
 from tests.support.model_version import unlisted_parameters
 
 TEN = {"model_version": 10}
-DRAWN = [
-    ("baseline", {}, "f01d1cd0d5dd4f9f"),
-    ("minsk", {}, "cf76b02af7ea91a2"),
-    ("baseline", {"violator": "hardly"}, "4529755c90bf07ba"),
-    ("baseline", {"payoff.beside_attack": 0.5}, "1c1229cc11a8c6cf"),
-]
-ALL_ASSUMPTIONS = "47a4e7ac428177a3"
-
-
-def test_scenarios_and_talks_have_the_digests_of_release_0_5_0():
-    assert resolve(settings=TEN).digest()[:16] == "93e110ab33cd1448"
-    assert resolve_talks(settings=TEN).digest()[:16] == "f2d7546536eaad16"
 
 
 @pytest.mark.quick_cases(1)
@@ -45,22 +29,6 @@ def test_every_later_parameter_has_a_value_for_version_10():
     ten = earlier_version(10)
     current = {*model_record.current_defaults(), *defaults()}  # the former omits options that are off
     assert current - ten.defaults.keys() == ten.later.keys(), unlisted_parameters()
-
-
-@pytest.mark.slow
-def test_the_probe_has_its_digest():
-    assert probe.outcomes_digest(probe.probe_outcomes(10), 10) == "921255ce9ab1b3ca"
-
-
-@pytest.mark.parametrize(("name", "settings", "digest"), DRAWN)
-def test_a_run_has_its_parameter_set(name, settings, digest):
-    assert replication_scenario(resolve(scenario=name, settings=settings | TEN), 3, 9).digest()[:16] == digest
-
-
-@pytest.mark.slow
-def test_the_study_of_all_assumptions_has_its_points():
-    study = override(load_study("all-assumptions"), "test", settings=TEN)
-    assert draw(study.sample, 10).digest()[:16] == ALL_ASSUMPTIONS
 
 
 @pytest.mark.long

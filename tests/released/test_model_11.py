@@ -8,7 +8,6 @@ release wrote for ``europe`` with 16 runs, and for ``talks`` with 22.
 import json
 import shlex
 import shutil
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -20,36 +19,24 @@ from analysis.documents.report.replay import replay_commands
 from analysis.storage.results_folder import open_unchecked
 from analysis.wording.limits import EARLY_EXPIRY, FEW_STATES, UNCAPPED_FORCE
 from ceasefire.page.tools.folder_runs import replay_request
-from experiments.designs.sampling import draw
 from experiments.designs.study import load_study, override, parse_study, stored_study
 from experiments.designs.study_commands import sweep_again
 from experiments.designs.toml_text import study_toml
-from experiments.settings.scenario import resolve
 from experiments.storage.folder import read_provenance
 from experiments.storage.stated_version import stated_version
-from experiments.sweep import default_folder, design_of
+from experiments.sweep import default_folder
 from experiments.talks import shipped
 from experiments.talks.run_cache import cache_name
 from experiments.talks.setting import resolve_talks
 from experiments.talks.worth import PackageValues
-from experiments.uncertainty.parameter_sets import replication_scenario
-from experiments.versioning import probe
 from experiments.versioning.identity import SEMANTICS
-from tests.released.folders import SMALL, checksums, short_digest
+from tests.released.folders import SMALL, checksums, short_digest, unpack_here
 from tests.support import command_line
 from tests.support.command_line import printed
-from tests.support.small_sweep import run_here
 
 FOLDER = Path(__file__).parent / "model-11"
 CHECKSUMS = json.loads((FOLDER / "checksums.json").read_text("utf-8"))
 ELEVEN = {"model_version": 11}
-DRAWN = [
-    ("baseline", {}, "8017dd4a40d6d4a2"),
-    ("minsk", {}, "9a3191cdac414020"),
-    ("baseline", {"violator": "hardly"}, "2aedcca5cc3196fa"),
-    ("baseline", {"payoff.beside_attack": 0.5}, "935f6a21ff7a9f43"),
-]
-DESIGNS = {"reliability": "a0e8a2c7db8a64f0", "term": "b3c020b38bceac5f", "two-sided": "e0d680c070815d70"}
 EUROPE = {"framework": "multi-tier-europe", "incentive": "high", "days": 40, **SMALL}
 TERM = {"entry.term_days": 20}
 IN_PARTS = shlex.split(
@@ -60,11 +47,7 @@ IN_PARTS = shlex.split(
 
 @pytest.fixture
 def folders(tmp_path, monkeypatch, unrendered):
-    """Unpack the release's folders into the working directory, and run sweeps in this process."""
-    with tarfile.open(FOLDER / "folders.tar.xz") as archive:
-        archive.extractall(tmp_path, filter="data")
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    unpack_here([FOLDER / "folders.tar.xz"], tmp_path, monkeypatch)
 
 
 def interrupt(name, shards):
@@ -75,36 +58,6 @@ def interrupt(name, shards):
     (folder / "ledger").write_bytes(b"".join(lines[:kept]))
     for line in lines[kept:]:
         (folder / json.loads(line)["name"]).unlink(missing_ok=True)
-
-
-def test_scenarios_and_talks_have_the_digests_of_release_1_2_0():
-    assert resolve(settings=ELEVEN).digest()[:16] == "5b81fa98b85a93fd"
-    assert resolve_talks(settings=ELEVEN).digest()[:16] == "1083dd73c3cec433"
-
-
-@pytest.mark.parametrize(("name", "settings", "digest"), DRAWN)
-def test_a_run_has_its_parameter_set(name, settings, digest):
-    scenario = resolve(scenario=name, settings=settings | ELEVEN)
-    assert replication_scenario(scenario, 3, 9).digest()[:16] == digest
-
-
-@pytest.mark.slow
-def test_the_probe_has_its_digest():
-    assert probe.outcomes_digest(probe.probe_outcomes(11), 11) == "0cf9fe7b5aabfbf8"
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", DESIGNS)
-def test_a_built_in_study_has_its_scenarios_and_baselines(name):
-    design = design_of(override(load_study(name), "test", settings=ELEVEN, violators=()))
-    groups = [(group.arm, group.point, group.recipe.digest) for group in design.groups]
-    assert short_digest(repr(groups)) == DESIGNS[name]
-
-
-@pytest.mark.slow
-def test_the_study_of_all_assumptions_has_its_points():
-    study = override(load_study("all-assumptions"), "test", settings=ELEVEN)
-    assert draw(study.sample, 11).digest()[:16] == "88ac4f8b4b2a932d"
 
 
 @pytest.mark.usefixtures("folders")

@@ -25,12 +25,6 @@ LINKS = json.loads((HERE / "stored-1.2.0" / "links.json").read_text("utf-8"))
 ELEVEN = {"model_version": 11}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("kind", KINDS)
-def test_a_server_answers_a_link_as_release_1_2_did(kind):
-    assert KINDS[kind](ELEVEN) == LINKS[kind]
-
-
 @pytest.mark.slow_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["replays", "varied"])

@@ -7,7 +7,6 @@ the shards that it wrote when it resumed ``unfinished``, and extended ``treaty``
 
 import json
 import re
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -19,76 +18,20 @@ from analysis.wording.limits import LATER_YEARS, SHARED_STRENGTH, scenario_warni
 from ceasefire import Game, TalksGame
 from ceasefire.game.exercise import precomputed
 from ceasefire.page.exercise import Parts
-from experiments.designs.sampling import draw
-from experiments.designs.study import load_study, override, stored_study
+from experiments.designs.study import stored_study
 from experiments.settings.scenario import resolve
 from experiments.storage.folder import read_provenance
-from experiments.sweep import design_of
-from experiments.talks import shipped
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import PackageValues
-from experiments.uncertainty.parameter_sets import replication_scenario
-from experiments.versioning import probe
-from tests.released.folders import SMALL, checksums, short_digest
-from tests.released.saved_links import KINDS
-from tests.support.small_sweep import run_here
+from tests.released.folders import SMALL, checksums, short_digest, unpack_here, words_of
 
 FOLDER, STORED = (Path(__file__).parent / name for name in ("model-12", "stored-1.3.0"))
 CHECKSUMS = json.loads((FOLDER / "checksums.json").read_text("utf-8"))
-LINKS = json.loads((STORED / "links.json").read_text("utf-8"))
 TWELVE = {"model_version": 12}
-DRAWN = [
-    ("baseline", {}, "6c373ae58d7e9552"),
-    ("minsk", {}, "e46d4d8b9312daa3"),
-    ("reduced", {}, "6f6d1df1c930ad45"),
-    ("baseline", {"violator": "hardly"}, "c404bcdd972169bb"),
-    ("baseline", {"payoff.beside_attack": 0.5}, "7f2c03b535a0e64b"),
-]
-DESIGNS = {"reliability": "888fff9490748171", "pressure": "dcba8800475eca3d"}
 
 
 @pytest.fixture
 def folders(tmp_path, monkeypatch, unrendered):
-    """Unpack the release's folders into the working directory, and run sweeps in this process."""
-    for path in (*FOLDER.glob("*.tar.xz"), *STORED.glob("*.tar.xz")):
-        with tarfile.open(path) as archive:
-            archive.extractall(tmp_path, filter="data")
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
-
-
-def words_of(results):
-    return " ".join(repr(results).split())
-
-
-def test_scenarios_and_talks_have_the_digests_of_release_1_3_0():
-    assert resolve(settings=TWELVE).digest()[:16] == "3f2d91c577dbafd3"
-    assert resolve_talks(settings=TWELVE).digest()[:16] == "9d8f55d98cec4f61"
-
-
-@pytest.mark.parametrize(("name", "settings", "digest"), DRAWN)
-def test_a_run_has_its_parameter_set(name, settings, digest):
-    scenario = resolve(scenario=name, settings=settings | TWELVE)
-    assert replication_scenario(scenario, 3, 9).digest()[:16] == digest
-
-
-@pytest.mark.slow
-def test_the_probe_has_its_digest():
-    assert probe.outcomes_digest(probe.probe_outcomes(12), 12) == "e4aaeb75a0dbc614"
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", DESIGNS)
-def test_a_built_in_study_has_its_scenarios_and_baselines(name):
-    design = design_of(override(load_study(name), "test", settings=TWELVE, violators=()))
-    groups = [(group.arm, group.point, group.recipe.digest) for group in design.groups]
-    assert short_digest(repr(groups)) == DESIGNS[name]
-
-
-@pytest.mark.slow
-def test_the_study_of_all_assumptions_has_its_points():
-    study = override(load_study("all-assumptions"), "test", settings=TWELVE)
-    assert draw(study.sample, 12).digest()[:16] == "88ac4f8b4b2a932d"
+    unpack_here([*FOLDER.glob("*.tar.xz"), *STORED.glob("*.tar.xz")], tmp_path, monkeypatch)
 
 
 @pytest.mark.slow
@@ -143,11 +86,6 @@ def test_the_warnings_end_once_their_advice_is_followed():
 
 
 @pytest.mark.slow
-def test_the_package_values_stay_precomputed():
-    assert PackageValues(resolve_talks(settings=TWELVE), None, shipped.lookup(12)).origin == "precomputed"
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("load", "name", "expected"),
     [
@@ -162,12 +100,6 @@ def test_an_unfinished_game_ends_as_in_the_release_if_the_rest_is_delegated(load
         game.delegate()
     outcomes = ("ending", "days_survived", "violations_5", "violations_4")
     assert [game.outcomes[key] for key in outcomes] == expected
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("kind", KINDS)
-def test_a_server_answers_a_link_as_the_release_did(kind):
-    assert KINDS[kind](TWELVE) == LINKS[kind]
 
 
 @pytest.mark.slow

@@ -16,6 +16,7 @@ from ceasefire import BadInput, Game, Results, TalksGame
 from ceasefire.game.exercise.parts import Exercise
 from ceasefire.game.treaties import package_values, setting_of
 from ceasefire.page.exercise import Parts
+from environment.parameters import defaults
 from experiments.designs.sampling import draw
 from experiments.designs.study import load_study, override, parse_study
 from experiments.settings.scenario import resolve
@@ -24,7 +25,7 @@ from experiments.talks.engine import worth_of
 from experiments.talks.setting import resolve_talks
 from experiments.uncertainty.parameter_sets import calibrated_digest, replication_scenario
 from experiments.versioning import identity, model_record, probe
-from experiments.versioning.earlier_versions import earlier_version, later_parameters
+from experiments.versioning.earlier_versions import earlier_version
 from tests.environment.test_golden import difference
 from tests.support.command_line import printed
 from tests.support.model_version import unlisted_parameters
@@ -39,7 +40,7 @@ pytestmark = pytest.mark.skipif(identity.SEMANTICS == 9, reason="version 9 is th
 
 def test_every_later_parameter_has_a_value_for_version_9():
     nine = earlier_version(9)
-    later = {*model_record.current_defaults(), *later_parameters(identity.SEMANTICS)} - nine.defaults.keys()
+    later = {*model_record.current_defaults(), *defaults()} - nine.defaults.keys()
     assert later == nine.later.keys(), unlisted_parameters()
 
 
@@ -78,9 +79,8 @@ def test_a_sampled_study_has_its_points(name):
 
 
 def test_a_later_parameter_that_the_user_sets_counts_in_the_digest():
-    key, off = next(
-        (key, off) for key, off in earlier_version(9).later.items() if resolve().values.get(key, off) != off
-    )
+    key = "response.by_strength"
+    off = earlier_version(9).later[key]
     digests = [
         resolve(settings=NINE | own).digest() for own in ({}, {key: off}, {key: resolve().values[key]})
     ]

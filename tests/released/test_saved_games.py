@@ -88,8 +88,7 @@ def test_every_released_model_version_keeps_its_package_values():
     saved = [
         json.loads(path.read_text("utf-8")) for folder in FOLDERS for path in folder.glob("talks-*.json")
     ]
-    released = [version for version in SELECTABLE if version < SEMANTICS]
-    for version in {*released, *(record["model_version"] for record in saved)}:
+    for version in {*SELECTABLE, *(record["model_version"] for record in saved)}:
         assert values_file(version).is_file(), (
             "store them with that version: python -m ceasefire.game.treaties"
         )

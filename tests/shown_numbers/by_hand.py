@@ -283,7 +283,7 @@ class Sobol(Sample):
             index = 1 - ((rows["B"] - rows[f"AB:{key}"]) ** 2).sum() / variance
         else:
             index = ((rows["A"] - rows[f"AB:{key}"]) ** 2).sum() / variance
-        return Number(min(index, 1.0), "share of variance", None, (key,))
+        return Number(min(max(index, 0.0), 1.0), "share of variance", None, (key,))
 
 
 class Hypercube(Sample):

@@ -43,8 +43,8 @@ ASSUMPTIONS = {"reliability": (0.22, 0.8), "response.preagreed_mean_hours": (6, 
 RESIDUALS = ("violence_residual", "days_residual", "attacks_residual")
 
 
-def strength(reliability=0.41, arrival_hours=18.0, framework="multi-tier", left=1.0):
-    return 2 + WEIGHTS[framework] * left * reliability - (arrival_hours - 18) / 90
+def strength(reliability=0.41, arrival_hours=36.0, framework="multi-tier", left=1.0):
+    return 2 + WEIGHTS[framework] * left * reliability - (arrival_hours - 36) / 90
 
 
 def level(quantity, case_strength, luck=0.0):
@@ -96,7 +96,7 @@ def _ceasefires(scenario, seed, replications):
         "days_survived": 365 * years,
         "held_residual": lasts - levels["survival"],
         "year_residual": lasts - levels["survival"],
-        "war_risk": levels["war_risk"] * (case_strength != 1),
+        "war_risk": levels["war_risk"] * years * (case_strength != 1),
         "violence": levels["violence"],
         "violence_before": levels["fighting_intensity"] * 365 * years,
         "responder_cost": levels["cost"] * years,

@@ -44,7 +44,7 @@ OPTIONS = {"as agreed": {}, "slow": {"arrival_hours": 72}, "firm": {"reliability
 SWITCHES = {"all mechanisms|none|original": {}, "nobody|deterrence": {"left": 0.7}, "wear": {"left": 0.2}}
 SIDES = {"before|20%": {"reliability": 0.2}, "after|90%": {"reliability": 0.9}}
 DELAYS = {r"\b6\b": {"arrival_hours": 12}, r"\b60\b": {"arrival_hours": 66}}
-HOURS = {"18": {}, "72": {"arrival_hours": 72}}
+HOURS = {"36": {}, "72": {"arrival_hours": 72}}
 SHARED_TALKS = {  # 9 of the 20 lucks agree in both cases; 4 of these change the army, and one more the line
     "800,000.*in the talks": Number(4 / 9, "percentage points"),
     "on other terms": Number(100, "number"),
@@ -104,7 +104,7 @@ KINDS = {
     ),
     "grid at fixed parameters": Kind(
         sweep(
-            parameters={"reliability": [0.2, 0.9], "arrival_hours": [18, 72]},
+            parameters={"reliability": [0.2, 0.9], "arrival_hours": [36, 72]},
             quantity="cost",
             fixed_parameters=True,
         ),
@@ -180,7 +180,7 @@ KINDS = {
     ),
     "assumptions": AllAssumptions(
         sweep(
-            sample={"method": "assumptions", "size": 20}, settings={"reliability": 0.41, "arrival_hours": 18}
+            sample={"method": "assumptions", "size": 20}, settings={"reliability": 0.41, "arrival_hours": 36}
         ),
         "Uncertainty",
         stated=(20.435, 100, 0),

@@ -100,8 +100,8 @@ def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
         assert "Under other plausible assumptions, this loss holds: the average is a 7-point loss" in text
         assert "range from a 10-point loss to a 4-point loss." in text
         assert f"The loss grows as {setting_trend('army_exponent')}." in text
-        assert "54%, against 58% with 800,000 soldiers" in text
-        assert "With Ukraine alone, this change lowers the share from 38% to 34%" in text
+        assert "51%, against 58% with 800,000 soldiers" in text
+        assert "With Ukraine alone, this change lowers the share from 38% to 31%" in text
         assert "leaves out the assumptions" not in text and "vary army_exponent" not in text
     _, extent, at_low, at_high, _ = map(reading.flat, memo_tables[1][1])
     assert (extent, at_low.split()[0], at_high.split()[0]) == ("army_exponent from 0 to 1", low, high)
@@ -183,8 +183,8 @@ def test_one_step_alone_is_neither_opened_nor_run(copied):
 
 
 def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
-    """With 400,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
-    grid = {"army": [400_000, 800_000], "reliability": [0.2, 0.9]}
+    """With 600,000 soldiers Ukraine alone has a strength of 0 instead of 1, whatever the reliability."""
+    grid = {"army": [600_000, 800_000], "reliability": [0.2, 0.9]}
     results = ceasefire.sweep(grid, out=tmp_path / "army", runs=80, **OPTIONS)
     for quantity, levels in (("survival", ("31", "38")), ("major_attacks", ("8.4", "9.3"))):
         paragraph = results.about(quantity).answer().paragraph
@@ -194,7 +194,7 @@ def test_a_setting_that_moves_ukraine_alone_is_said_to(tmp_path):
     by_army = answer_table(results.answer()).dropna(subset="army")
     moved = row_of(by_army, "change in one-year survival with Ukraine alone")
     assert moved["estimate"] == pytest.approx(-POINTS)
-    unmoved = results.about("survival", where={"army": 400_000})
+    unmoved = results.about("survival", where={"army": 600_000})
     assert unmoved.answer().paragraph.count("Ukraine alone") == 1
     assert "against 31% with Ukraine alone" in unmoved.answer().paragraph
 
@@ -218,7 +218,7 @@ def test_with_ranges_a_change_has_the_interval_that_covers_them(tmp_path):
 def test_over_several_years_the_risk_of_direct_war_is_printed_for_the_whole_period(
     kind, tmp_path, monkeypatch
 ):
-    """A run's risk is 0.83% for each unit of strength: 5.4% at a reliability of 90%, or 0.27% in each of 20 years."""
+    """At a reliability of 90%, the risk is 5.395% for 20 years in force. Runs last 90% of that time on average."""
     one_year = invented_runs._ceasefires
 
     def twenty_years(*arguments):
@@ -242,9 +242,9 @@ def test_over_several_years_the_risk_of_direct_war_is_printed_for_the_whole_peri
     answer = results.answer()
     [column] = [number for number, head in enumerate(answer.heads) if "direct war" in head]
     assert answer.heads[column].endswith("within 20 years")
-    assert any(row[column].startswith("5.4%") for row in answer.rows)
+    assert any(row[column].startswith("4.9%") for row in answer.rows)
     assert "% a year" not in answer.paragraph
     levels = answer_table(answer).query("compared_with == ''").groupby("quantity")["estimate"].max()
-    assert levels["risk of direct war within 20 years"] == pytest.approx(5.395)
+    assert levels["risk of direct war within 20 years"] == pytest.approx(0.9 * 5.395)
     assert levels["yearly risk of direct war"] == pytest.approx(5.395 / 20)
-    assert "years after a cease-fire has ended" in " ".join(results.about("war_risk").answer().notes)
+    assert "per year in force" in " ".join(results.about("war_risk").answer().notes)

@@ -18,7 +18,7 @@ from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.effects.mechanisms import MeasuredEffect
 from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.vocabulary import Measure
-from analysis.talks.agreement import MEANS, SHARES, talks_rows
+from analysis.talks.agreement import MEANS, SHARES, talks_table
 from experiments.settings.scenario import resolve
 from tests.shown_numbers.reading import memo_parts
 from tests.support.invented_results import invented
@@ -92,21 +92,27 @@ def test_an_explanation_from_a_rare_level_keeps_its_relative_change_without_an_i
 
 @pytest.mark.parametrize("count", [2, 4, 9, 10, 12])
 def test_a_gain_in_agreements_has_no_interval_below_ten_talks_and_none_beyond_what_is_possible(count):
-    shared = dict.fromkeys([*MEANS, *SHARES, "point", "baseline"], 0)
+    shared = dict.fromkeys([*MEANS, *SHARES, "point", "baseline"], 0) | {
+        "framework": "talks",
+        "ending": "no_truce",
+    }
     runs = pd.DataFrame(shared | {"replication": range(count), "status": "done", "agreed_deployment": ""})
     all_but_one = runs["replication"] > 0
     guaranteed = runs.assign(arm="full", agreed=all_but_one, accepts_russia_with_response=all_but_one)
-    row = talks_rows(pd.concat([guaranteed, runs.assign(arm="observe-only")]), []).iloc[0]
+    row = talks_table(pd.concat([guaranteed, runs.assign(arm="observe-only")]), []).iloc[0]
     assert np.isnan(row["agreed_more_high"]) if count < 10 else row["agreed_more_high"] <= 1
     assert row["accepts_russia_with_response_high"] <= 1
 
 
 def test_thirty_agreements_instead_of_ten_in_forty_talks_are_a_gain_of_one_half():
-    shared = dict.fromkeys([*MEANS, *SHARES, "point", "baseline"], 0)
+    shared = dict.fromkeys([*MEANS, *SHARES, "point", "baseline"], 0) | {
+        "framework": "talks",
+        "ending": "no_truce",
+    }
     runs = pd.DataFrame(shared | {"replication": range(40), "status": "done", "agreed_deployment": ""})
     guaranteed = runs.assign(arm="full", agreed=runs["replication"] < 30)
     unguaranteed = runs.assign(arm="observe-only", agreed=runs["replication"] < 10)
-    assert talks_rows(pd.concat([guaranteed, unguaranteed]), [])["agreed_more"].tolist() == [0.5]
+    assert talks_table(pd.concat([guaranteed, unguaranteed]), [])["agreed_more"].tolist() == [0.5]
 
 
 def test_each_cell_of_a_heat_map_has_the_colour_of_its_case():

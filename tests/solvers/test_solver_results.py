@@ -13,6 +13,7 @@ from ceasefire.solvers.design import improve
 from ceasefire.solvers.design.evaluation import SimulatedEvaluation
 from environment.frameworks import framework as frameworks
 from environment.frameworks.framework import DATA
+from experiments.settings.scenario import listed_frameworks
 from tests.project.test_structure import imports, parsed
 from tests.support.command_line import printed, python
 
@@ -32,16 +33,22 @@ def few_changes(monkeypatch):
 
 @pytest.mark.long
 def test_solve_gives_one_number_for_a_name_a_path_an_object_and_the_command(capsys):
-    sources = ("article-5", DATA / "frameworks" / "article-5.toml", frameworks.load("article-5"))
+    sources = (
+        "collective-defence",
+        DATA / "frameworks" / "collective-defence.toml",
+        frameworks.load("collective-defence"),
+    )
     result, *others = (
         ceasefire.solve(each, runs=0, reliability=np.float64(0.9), settings=COARSE) for each in sources
     )
     assert capsys.readouterr().out == ""
     assert all(other.summary().equals(result.summary()) for other in others)
     gain = result.summary()["gain"][0]
-    assert gain < ceasefire.solve("article-5", runs=0, reliability=0.2, **COARSE).summary()["gain"][0]
+    assert (
+        gain < ceasefire.solve("collective-defence", runs=0, reliability=0.2, **COARSE).summary()["gain"][0]
+    )
 
-    words = ["solve", "--framework", "article-5", "--runs", "0"]
+    words = ["solve", "--framework", "collective-defence", "--runs", "0"]
     words += [f"--set={key}={value}" for key, value in (COARSE | {"reliability": 0.9}).items()]
     assert printed(*words).startswith(f"{result}\n\nAdd --details")
     assert json.loads(printed(*words, "--format", "json"))["tidy"][0]["estimate"] == gain
@@ -71,7 +78,7 @@ def test_design_shows_the_numbers_of_its_json_and_the_command_prints_the_same(ca
 
 @needs_pymoo
 def test_an_interrupted_search_raises_with_its_results_so_far(monkeypatch):
-    evaluate, left = SimulatedEvaluation.__call__, iter(range(len(frameworks.shipped()) + 1))
+    evaluate, left = SimulatedEvaluation.__call__, iter(range(len(listed_frameworks()) + 1))
 
     def interrupted(*arguments):
         if next(left, None) is None:

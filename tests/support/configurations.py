@@ -54,7 +54,7 @@ FIRST_WITH_LATER = 230
 FIRST_WITH_DEFAULT_RULES = 400
 """Before this scenario, `OF_FORECASTS` are off unless they are drawn, so that the rules of version 12 stay covered."""
 WITH_DEFAULT_RULES = range(MEMBERS * FIRST_WITH_DEFAULT_RULES, MEMBERS * (FIRST_WITH_DEFAULT_RULES + 100))
-"""The first configurations with the default rules."""
+"""The first configurations with the default rules of version 13."""
 FIRST_WITH_REPUTATION = 1000
 """The first scenario that can have `OF_REPUTATION`. Earlier ones have stored fingerprints or expose planted faults."""
 WITH_REPUTATION = [
@@ -62,7 +62,7 @@ WITH_REPUTATION = [
 ]
 """The first configurations that can have them."""
 FIRST_OF_14 = 1_000_000
-"""The first configuration of those that select model version 14."""
+"""The first configuration of model version 14. Those before it select version 13, and keep their fingerprints."""
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -270,6 +270,8 @@ def _group(index: int) -> _Group:
         settings |= _reputation(index)
     if index >= FIRST_OF_14 // MEMBERS:
         settings |= _of_version_14(index, days, settings)
+    else:
+        settings["model_version"] = 13
     if index < FIRST_WITH_DEFAULT_RULES:
         settings = dict.fromkeys(OF_FORECASTS, 0) | settings
     return _Group(framework, clauses, scenario, settings, days, profiles)

@@ -19,7 +19,7 @@ from tests.support.configurations import WITH_DEFAULT_RULES, configuration, scen
 FILE = Path(__file__).parents[1] / "golden" / "fingerprints.json"
 COUNT = 600
 NUMBERS = [*range(COUNT), *WITH_DEFAULT_RULES]
-"""The first `COUNT` configurations have the rules of model version 12, and the others the default rules."""
+"""The first `COUNT` configurations have the rules of model version 12, and the others those of version 13."""
 WHOLE = 10
 """Fields of a row that are whole numbers; the rest may differ in its last digit between machines."""
 

@@ -38,7 +38,7 @@ def invented(design, *cases, failed=(), runs=4000):
             "status": "failed" if point in failed else "done",
             "ending": np.where(lasts, "survived", "collapse"),
             "days_survived": np.where(lasts, 365.0, 100.0),
-            "war_risk": hazard * (1 + 0.5 * (-1) ** number),
+            "war_risk": hazard * np.where(lasts, 1.0, 100 / 365) * (1 + 0.5 * (-1) ** number),
         }
         frames.append(pd.DataFrame(columns))
     return Results.from_runs(study, pd.concat([frames[0].assign(arm="observe-only", status="done"), *frames]))

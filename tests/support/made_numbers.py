@@ -35,7 +35,6 @@ LEVELS = (
     "late",
     "no-attack",
     "commitment",
-    "talks-second-seed",
     "validation",
     "strength",
 )

@@ -281,7 +281,7 @@ ATTACKS = (
 )
 EXPECTATIONS = (
     Fault("expected delay costs nothing", "agents.reasoning.weighing:_fill_beliefs",
-          "promptness(hours_late, leader.delay_discount)", "1.0"),
+          "tier_promptness(leader, seen, tier)", "1.0"),
     Fault("expected delay does not fade", "agents.reasoning.beliefs:decay_belief", "about == OWN", "False"),
     Fault("a failure teaches no delay", "environment.events.responses:_fail",
           "learns_delay(world, state, side, k, math.inf)", "pass"),

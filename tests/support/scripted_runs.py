@@ -24,6 +24,8 @@ from experiments.compose import compose
 from experiments.settings.scenario import Scenario, resolve
 
 FRAMEWORKS = tuple(sorted(path.stem for path in (frameworks.DATA / "frameworks").glob("*.toml")))
+ONE_TIER = str(frameworks.DATA / "frameworks" / "article-5.toml")
+"""A framework with a single tier. It needs its path, because its name stands for collective-defence."""
 LEVELS = ("harassing_fire", "sustained_shelling", "deep_strike", "local_incursion", "expanded_attack")
 
 CERTAIN: dict[str, Any] = {

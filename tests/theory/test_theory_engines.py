@@ -17,6 +17,7 @@ from environment.frameworks.framework import load_measures
 from environment.log import Event, lines
 from experiments import compiled as engine
 from experiments.compose import compose
+from tests.support.scripted_runs import ONE_TIER
 from tests.support.tiers import long_except
 from tests.theory.theory_cohesion import COHESION
 from tests.theory.theory_loopholes import LOOPHOLES, seen_unalike, two_deniable, two_levels
@@ -193,7 +194,7 @@ def test_a_violator_can_stop_just_before_a_certain_response():
     """Russia plans to stop just before the tier is due (R19), so the engine must allow it."""
     gains = ladder("gain", 0, 0.01, 0, 0, 0)
     rung = tier(1, "persist", 24, SANCTIONS, deadline_hours=48)
-    world = World("article-5", CALCULATING | rung | gains | {"reliability.tier_1": 1, "scenario.days": 30})
+    world = World(ONE_TIER, CALCULATING | rung | gains | {"reliability.tier_1": 1, "scenario.days": 30})
     columns = many(world, 50)
     assert columns["violations_2"].sum() > 1000
     assert np.mean(columns["utility_russia"]) >= 0

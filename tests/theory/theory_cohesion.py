@@ -11,6 +11,7 @@ from scipy import stats
 
 from environment.data import tables
 from environment.rules.draws import COMMITMENT, OPPORTUNITY, address, uniforms
+from tests.support.scripted_runs import ONE_TIER
 from tests.theory.theory_measures import bracket, frequency, logistic, many, solved
 from tests.theory.theory_worlds import (
     IN_PLACE,
@@ -43,14 +44,14 @@ SINGLES = tuple(s.iso3 for s in tables.states() if s.group == "coalition" and s.
 
 def links(r: float) -> World:
     changes = {"verification.success": V, "reliability.tier_1": r} | ladder("detectability", D, D, D, D, D)
-    return World("article-5", PROMPT | scripted(2, 1) | tier(1, "breach", 0, SANCTIONS) | changes)
+    return World(ONE_TIER, PROMPT | scripted(2, 1) | tier(1, "breach", 0, SANCTIONS) | changes)
 
 
 def quorum(r: float) -> World:
     """A third of a dozen equal states must commit."""
     how = {"called": list(SINGLES), "decision": "quorum", "quorum": 1 / 3, "required_strength": 1 / 3}
     changes = tier(1, "breach", 0, SANCTIONS, **how) | {"reliability.tier_1": r}
-    return World("article-5", PROMPT | scripted(5, 1) | changes)
+    return World(ONE_TIER, PROMPT | scripted(5, 1) | changes)
 
 
 def quorum_of(k: int) -> Callable[[float], float]:
@@ -72,7 +73,7 @@ def coalition(r: float) -> World:
         "response.preagreed_minimum_hours": LEAST,
         "response.preagreed_mean_hours": MEAN,
     }
-    return World("article-5", PROMPT | scripted(5, 1) | tier(1, "breach", 0, SANCTIONS, **how) | changes)
+    return World(ONE_TIER, PROMPT | scripted(5, 1) | tier(1, "breach", 0, SANCTIONS, **how) | changes)
 
 
 def chances(r: float) -> Floats:
@@ -154,7 +155,7 @@ def swayed(spread: float) -> World:
         "framework.entry.condition": "signature",
         "framework.entry.days": 7,
     }
-    return World("article-5", PROMPT | scripted(5, 8) | tier(1, "breach", 0, SANCTIONS, **how) | changes)
+    return World(ONE_TIER, PROMPT | scripted(5, 8) | tier(1, "breach", 0, SANCTIONS, **how) | changes)
 
 
 def spread_of_commitments(spread: float) -> float:
@@ -193,7 +194,7 @@ def tired(per_month: float) -> World:
         "cohesion.fatigue_in_quiet": 1.0,
     }
     world = PROMPT | scripted(5, 366) | {"script.window_hours": 8760}
-    return World("article-5", world | tier(1, "breach", 0, SANCTIONS) | changes)
+    return World(ONE_TIER, world | tier(1, "breach", 0, SANCTIONS) | changes)
 
 
 def crossing_hour(p: Any) -> Any:
@@ -233,7 +234,7 @@ def simultaneous(r: float) -> World:
         "cohesion.fatigue_half_life_days": NEVER,
     }
     gains = ladder("gain", 0, 1000, 0, 0, 0)
-    return World("article-5", PROMPT | tier(1, "breach", 0, SANCTIONS) | gains | changes)
+    return World(ONE_TIER, PROMPT | tier(1, "breach", 0, SANCTIONS) | gains | changes)
 
 
 def answered_of(calls: int, r: float) -> Floats:

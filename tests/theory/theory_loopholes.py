@@ -8,6 +8,7 @@ import numpy as np
 
 from environment.data import tables
 from environment.log import Event
+from tests.support.scripted_runs import ONE_TIER
 from tests.theory.theory_measures import bracket, logs, threshold
 from tests.theory.theory_thresholds import (
     ALONE,
@@ -30,7 +31,7 @@ def two_levels(odds: float) -> World:
     """
     more = (1 + odds * COST_1B / (2 * DAY_HOURS)) / M
     gains = ladder("gain", 0, 0, 0, 1 / M, more) | {"planning.tail_hours": 24}
-    return World("article-5", CALCULATING | tier(1, "expanded", 24, SANCTIONS) | gains)
+    return World(ONE_TIER, CALCULATING | tier(1, "expanded", 24, SANCTIONS) | gains)
 
 
 def below_materiality(severity: float) -> World:
@@ -149,7 +150,7 @@ def seen_unalike(first: float, second: float) -> World:
     halting = BRIEF / tables.sectors()[BUSY].halting_capacity
     worth = ladder("gain", first * rate, second * rate, 0, 0, 0) | {"halting.by_ukraine": halting}
     alike = ladder("resistance", 1, 1, 1, 1, 1) | {"reliability.tier_1": 1}
-    return World("article-5", CALCULATING | ALONE | BREACH_24 | worth | alike)
+    return World(ONE_TIER, CALCULATING | ALONE | BREACH_24 | worth | alike)
 
 
 def two_deniable(detection: float) -> World:

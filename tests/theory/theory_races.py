@@ -11,6 +11,7 @@ import numpy as np
 from environment.data import tables
 from environment.frameworks.framework import load_measures
 from environment.log import Event
+from tests.support.scripted_runs import ONE_TIER
 from tests.theory.theory_measures import frequency, logs, solved
 from tests.theory.theory_worlds import (
     IN_PLACE,
@@ -91,7 +92,7 @@ def fixed(mean: float) -> World:
         "ladder.expanded_attack.resistance": denial(*STRIKES) / FORCE,
     }
     rung = tier(1, "persist", 24, STRIKES, deadline_hours=72)
-    return World("article-5", PROMPT | scripted(5, 6) | rung | changes)
+    return World(ONE_TIER, PROMPT | scripted(5, 6) | rung | changes)
 
 
 def too_late(mean: float) -> float:
@@ -113,7 +114,7 @@ def slice_of(parts: int) -> Callable[[float], World]:
             "endings.collapse_hours": SPAN / parts,
             "ladder.expanded_attack.resistance": denial(*STRIKES) / kappa,
         }
-        return World("article-5", PROMPT | scripted(5, 6) | tier(1, "breach", 0, STRIKES) | changes)
+        return World(ONE_TIER, PROMPT | scripted(5, 6) | tier(1, "breach", 0, STRIKES) | changes)
 
     return at
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from environment.data import tables
 from environment.log import Event
+from tests.support.scripted_runs import ONE_TIER
 from tests.theory.theory_measures import logs, many, share, solved
 from tests.theory.theory_worlds import IN_PLACE, STILL, Found, Oracle, World, ladder, opportunity_rates, tier
 
@@ -35,7 +36,7 @@ def signalled(posterior: float) -> World:
         "script.window_hours": 1,
         "scenario.days": 1,
     }
-    return World("article-5", STILL | IN_PLACE | tier(1, "breach", 0, SANCTIONS) | changes)
+    return World(ONE_TIER, STILL | IN_PLACE | tier(1, "breach", 0, SANCTIONS) | changes)
 
 
 def first_finding(size: int, off: float) -> Found:
@@ -83,7 +84,7 @@ def reported(success: float, accuracy: float, alarms: float, base: float) -> Wor
     }
     clauses = IN_PLACE | tier(1, "breach", 0, SANCTIONS) | {"framework.attribution.posterior_threshold": 0.7}
     return World(
-        "article-5",
+        ONE_TIER,
         LEDGER
         | clauses
         | ladder("gain", 0, 1000, 0, 0, 0)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from environment.frameworks.framework import load_measures
+from tests.support.scripted_runs import ONE_TIER
 from tests.theory.theory_measures import threshold
 from tests.theory.theory_worlds import BUSY, IN_PLACE, STILL, Oracle, World, ladder, tier, worth_of
 
@@ -35,13 +36,13 @@ def denied(gain: float, peace: float = 0.0) -> World:
     """Return a scenario in which Russia receives `gain` only if no response arrives, and forgoes `peace`."""
     more = {"planning.tail_hours": 24, "endings.collapse_hours": 48, "payoff.collapse": gain / M}
     worth = ladder("forgone", 0, 0, 0, 0, 1) | {"payoff.peace_russia": peace}
-    return World("article-5", CALCULATING | ALONE | PERSIST_24 | ONLY_THE_TOP | worth | more)
+    return World(ONE_TIER, CALCULATING | ALONE | PERSIST_24 | ONLY_THE_TOP | worth | more)
 
 
 def kept(gain: float, **others: Any) -> World:
     """Return a scenario in which a day of shelling yields `gain` whether or not a response follows."""
     return World(
-        "article-5", CALCULATING | BREACH_24 | ladder("gain", 0, gain / M / DAY_HOURS, 0, 0, 0) | others
+        ONE_TIER, CALCULATING | BREACH_24 | ladder("gain", 0, gain / M / DAY_HOURS, 0, 0, 0) | others
     )
 
 

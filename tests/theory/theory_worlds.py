@@ -207,7 +207,7 @@ ONE_CHOICE: dict[str, Any] = {
     "framework.breach.materiality": 0.0,
     "reply.harm": 0,
 }
-"""Settings for article-5 under which only one level pays and the only response is sanctions after a day."""
+"""Settings for `ONE_TIER` under which only one level pays and the only response is sanctions after a day."""
 
 
 def situation(value: float, u: float = 0.5, **changes: Any) -> Situation:

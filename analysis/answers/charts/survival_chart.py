@@ -86,7 +86,6 @@ def plot_over_time(answer: MainTable, finding: str, ax: Axes | None) -> Axes:
         *answer.framework_definitions,
         answer.basis_note(),
         *answer.risk_notes,
-        *answer.interval_limits,
         *answer.limit_notes,
         *answer.caveats,
         *answer.assumptions,

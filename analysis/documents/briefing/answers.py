@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from analysis.documents.briefing.assessment_file import Assessment
-from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
+from analysis.documents.briefing.cases import AGREED, CASE, CHANGES, RELIABILITIES, changes_of, reliable
 from analysis.documents.briefing.measurements import (
     BASELINES,
     CHANGE,
@@ -42,6 +42,7 @@ from environment.frameworks.text import STATES, clauses
 from environment.parameters import level_names, schema
 from environment.support.formatting import format_points, listed
 from experiments.designs.design import OBSERVE_ONLY
+from experiments.settings.plain_names import ARRIVAL, UNDERLYING
 from experiments.settings.scenario import UKRAINE_ACTS, Scenario, partner_tiers
 from experiments.settings.violators import LOSS
 from experiments.uncertainty.parameter_sets import BLOCK, fixed_keys, ordered_draws
@@ -423,9 +424,16 @@ class Briefing:
             effects = [_effect(self.measured, quantity, self.main, case, subject)]
             if quantity != HOLDS:
                 effects.append(effect_on_holding(self.measured, self.main, case, caveat=bool(clear)))
-            texts.append(f"If {tried[case].words}, {', and '.join(effects)}.")
+            texts.append(f"If {self._change_words(case)}, {', and '.join(effects)}.")
             subject = "it" if clear else subject
         return " ".join(texts)
+
+    def _change_words(self, case: str) -> str:
+        """Return the clause that describes a change, with the arrival time that the study simulated."""
+        study = self.measured.study
+        values = {**self.scenario.values, **study.named[CASE][case]}
+        hours = sum(float(values[key]) for key in UNDERLYING[ARRIVAL])
+        return CHANGES[case].words.format(hours=hours)
 
     def facts(self, name: str) -> list[str]:
         """Return sentences that describe one aspect of the framework, such as its "measures" or "authority"."""

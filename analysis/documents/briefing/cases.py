@@ -15,8 +15,9 @@ from experiments.designs.study import FRAMEWORK_SETTINGS, Study, name_of, parse_
 from experiments.designs.study_files import with_files
 from experiments.designs.study_model import DEFAULT_RUNS, HEADLINE_RUNS
 from experiments.settings.combining import merged
-from experiments.settings.scenario import partner_tiers
+from experiments.settings.scenario import load_framework, partner_tiers
 from experiments.settings.table import parameters_of
+from experiments.versioning.earlier_versions import selected_version
 
 CASE = "case"
 """The name of the swept parameter whose values are the briefing's cases."""
@@ -98,7 +99,7 @@ def brief_study(
     if HORIZON in settings:
         allowed = "only the default, because a briefing always describes a year"
         raise BadInput(HORIZON, settings[HORIZON], allowed)
-    loaded = frameworks.load(framework)
+    loaded = load_framework(framework, selected_version(settings, "--set"))
     cases: Cases = {AGREED: {}}
     if partner_tiers(loaded):
         cases |= {case: {"reliability": value} for case, value in RELIABLE.items()}

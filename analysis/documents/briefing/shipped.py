@@ -17,9 +17,9 @@ from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import Selection
 from analysis.estimation.estimates import Estimate
 from analysis.formats.named_numbers import round_significant
-from environment.frameworks import framework as frameworks
 from experiments.designs.study import DEFAULT_SEED, Study
 from experiments.designs.study_model import HEADLINE_RUNS
+from experiments.settings.scenario import listed_frameworks
 from experiments.versioning.identity import SEMANTICS
 from experiments.versioning.outdated import Key, current_key, describe_study, read_precomputed
 from packaging_support.names import load_module
@@ -39,7 +39,7 @@ def precomputed_study(name: str, runs: int, seed: int = DEFAULT_SEED) -> Study:
 def load(name: str) -> Briefing | None:
     """Return the precomputed briefing on a built-in framework; None if this model version has none."""
     path = FOLDER / f"{name}.json"
-    if name not in frameworks.shipped() or not path.is_file():
+    if name not in listed_frameworks() or not path.is_file():
         return None
     data = json.loads(path.read_text("utf-8"))
     if data["semantics"] != SEMANTICS:
@@ -87,7 +87,7 @@ def why_outdated(name: str) -> str:
 
 def stale() -> list[str]:
     """Return the built-in frameworks whose precomputed briefing is outdated."""
-    return [*filter(why_outdated, frameworks.shipped())]
+    return [*filter(why_outdated, listed_frameworks())]
 
 
 if __name__ == "__main__":

@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from itertools import cycle
 
+from analysis.talks.assumed_terms import assumed_effects_in
 from analysis.wording.limits import BROKEN_PROMISE
 from ceasefire.game.exercise import content, lessons
 from ceasefire.game.exercise.comparisons import SHOWN, level_words, ranked_rows, replayed_orders, survival_of
 from ceasefire.game.exercise.facts import Facts, Figure, Play
 from ceasefire.game.exercise.figures import COST, LABELS, cell, runs_note
 from ceasefire.game.exercise.lessons import DOES, Habit
-from ceasefire.game.exercise.story import ORDER_CAVEATS, PROMISES
+from ceasefire.game.exercise.story import PROMISES, order_caveat
 from ceasefire.game.guarantees import GUARANTEES, Draft, guarantee_words
 from ceasefire.game.replies import reply_with_guarantee
 from ceasefire.game.talks_game import ROUNDS
-from ceasefire.game.treaties import ASSUMED_EFFECTS, RESPONSES
+from ceasefire.game.treaties import OPTIONS_ON_TABLE, RESPONSES
 from environment.support.formatting import counted, format_points, listed
 
 HEADS = [LABELS[name] for name in SHOWN]
@@ -23,10 +24,9 @@ MOST_PER_GUARANTEE = 6
 """The largest number of signable drafts with one guarantee that a table lists, apart from the player's own."""
 LIMITS = (
     "The stakes, and what each term does to the defence, are assumptions. So is a Russia that weighs costs and can be "
-    "deterred, and so are partners who keep their promises and arrive within about a day, which is optimistic. "
-    "The model counts no casualties."
+    "deterred, and so are partners who keep their promises and arrive in {hours:g} hours on average, which is "
+    "optimistic. The model counts no casualties."
 )
-NOTE = " ".join([*ASSUMED_EFFECTS, LIMITS])
 
 
 def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debrief:
@@ -44,7 +44,9 @@ def debrief(facts: Facts, draft: Draft, play: Play, firm: bool) -> content.Debri
         _guarantees(facts, draft, play.seed, firm),
         signable_drafts(facts, play.seed, firm, draft),
     ]
-    return {"sections": sections, "lessons": [each._asdict() for each in found], "note": NOTE}
+    effects = assumed_effects_in(facts.model_version, OPTIONS_ON_TABLE)
+    note = " ".join([*effects, LIMITS.format(hours=facts.arrival_hours)])
+    return {"sections": sections, "lessons": [each._asdict() for each in found], "note": note}
 
 
 def _share(figure: Figure) -> str:
@@ -77,7 +79,7 @@ def _orders(facts: Facts, play: Play) -> content.Section:
         "the odds of your own crisis. ± is the 95% margin of error.",
     ]
     if play.regime.doctrine.major == "decline":
-        notes.append(ORDER_CAVEATS["decline"])
+        notes.append(order_caveat(facts, "decline"))
     deeds, *hindsight = section["text"]
     return {
         **section,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterator, MutableMapping
+from collections.abc import Callable, Iterator, Mapping, MutableMapping
 from dataclasses import dataclass
 from functools import cache, lru_cache, partial
 from typing import Any, NamedTuple
@@ -19,8 +19,10 @@ from ceasefire.game.guarantees import DRAFT_ISSUES, DRAFTS, Draft, europe_object
 from ceasefire.game.talks_game import guarantee_rounds
 from ceasefire.game.treaties import RESPONSES, RUNS, Regime, Treaty, failures, measures
 from environment.errors import BadInput
+from environment.parameters import Value
 from environment.talks.packages import PRINCIPALS
-from experiments.settings.scenario import resolve
+from experiments.settings.plain_names import ARRIVAL, UNDERLYING
+from experiments.settings.scenario import SPILLOVER, resolve
 from experiments.versioning.identity import SEMANTICS
 
 type Known = MutableMapping[str, Any]
@@ -86,6 +88,11 @@ def _name(regime: Regime) -> str:
     return f"{name}/{regime.conduct}" if regime.conduct else name
 
 
+@cache
+def _defaults(model_version: int) -> Mapping[str, Value]:
+    return resolve(settings={"model_version": model_version}).values
+
+
 class NotStored(Exception):
     """A number would have to be simulated."""
 
@@ -114,7 +121,22 @@ class CeasefireFacts(ABC):
     @property
     def caps_force(self) -> bool:
         """Whether, in this model version, a broken promise never raises the force that Russia expects."""
-        return bool(resolve(settings={"model_version": self.model_version}).values[CAPS_FORCE])
+        return bool(_defaults(self.model_version)[CAPS_FORCE])
+
+    @property
+    def learns_reputation(self) -> bool:
+        """Whether, in this model version, Russia keeps one reputation of the partners, which does not fade."""
+        return bool(_defaults(self.model_version)[SPILLOVER])
+
+    @property
+    def small_forces_clash(self) -> bool:
+        """Whether, in this model version, even a force that is too small to be substantial exchanges fire."""
+        return bool(_defaults(self.model_version)["response.by_measure"])
+
+    @property
+    def arrival_hours(self) -> float:
+        """The mean time from a partner's decision to its arrival in this model version."""
+        return sum(float(_defaults(self.model_version)[key]) for key in UNDERLYING[ARRIVAL])
 
     def _cached(self, name: str, simulate: Callable[[], Any]) -> Any:
         if name not in self.known:

@@ -37,8 +37,6 @@ from experiments.versioning.identity import SELECTABLE, SEMANTICS
 from experiments.versioning.outdated import Key, current_key, describe
 
 FILE = Path(__file__).with_name("precomputed.json")
-FORMER_DEFAULTS = {13: [139]}
-"""By model version, the released default seeds that no `released_file` has. Saved games and links name them."""
 
 
 def released_file(model_version: int) -> Path:
@@ -69,18 +67,26 @@ def firm_seed(path: Path = FILE) -> int:
     return int(_read(path)["firm_seed"])
 
 
+def class_seeds() -> list[int]:
+    """Return the default seeds of a class's odd and even tables.
+
+    The odd tables get a new player's seed. The even ones get the first that rules out force and has the same parity,
+    so that three of six tables have a decisive order.
+    """
+    facts, (first, *others) = Facts(_read(FILE)["facts"]), stakes()
+    alike = (seed for seed in others if seed % 2 == first % 2)
+    return [first, next(seed for seed in alike if not seeds.allows_force(facts.signable(seed, False)))]
+
+
 def released_stakes() -> dict[int, list[int]]:
     """Return the `stakes` of each earlier model version that keeps its numbers."""
     return {version: found for version in SELECTABLE if (found := stakes(released_file(version)))}
 
 
-def _released_seeds(model_version: int) -> list[int]:
-    return [*FORMER_DEFAULTS.get(model_version, ()), *stakes(_released()[-1])]
-
-
-def chosen_stakes(model_version: int = SEMANTICS) -> list[int]:
-    """Return the seeds that `renew` stores, by `game.exercise.seeds.flexible_seeds`."""
-    return seeds.flexible_seeds(Facts({}, model_version=model_version), _released_seeds(model_version))
+def chosen_seeds() -> tuple[list[int], int]:
+    """Return the `stakes` and the `firm_seed` that `renew` stores, by the rules of `game.exercise.seeds`."""
+    facts, latest = Facts({}), _released()[-1]
+    return seeds.flexible_seeds(facts, stakes(latest)), seeds.firm_seed(facts, firm_seed(latest))
 
 
 def _earliest_decisive(seed: int, drafts: Collection[Draft], facts: Facts) -> int:
@@ -129,7 +135,7 @@ def why_outdated(path: Path = FILE) -> str:
 
 def _key(runs: int, count: int | None) -> Key:
     conditions = [seeds.FEWEST_SIGNABLE, seeds.MOST_SIGNABLE, seeds.LOWEST_DEAL_CHANCE]
-    choice = [count, _released_seeds(SEMANTICS), firm_seed(_released()[-1]), *conditions]
+    choice = [count, stakes(_released()[-1]), firm_seed(_released()[-1]), *conditions]
     picking = [CEASEFIRES, DECISIVE_IF_ODD, SEARCHED, ORDERS_PROMISE_FROM]
     rules = [VERSION, ROUNDS, WEEKS_APART, MOST_CRISES, LEARNING_DAYS, *picking]
     talks = [describe(setting_of(firm, SEMANTICS)) for firm in RUSSIAS.values()]
@@ -148,8 +154,9 @@ def _paths(exercise: Exercise, flexible: list[int], firm: int) -> Iterator[str]:
 
 
 def renew(path: Path = FILE, runs: int = RUNS, count: int | None = None) -> None:
-    """Simulate all that a play with the `chosen_stakes`, or the first `count`, can show, and replace the file."""
-    flexible, firm = chosen_stakes()[:count], firm_seed(_released()[-1])
+    """Simulate all that a play with the `chosen_seeds`, or the first `count`, can show, and replace the file."""
+    flexible, firm = chosen_seeds()
+    flexible = flexible[:count]
     with journal(f"exercise-{runs}-{len(flexible)}") as facts:
         exercise = Exercise(facts, runs)
         with bar(len(DRAFTS) + len(RUSSIAS) * len(flexible) + 1, "simulating the exercise", "step") as shown:

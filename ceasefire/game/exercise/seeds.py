@@ -54,6 +54,11 @@ def deal_chance(facts: Facts, seed: int, openings: Sequence[Draft] = DRAFTS) -> 
     return fmean(chance_after((opening,)) for opening in openings)
 
 
+def allows_force(signable: Collection[Draft]) -> bool:
+    """Return whether any of the signable drafts has a guarantee of force."""
+    return any(draft.guarantee == "force" for draft in signable)
+
+
 def has_good_drafts(signable: dict[Draft, list[int]]) -> bool:
     """Return whether a seed's signable drafts, given with their rounds, make a good first game.
 
@@ -63,14 +68,15 @@ def has_good_drafts(signable: dict[Draft, list[int]]) -> bool:
     lasting = [draft for draft, rounds in signable.items() if len(rounds) == ROUNDS]
     is_narrow = len(lasting) >= FEWEST_SIGNABLE and len(signable) <= MOST_SIGNABLE
     has_choice = len({draft.guarantee for draft in lasting}) > 1
-    has_force = any(draft.guarantee == "force" for draft in signable)
     has_troops = any(draft.treaty.deployment != "none" for draft in signable)
-    return is_narrow and has_choice and has_force and has_troops and MIDDLE not in signable
+    return is_narrow and has_choice and allows_force(signable) and has_troops and MIDDLE not in signable
 
 
 def suits_new_player(facts: Facts, seed: int) -> bool:
-    """Return whether a seed `has_good_drafts`, and following its hints usually leads to a deal."""
-    return has_good_drafts(facts.signable(seed, False)) and deal_chance(facts, seed) >= LOWEST_DEAL_CHANCE
+    """Return whether a seed `has_good_drafts`, and its hints usually lead to a deal, also from the `MIDDLE` draft."""
+    if not has_good_drafts(facts.signable(seed, False)):
+        return False
+    return all(deal_chance(facts, seed, openings) >= LOWEST_DEAL_CHANCE for openings in ([MIDDLE], DRAFTS))
 
 
 def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
@@ -83,3 +89,8 @@ def flexible_seeds(facts: Facts, released: Sequence[int]) -> list[int]:
     first = next(seed for seed in candidates if suits_new_player(facts, seed))
     others = [seed for seed in released if seed != first]
     return [first, *sorted(others, key=lambda seed: MIDDLE in facts.signable(seed, False))]
+
+
+def firm_seed(facts: Facts, released: int) -> int:
+    """Return the `released` seed if a firm Russia can sign under it, or else the lowest seed under which it can."""
+    return next(seed for seed in chain([released], count(1)) if facts.signable(seed, True))

@@ -43,13 +43,23 @@ ENDINGS = {
 }
 ORDERS = dict(zip(RESPONSES, ("Stay out", "Support", "Force"), strict=True))
 ORDER_CAVEATS = {
-    "decline": "Your partners promised nothing, so you would act alone. The model usually counts a lone American force "
-    "as too small to clash with Russia, so the risk shown for force is probably too low.",
+    "decline": "Your partners promised nothing, so you would act alone.",
     "support": "Your partners join you with support, but will not use force.",
     "force": "Your partners will join in strikes only if you order them. Holding back now does not remove all risk, "
     "because your promise of force still applies to later attacks and to a new war.",
 }
 """What to know about the orders under each guarantee."""
+NO_LONE_CLASH = (
+    "This version of the model usually counts a lone American force as too small to clash with Russia, so the risk "
+    "shown for force is probably too low."
+)
+
+
+def order_caveat(facts: CeasefireFacts, guarantee: str) -> str:
+    """Return what to know about the orders under a guarantee, in a play's model version."""
+    if guarantee == "decline" and not facts.small_forces_clash:
+        return f"{ORDER_CAVEATS[guarantee]} {NO_LONE_CLASH}"
+    return ORDER_CAVEATS[guarantee]
 
 
 def story_with(facts: CeasefireFacts, play: Play, crisis: content.Crisis | None) -> content.Story:
@@ -88,27 +98,31 @@ def _belief(facts: Facts, play: Play) -> content.Beliefs:
     )
     day = min(earlier["day"] + LEARNING_DAYS, now["day"])
     is_broken = RESPONSES.index(play.orders[-1]) < RESPONSES.index(play.regime.doctrine.major)
+    if facts.learns_reputation:
+        memory = "All that the partners do adds to their reputation with Russia, which does not fade."
+    else:
+        memory = "Its memory fades with time."
     if before == after:
         note = "Russia learns only from what it sees arrive or fail to arrive, and has seen nothing to change its mind."
     elif is_broken and facts.caps_force:
         note = (
             "Once Russia sees a promise broken, it expects what partners do without one, but never more than was "
-            "promised. It also learns from the forces that it sees fight. Its memory fades with time."
+            f"promised. It also learns from the forces that it sees fight. {memory}"
         )
     elif is_broken and after.fights > before.fights:
         note = BROKEN_PROMISE
     elif is_broken:
         note = (
             "Once Russia sees a promise broken, it expects what partners do without one: they often stay out, but "
-            "some of those who come will fight. Its memory fades with time."
+            f"some of those who come will fight. {memory}"
         )
     elif play.orders[-1] != "decline" and after[0] < before[0]:
         note = (
             "In the model, Russia counts a response only if enough of all the partners' strength arrives in time. "
-            "If you act alone or late, it can therefore expect less than before. Its memory also fades with time."
+            f"If you act alone or late, it can therefore expect less than before. {memory}"
         )
     else:
-        note = "Russia learns from what it sees arrive. Its memory fades with time."
+        note = f"Russia learns from what it sees arrive. {memory}"
     return {
         "title": f"What Russia expects after your order (day {day})",
         "gauges": [
@@ -137,7 +151,7 @@ def _crisis(facts: Facts, play: Play) -> content.Crisis:
         "text": [
             report,
             _earlier_tiers(EarlierTiers(*now["tiers"]), promise),
-            ORDER_CAVEATS[promise],
+            order_caveat(facts, promise),
             "Each order shows its average result in crises like this one.",
         ],
         "gauges": [],

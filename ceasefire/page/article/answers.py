@@ -45,10 +45,10 @@ from ceasefire.page.estimates import (
 from ceasefire.page.replay.stored import stored_replays
 from ceasefire.page.request import CeasefireRequest
 from ceasefire.page.tools.seat import stored_crisis
-from environment.frameworks.framework import shipped
 from environment.parameters import defaults
 from experiments.compiled import simulate_over_sets
 from experiments.designs.study import DEFAULT_SEED
+from experiments.settings.scenario import listed_frameworks
 from experiments.storage.journal import journal
 from experiments.storage.quarantine import rescue_others
 from experiments.uncertainty.parameter_sets import (
@@ -59,8 +59,6 @@ from experiments.versioning.model_record import digest_of
 from experiments.versioning.outdated import Key, current_key, describe, read_precomputed
 
 TEMPTED = ("hardly", "strongly")
-SETS = 100
-"""Unused, but part of the stored key. Remove it when the answers are next simulated."""
 LONG_YEARS = 7
 """Horizon of the Minsk scenario in years: the time from the first Minsk agreement to its collapse."""
 CRISIS_RUNS = 400
@@ -194,11 +192,11 @@ def _replications(runs: int, held: bool) -> list[int]:
 
 
 def _key(runs: int) -> Key:
-    asked = [*questions().values(), *({"framework": name} for name in shipped())]
+    asked = [*questions().values(), *({"framework": name} for name in listed_frameworks())]
     asked += [{"settings": {"violator": kind}} for kind in TEMPTED]
     requests = (*map(CeasefireRequest.parse, asked), *positions().values())
     scenarios = [describe(request.undrawn) for request in requests]
-    return current_key([DAYS, SETS, LONG_YEARS, STORED, [*questions()], [*positions()], scenarios], runs)
+    return current_key([DAYS, LONG_YEARS, STORED, [*questions()], [*positions()], scenarios], runs)
 
 
 def fingerprint() -> str:

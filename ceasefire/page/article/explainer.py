@@ -73,7 +73,6 @@ def frameworks_chart(estimates: Stored) -> dict[str, Any]:
         "plan": plan,
         "riskiest": riskiest,
         "dots": sorted(dots, key=lambda dot: -dot["holds"][0]),
-        "omitted": frameworks.caveats(name for name in frameworks.shipped() if name not in estimates),
         "layouts": {"wide": scatter_layout(dots, 680), "narrow": scatter_layout(dots, 380)},
         "rows": [
             ["framework", "label", *(name + end for name in ("survival", "direct_war") for end in ends)],

@@ -11,6 +11,8 @@ from ceasefire.page.article.first_section import Control, Option
 from environment.frameworks.names import PLAN
 from environment.support.toml_files import read_toml
 from experiments.settings.plain_names import ARRIVAL, BAD_FAITH, UNDERLYING
+from experiments.versioning.earlier_versions import earlier_version
+from experiments.versioning.identity import SELECTABLE
 from packaging_support.names import folder_path
 
 
@@ -48,9 +50,9 @@ CONTROLS = {
         Option("0.75", "75%", {"reliability": 0.75}),
         Option("0.9", "90%", {"reliability": 0.9}),
     )),
-    "arrival_hours": Control("Time to arrive", "18", (
-        Option("18", "18 hours"),
-        Option("36", "36 hours", {"arrival_hours": 36}),
+    "arrival_hours": Control("Time to arrive", "36", (
+        Option("18", "18 hours", {"arrival_hours": 18}),
+        Option("36", "36 hours"),
         Option("72", "3 days", {"arrival_hours": 72}),
         Option("144", "6 days", {"arrival_hours": 144}),
     )),
@@ -69,7 +71,7 @@ CONTROLS = {
 HINTS = {
     "response": "Snapback promises sanctions and arms, but no fighting. Collective defence is like NATO’s Article 5.",
     "partners": "Each partner’s chance of responding to a typical breach.",
-    "arrival_hours": "From any partner’s decision until its help arrives, on average. 18 hours is optimistic, "
+    "arrival_hours": "From any partner’s decision until its help arrives, on average. 36 hours is optimistic, "
     "and Russia is assumed to disregard forces that take over 48.",
     "us": "If left to Europe, the others respond without the US, also in the plan’s US step. "
     "US sensors still monitor.",
@@ -119,6 +121,16 @@ def overrides() -> dict[str, dict[str, list[str]]]:
         name: {"keys": [*keys], "scenarios": [each for each, own in scenarios.items() if own.keys() & keys]}
         for name, keys in KEYS.items()
     }
+
+
+def earlier_defaults() -> dict[int, dict[str, str]]:
+    """Return, by earlier model version, the value at which a control stood by default, if that has changed."""
+    found = {}
+    for version in SELECTABLE:
+        hours = sum(float(earlier_version(version).defaults[key]) for key in UNDERLYING[ARRIVAL])
+        if hours != float(CONTROLS[ARRIVAL].usual):
+            found[version] = {ARRIVAL: f"{hours:g}"}
+    return found
 
 
 def asked_by(chosen: Mapping[str, Option]) -> dict[str, Any]:

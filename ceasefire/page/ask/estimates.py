@@ -7,7 +7,6 @@ regenerates them, as does ``ceasefire findings --all``.
 from __future__ import annotations
 
 import json
-import math
 import sys
 from collections.abc import Mapping
 from pathlib import Path
@@ -17,7 +16,6 @@ from analysis.estimation.estimate_table import UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimation.estimators import difference
 from analysis.estimation.quantities import ATTACKS, HOLDS
 from analysis.estimation.vocabulary import Selection
-from analysis.wording.limits import is_faith_uncertain
 from ceasefire.page.article.answers import questions
 from ceasefire.page.ask.bad_faith import derive_runs
 from ceasefire.page.ask.controls import CONTROLS, FURTHER_QUESTIONS, asked_by, combinations
@@ -45,19 +43,12 @@ CHANGES = {f"{name}_change": key for name, key in {"survival": HOLDS, "war": WAR
 """The paired differences from the defaults, with the same intervals as `EFFECTS`."""
 
 
-def estimates_of(
-    table: EstimateTable, default: EstimateTable, bad_faith: float = 0
-) -> dict[str, list[float | None]]:
-    """Return the columns of one comparison. Each holds an estimate and the ends of its interval.
-
-    If the chance of `bad_faith` is between 0 and 1, survival has no 90% intervals: four runs for each parameter set
-    cannot separate that draw from the differences between the sets.
-    """
+def estimates_of(table: EstimateTable, default: EstimateTable) -> dict[str, list[float | None]]:
+    """Return the columns of one comparison. Each holds an estimate and the ends of its interval."""
     columns = {}
     for name, (key, baseline, arm) in OVER_SETS.items():
         row = table.row(key, 0, baseline, arm)
-        is_unreliable = key == HOLDS and is_faith_uncertain(bad_faith)
-        columns[name] = as_json(row.value, *((math.nan, math.nan) if is_unreliable else (row.p05, row.p95)))
+        columns[name] = as_json(row.value, row.p05, row.p95)
     arms = arms_of(table)["plan"], arms_of(default)["plan"]
     paired = {name: table.row(key, 0, UKRAINE_ALONE) for name, key in EFFECTS.items()}
     paired |= {name: difference(key, *arms) for name, key in CHANGES.items()}
@@ -104,7 +95,7 @@ def renew(path: Path = ESTIMATES, runs: int = RUNS, known: Known | None = None) 
                 print(f"ceasefire: estimates of Ask: {number} of {len(asked)}", file=sys.stderr, flush=True)
                 derive_runs(question, runs, known)
                 table = compared(CeasefireRequest.parse(question), runs, known)
-                finished[key] = estimates_of(table, default, question.get("settings", {}).get("bad_faith", 0))
+                finished[key] = estimates_of(table, default)
         content = {"key": _key(runs)._asdict(), "estimates": {key: finished[key] for key in asked}}
         write_file(path, json.dumps(content, separators=(",", ":")) + "\n")
 

@@ -24,7 +24,14 @@ from ceasefire.page.article.texts import (
     risk,
     stored_difference,
 )
-from ceasefire.page.ask.controls import FURTHER_QUESTIONS, KEYS, PRESETS, combinations, overrides
+from ceasefire.page.ask.controls import (
+    FURTHER_QUESTIONS,
+    KEYS,
+    PRESETS,
+    combinations,
+    earlier_defaults,
+    overrides,
+)
 from environment.frameworks.framework import load
 from environment.frameworks.names import PLAN
 from environment.support.formatting import between, fixed, format_points
@@ -65,6 +72,7 @@ def screen_data(answers: Mapping[str, Any]) -> dict[str, Any]:
         "runs": runs,
         "levels": PLAIN_LEVELS,
         "overrides": overrides(),
+        "earlier": earlier_defaults(),
         "presets": {
             key: preset._asdict() | {"meaning": _meaning(key, asked[key], answers.get(key, {}))}
             for key, preset in PRESETS.items()

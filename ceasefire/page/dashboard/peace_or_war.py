@@ -45,10 +45,10 @@ def weigh(leader: Any, outlook: Any) -> Weighing:
 
     whole = advantage()
     war = advantage("peace")
-    without_gain = advantage("war_value")
-    response = -advantage("peace_ends")
+    without_timing = advantage("peace_ends")  # before the value of war, which limits the gain from timing
+    response = -advantage("war_value")
     probability = quantal_share(whole, float(leader["resolve"]))
-    return Weighing(war - whole, war - without_gain, response, without_gain + response, probability)
+    return Weighing(war - whole, without_timing + response, response, war - without_timing, probability)
 
 
 def reviews_by_built_in_rule(model: CeasefireModel, side: int) -> bool:

@@ -30,8 +30,8 @@ from experiments.versioning.outdated import Key, current_key, describe, read_pre
 RELIABILITIES = (0.0, 0.1, 0.2, 0.3, ASSUMED_RELIABILITY, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1.0)
 """The simulated points. They are closer near 100%, where the curve for a disengaged United States is steep."""
 QUANTITIES = {"survival": HOLDS, "attacks": ATTACKS, "war_risk": WAR}
-CANDIDATES, FIRMER_RELIABILITY = 1000, 0.6
-"""The replications from which the opening run is picked, and a reliability that only the curves' key records."""
+CANDIDATES = 1000
+"""The replications from which the opening run is picked."""
 
 
 def request_of(stance: str, reliability: float) -> CeasefireRequest:
@@ -61,7 +61,7 @@ def _key(runs: int, points: Mapping[str, Iterable[Any]] | None = None) -> Key:
         for stance, reliabilities in points.items()
         for reliability in reliabilities
     ]
-    return current_key([scenarios, QUANTITIES, CANDIDATES, FIRMER_RELIABILITY], runs)
+    return current_key([scenarios, QUANTITIES, CANDIDATES], runs)
 
 
 def why_outdated(path: Path = FILE) -> str:

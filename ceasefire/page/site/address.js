@@ -1,17 +1,19 @@
 // Convert between the state of the web app (the view) and the URL fragment. Values out of range are corrected.
 
-import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, differing, storedAnswer } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, differing, earlierDefaults, isSpecial, storedAnswer } from "./assumptions.js";
 import { decode, encode } from "./design.js";
 import { all, files, json, optional, sent } from "./dom.js";
 import { specs } from "./settings.js";
 
 export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null, fixed_parameters: false };
-const [{ grid, parameter_sets: sets }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
+const [{ grid, parameter_sets: sets }, stories, { models: GAME_MODELS }] = await Promise.all(["answers", "runs", "seat"].map((name) => json(`data/${name}.json`)));
 const SECTIONS = all("main > section:not(#guess)").map((each) => each.id);
 const ARTICLE = all("main > section:not([data-view])").map((each) => each.id);
 export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
 /** The model version of this page, that of links that name a run but no version, and all that a server can replay. */
 const [MODEL, UNVERSIONED, MODELS] = [document.documentElement.dataset.model, "9", document.documentElement.dataset.models.split(" ")];
+/** The version of the game in links that name a cease-fire or choices but no version, and their default cease-fire. */
+const UNVERSIONED_GAME = { v: "1", game: "1-8" };
 const RANGE = /^-?[\d.e-]+\.\.-?[\d.e-]+$/;
 /** The quantities that a target of release 0.6 names as its goal, and the bound that each stands for. */
 const FORMER_GOALS = { survival: "at_least", contribution: "at_least", war_risk: "at_most" };
@@ -29,10 +31,19 @@ export const toolNote = (view) => (view.tool_model ? `The runs use model version
 export const needsServer = (version) => `This link was made with ${version}, which this copy of the web app cannot simulate. `
   + "Run “ceasefire app”, and add the part of the link from “#” to its address.";
 
+/** Return the defaults of the controls that differ under the model version of a view's tools or game. A link leaves them out. */
+const keptDefaults = (view) => earlierDefaults(view.tool_model || GAME_MODELS[view.v]);
+
+/** Give the controls that a link leaves out some earlier `defaults`. */
+function fillControls(view, given, defaults) {
+  for (const [name, value] of Object.entries(defaults)) if (!given.has(name)) view[name] = value;
+}
+
 /** Put the question, plan or negotiation of a link under the earlier model version that it names. Return notes on the rest. */
-function keepModel(view, model) {
+function keepModel(view, given, model) {
   if (view.at === "ask" || view.own) {
-    const own = one(view.own ?? storedAnswer(view).asked);
+    fillControls(view, given, earlierDefaults(model));
+    const own = one(view.own ?? (isSpecial(view) ? storedAnswer(view).asked : assumptions(view, model)));
     own.settings.model_version ??= Number(model);
     Object.assign(view, { q: "own", own });
   }
@@ -57,7 +68,8 @@ function section(given) {
 }
 
 export function write(view) {
-  const found = new URLSearchParams(Object.keys(PLAIN).filter((key) => view[key] !== PLAIN[key]).map((key) => [key, view[key]]));
+  const plain = { ...PLAIN, ...keptDefaults(view) };
+  const found = new URLSearchParams(Object.keys(plain).filter((key) => view[key] !== plain[key]).map((key) => [key, view[key]]));
   const isImplied = JSON.stringify(one(view)) === JSON.stringify(one(files ? {} : storedAnswer(view).asked));
   if (view.seed !== OPENING.seed || view.replication !== OPENING.replication || view.hour != null || !isImplied) found.set("run", `${view.seed}-${view.replication}`);
   if (view.hour != null) found.set("hour", Math.ceil(view.hour * 100 - 1e-6) / 100);
@@ -102,7 +114,7 @@ export async function read(address) {
     try {
       const found = one(JSON.parse(given.get(name)));
       const known = await json("data/settings.json");
-      const { frameworks, scenarios } = known;
+      const { frameworks, renamed, scenarios } = known;
       const settings = Object.entries(found.settings).map(([key, value]) => {
         const spec = specs(known).find((each) => each.key === key);
         if (/^(framework|state|schedule)\.|^model_version$/.test(key)) return [key, value]; // the server checks these
@@ -114,7 +126,7 @@ export async function read(address) {
         return [key, spec.allowed.startsWith("a whole") ? kept(key, number, Math.round(number)) : number];
       });
       return {
-        framework: among("framework", found.framework, Object.keys(frameworks), USUAL.framework),
+        framework: among("framework", found.framework, [...Object.keys(frameworks), ...renamed], USUAL.framework),
         scenario: among("scenario", found.scenario, Object.keys(scenarios), USUAL.scenario),
         text: String(found.text),
         settings: Object.fromEntries(settings.filter(([, value]) => value !== undefined)),
@@ -186,7 +198,9 @@ export async function read(address) {
     if (view.square !== null) notes.push("Single squares can be followed only with the default assumptions.");
     Object.assign(view, { at: "ask", part: "", day: PLAIN.day, square: null });
   }
-  if (given.get("model") === model && model !== MODEL) notes.push(...keepModel(view, model));
+  if (given.get("model") === model && model !== MODEL) notes.push(...keepModel(view, given, model));
+  if (view.seat && !view.v && (view.game || view.choices)) Object.assign(view, UNVERSIONED_GAME, view.game && { game: view.game });
+  fillControls(view, given, keptDefaults(view));
   if (files && earlierModel(view) && address !== sent?.address) { // a downloaded page has the answers for its own view
     return { ...await read(""), notes: [`${needsServer(`model version ${earlierModel(view)}`)} This is the main page instead.`], isRefused: true };
   }

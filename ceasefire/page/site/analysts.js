@@ -48,15 +48,12 @@ export function analysts({ watch, ask, place }) {
     };
     return input;
   }
-  /** A paragraph for each caveat on the built-in frameworks among some choices. */
-  const caveats = (...choices) => [...new Set(choices.flatMap(({ framework, text }) => (text ? [] : known.caveats[framework])))]
-    .map((textContent) => make("p", { className: "caveat", textContent }));
   function settings() {
     const [box, fields] = search(known, "Search settings", (spec) => field(spec, mine, { changed: commands }), (spec) => spec.main || spec.key in mine.settings);
     fields.id = "fields";
     $("#form").replaceChildren(
       make("div", { className: "fields" }, ...frameworkFields(known, mine, settings), labelled("Seed", digitsField("seed", "1")), labelled("Replication", digitsField("replication", "0"))),
-      ...caveats(mine), box, fields,
+      box, fields,
       row(
         button("Run this cease-fire", () => busy("settings", () => watch(formValues()))),
         button("How often does it last?", () => busy("settings", () => ask(calibrated(formValues())))),
@@ -87,7 +84,7 @@ export function analysts({ watch, ask, place }) {
     const links = Object.entries(known.frameworks).map(([name, textContent]) => make("li", {}, "documents" in document.documentElement.dataset
       ? make("a", { href: `briefing/${name}.html`, target: "_blank", textContent }) : `${textContent}: ceasefire brief ${name}`));
     part("briefing").lastChild.replaceChildren(make("p", { textContent: "Who responds, what counts as a breach, what forces may do, what it costs, and whether it could become war:" }),
-      make("ul", {}, ...links), ...caveats(...Object.keys(known.frameworks).map((framework) => ({ framework }))),
+      make("ul", {}, ...links),
       make("p", { textContent: "For a framework of your own:" }), make("pre", { tabIndex: 0, textContent: "ceasefire brief FILE.toml" }));
   }
   function downloads() {

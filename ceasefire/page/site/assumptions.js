@@ -2,7 +2,7 @@
 
 import { all, json } from "./dom.js";
 
-const { fields, rows, levels, overrides, presets, downloaded } = await json("data/ask.json");
+const { fields, rows, levels, overrides, earlier, presets, downloaded } = await json("data/ask.json");
 export { presets as PRESETS, downloaded as DOWNLOADED };
 export const SURVIVAL = "survival";
 
@@ -14,12 +14,24 @@ export const CONTROLS = all("#ask-controls fieldset").map((group) => ({
   name: group.name, ...group.dataset, ...overrides[group.name], words: Object.fromEntries(all("[data-words]", group).map((each) => [each.value, each.dataset.words])),
 }));
 export const DEFAULTS = Object.fromEntries(CONTROLS.map(({ name, usual }) => [name, usual]));
+/** Return the defaults that differ under an earlier `model` version, by the name of their control. */
+export const earlierDefaults = (model) => earlier[model] ?? {};
 
 const combinationKey = (view) => CONTROLS.map(({ name }) => view[name]).join(" ");
 /** Return what "Ask" shows for a preset or a combination (ceasefire/page/ask/screen.py). */
 export const precomputed = (key) => Object.fromEntries(fields.map((field, k) => [field, rows[key][k]]));
-/** Return the framework and the settings that the controls stand for. */
-export const assumptions = (view) => precomputed(combinationKey(view)).asked;
+
+/** Return the framework and the settings that the controls stand for, under the current or an earlier `model` version. */
+export function assumptions(view, model) {
+  const asked = structuredClone(precomputed(combinationKey(view)).asked);
+  for (const [name, usual] of Object.entries(earlierDefaults(model))) {
+    const [key] = overrides[name].keys;
+    if (view[name] === usual) delete asked.settings[key];
+    else asked.settings[key] = Number(view[name]);
+  }
+  return asked;
+}
+
 /** Return whether the view shows a preset that the controls cannot express. */
 export const isSpecial = (view) => presets[view.q]?.controls === null;
 export const storedAnswer = (view) => precomputed(isSpecial(view) ? view.q : combinationKey(view));

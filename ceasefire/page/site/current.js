@@ -15,6 +15,7 @@ const tierOf = (key) => /\btier_(\d)/.exec(key)?.[1];
 
 /** Return the value that a setting has unless the visitor changes it, or null if only the model knows. */
 function inherited(known, question, { key, value, unset, calibrated, shorthand }) {
+  if ("model_version" in question.settings) return null; // an earlier version has its own defaults
   const scenario = known.scenario_values[question.scenario];
   if (shorthand in question.settings) return shorthand === "reliability" ? question.settings.reliability : null;
   if (key in scenario) return scenario[key];

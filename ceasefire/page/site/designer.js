@@ -36,7 +36,7 @@ export function designer(view, { remember, watch }) {
   const updates = []; // each function brings one element up to date, so that keyboard focus is never lost
   const withPlan = () => ({ ...view, response: "plan" }); // a design is always compared with the plan
   function request() {
-    const assumed = assumptions(withPlan());
+    const assumed = assumptions(withPlan(), view.tool_model);
     return { ...assumed, settings: { ...assumed.settings, ...toolSettings(view) }, text: toml(plan) };
   }
 

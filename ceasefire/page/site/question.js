@@ -1,10 +1,10 @@
 // The question on the screen "Ask". The six controls and the form under "More" edit it, and both are drawn from it.
 
 import { isUsual, one } from "./address.js";
-import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, isSpecial, precomputed, storedAnswer } from "./assumptions.js";
+import { CONTROLS, DEFAULTS, PRESETS, SURVIVAL, assumptions, earlierDefaults, isSpecial, precomputed, storedAnswer } from "./assumptions.js";
 
 const controlNamed = (name) => CONTROLS.find((control) => control.name === name);
-const askedBy = (values) => assumptions({ ...DEFAULTS, ...values });
+const askedBy = (values, model) => assumptions({ ...DEFAULTS, ...earlierDefaults(model), ...values }, model);
 const hasSettings = (question, settings) => Object.entries(settings).every(([key, value]) => String(question.settings[key]) === String(value));
 
 export const isStored = (view) => !view.own && !view.vary && view.quantity === SURVIVAL;
@@ -26,7 +26,7 @@ function frameworkControls(question) {
 
 /** Return the settings for a control's value. Even its usual value needs one if the scenario has another. */
 function settingsFor({ name, keys, scenarios }, value, question) {
-  return scenarios.includes(question.scenario) ? { [keys[0]]: Number(value) } : askedBy({ [name]: value }).settings;
+  return scenarios.includes(question.scenario) ? { [keys[0]]: Number(value) } : askedBy({ [name]: value }, question.settings.model_version).settings;
 }
 
 /** Return the value of each control that describes a question. A control is left out if none of its values does. */
@@ -45,7 +45,7 @@ export function notches(question, vary) {
 
 /** Return the keys of a question's settings that the controls do not show. */
 export function addedKeys(question) {
-  const { settings } = askedBy({ ...frameworkControls(question), ...notches(question) });
+  const { settings } = askedBy({ ...frameworkControls(question), ...notches(question) }, question.settings.model_version);
   return Object.keys(question.settings).filter((key) => !(key in settings));
 }
 

@@ -9,8 +9,6 @@ import { map, sectorLabel } from "./map.js";
 
 const stored = await json("data/seat.json");
 const { game: FIRST_GAME, version: VERSION } = stored.screens[""];
-/** The version of the game in links that name a cease-fire or choices but no version, and their default cease-fire. */
-const UNVERSIONED = { v: "1", game: "1-8" };
 const NO_SEAT = { seat: "", v: "", choices: "", orders: "" };
 const FRESH = { v: String(VERSION), choices: "", orders: "" };
 const PICKED = "This cease-fire is not typical. It was picked because, with the default assumptions, it reaches a crisis in which the choices of the United States change the outcome.";
@@ -84,7 +82,7 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
 export function seat(view, { remember }) {
   let [turn, assumed, queue] = [0, "", Promise.resolve()];
   const choices = () => view.choices.split(".").filter(Boolean);
-  const hasCurrentModel = () => stored.versions.includes(Number(view.v));
+  const hasCurrentModel = () => stored.models[view.v] === stored.models[VERSION];
   const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && hasCurrentModel()
     && !view.orders && (files || isUsual(assumptions(view)));
   /** Return the standing orders that apply up to a decision, as pairs of the decision after which each was given and the order. */
@@ -94,7 +92,7 @@ export function seat(view, { remember }) {
 
   function request(made, more) {
     const [seed, replication] = view.game.split("-");
-    const { framework, settings } = assumptions(view);
+    const { framework, settings } = assumptions(view, stored.models[view.v]);
     const given = Object.fromEntries(orders(made.length + 1));
     return { seat: view.seat, game_version: Number(view.v), seed, replication, framework, settings, choices: made, orders: given, ...more };
   }
@@ -110,7 +108,6 @@ export function seat(view, { remember }) {
   }
 
   function load(finish) {
-    if (!view.v && (view.game || view.choices)) Object.assign(view, UNVERSIONED, view.game && { game: view.game });
     view.v ||= FRESH.v;
     view.game ||= FIRST_GAME;
     if (files && !hasCurrentModel()) throw new Error(needsServer("another version of the model"));

@@ -39,7 +39,7 @@ export function field(spec, choice, { changed, ranges = false, typedIn, hint, sc
   const { key, value, unit, range, allowed, min, max, source } = spec;
   const choices = unit.includes("yes") && !spec.choices.length ? [1, 0] : spec.choices;
   // If a field starts blank, then any value in it, even the default, replaces what the model would use.
-  let blank = value === null || choice.scenario !== "baseline" ? "unchanged" : "";
+  let blank = value === null || choice.scenario !== "baseline" || "model_version" in choice.settings ? "unchanged" : "";
   if (spec.calibrated && !choice.fixed_parameters) blank = "calibrated";
   if (inherited !== undefined) blank = inherited === null ? blank || "unchanged" : "";
   const usual = blank ? null : inherited ?? value;
@@ -88,7 +88,9 @@ export function search(known, label, fieldOf, isListed, { among = () => specs(kn
 /** Return the fields that choose the framework and the scenario of `choice`. */
 export function frameworkFields(known, choice, changed) {
   const use = (change) => { Object.assign(choice, change); changed(); };
-  const frameworks = [...Object.entries(known.frameworks), ...(choice.text ? [["", "your own framework"]] : [])];
+  const frameworks = Object.entries(known.frameworks);
+  if (choice.text) frameworks.push(["", "your own framework"]);
+  else if (known.renamed.includes(choice.framework)) frameworks.push([choice.framework, choice.framework]);
   return [
     labelled("Framework", select(frameworks, choice.text ? "" : choice.framework, (framework) => use({ framework, text: "", settings: withoutClauses(choice.settings) }))),
     labelled("Scenario", select(Object.entries(known.scenarios), choice.scenario, (scenario) => use({ scenario }))),

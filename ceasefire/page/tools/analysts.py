@@ -17,11 +17,12 @@ from environment.frameworks.text import clauses
 from environment.log import lines
 from environment.support.toml_files import read_text
 from experiments.compiled import run
+from experiments.settings.scenario import meant_framework
 
 
 def framework_text(data: Mapping[str, Any]) -> dict[str, Any]:
     """Return a built-in framework's TOML text for editing, renamed to ``my-NAME``."""
-    name = CeasefireRequest.parse(data).framework
+    name = meant_framework(CeasefireRequest.parse(data).framework, None)
     text = read_text(frameworks.DATA / "frameworks" / f"{name}.toml")
     return {"text": text.replace(f'name = "{name}"', f'name = "my-{name}"', 1)}
 

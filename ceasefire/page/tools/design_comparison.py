@@ -14,7 +14,7 @@ from analysis.estimation.estimates import Estimate
 from analysis.estimation.estimators import difference
 from analysis.estimation.quantities import HOLDS
 from analysis.estimation.verdicts import SMALL_RISK, SMALL_SHARE
-from analysis.wording.limits import limit_notes, scenario_warnings, survival_interval_notes
+from analysis.wording.limits import limit_notes, scenario_warnings
 from analysis.wording.phrases import trend
 from ceasefire.page.article.explainer import SHORT_TITLES, survival_text
 from ceasefire.page.article.texts import paired_change, risk
@@ -57,7 +57,6 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
     scenarios = request.undrawn, replace(request, text="").undrawn
     limits += deciding_rules(*scenarios)
     limits += limit_notes(asked_keys(*scenarios), scenarios=[request.undrawn])
-    limits += survival_interval_notes([request.undrawn.values["truce.unmeant"]])
     return {
         "title": verdict(survival, war),
         "note": " ".join([note, *limits]),

@@ -41,7 +41,7 @@ def watchable_cases(results: ExperimentResults, provenance: Mapping[str, Any]) -
             if point not in ranges and _is_playable(_choice(study, values)):
                 framework, settings = study.settings_at(values)
                 own = {key: x for key, x in settings.items() if results.study.settings.get(key) != x}
-                label = [capital(framework_title(framework)), describe_settings(own)]
+                label = [capital(framework_title(framework, study)), describe_settings(own)]
                 cases.append({"point": point, "changed": is_changed, "label": ": ".join(filter(None, label))})
                 departures.append(int(is_changed) + _departures(part, values))
     nearest = [case for case, count in zip(cases, departures, strict=True) if count == min(departures)]

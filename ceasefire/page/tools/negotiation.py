@@ -54,13 +54,12 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
     worth = prepare(setting, progress)
     negotiation = course(setting, request.seed, request.replication, "compiled")
     demands = Demands.of(setting.space, negotiation)
+    control = without_given_guarantee(setting, worth, negotiation)
     return {
         "title": f"This negotiation ends {'in an' if demands.is_agreed else 'without an'} agreement",
         "agreed": demands.is_agreed,
         "attempt": demands.attempt,
-        "answer": answer_sentences(
-            setting.space, negotiation, without_given_guarantee(setting, worth, negotiation)
-        ),
+        "answer": answer_sentences(setting.space, negotiation, control, setting.model_version),
         "notes": [*setting_warnings(setting.values), *assumption_notes(setting, name_setting=False)],
         "terms": terms_rows(setting.space, negotiation),
         "proposals": proposals(demands),

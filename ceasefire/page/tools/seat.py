@@ -202,15 +202,13 @@ def stored_crisis(runs: int) -> dict[str, Any]:
     -------
     dict
         ``screens`` and ``estimates``, each keyed by the choices so far, joined by full stops, and the code and
-        name of the coalition ``states``. ``versions`` lists the versions of the game in which the crisis is the same.
+        name of the coalition ``states``. ``models`` has the model version of each version of the game.
     """
     exercise, branches = _find_crisis()
     states = (tables.states()[index] for index in members("coalition"))
     return {
         "states": [(state.iso3, state.name) for state in sorted(states, key=lambda state: state.name)],
-        "versions": [
-            number for number, model in records.MODELS.items() if model == records.MODELS[exercise.version]
-        ],
+        "models": records.MODELS,
         "screens": {".".join(choices): screen(exercise, choices) for choices in branches},
         "estimates": {
             ".".join(choices): estimates(exercise, choices, runs)

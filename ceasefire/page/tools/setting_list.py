@@ -16,13 +16,14 @@ from ceasefire.page.ask.labels import with_labels
 from ceasefire.page.request import MOST_DAYS
 from environment.data import tables
 from environment.frameworks import framework as frameworks
+from environment.frameworks.names import RENAMED
 from environment.parameters import Spec
 from experiments.designs.targets import MOST_VALUES
 from experiments.settings import search
 from experiments.settings.labels import label_of
 from experiments.settings.omissions import OMISSIONS, Omission
 from experiments.settings.plain_names import ARRIVAL, UNDERLYING, expanded
-from experiments.settings.scenario import read_patch, shipped, title_and_summary
+from experiments.settings.scenario import listed_frameworks, read_patch, shipped, title_and_summary
 from experiments.settings.table import CLAUSE, SETS, Setting, all_settings
 from experiments.settings.what_ifs import PARTNER_RULES
 from experiments.uncertainty.parameter_sets import ordered_draws
@@ -62,7 +63,7 @@ def settings() -> dict[str, Any]:
     quantities = [
         _quantity(key) for keys in KEYS_BY_TOPIC.values() for key in keys if key not in (HOLDS, LASTS)
     ]
-    titles = {name: framework_title(name) for name in frameworks.shipped()}
+    titles = {name: framework_title(name) for name in listed_frameworks()}
     scenarios = {name: title_and_summary(name)[0] for name in shipped()}
     return {
         "parameters": [_described(spec) for spec in specs.values()],
@@ -72,11 +73,11 @@ def settings() -> dict[str, Any]:
         "search": _search(quantities, {"framework": titles, "scenario": scenarios}),
         "other_labels": {row.key: capital(row.label) for row in all_settings() if not _fits_a_form(row)},
         "most_values": MOST_VALUES,
-        "clauses": {name: _clauses(name) for name in titles},
-        "steps": {name: _steps(name) for name in titles},
+        "clauses": {name: _clauses(name) for name in frameworks.shipped()},
+        "steps": {name: _steps(name) for name in frameworks.shipped()},
         "scenario_values": {name: _scenario_values(name) for name in shipped()},
         "frameworks": titles,
-        "caveats": {name: frameworks.caveats([name]) for name in titles},
+        "renamed": [*RENAMED],
         "scenarios": scenarios,
     }
 

@@ -23,7 +23,6 @@ from ceasefire.publishing.paper.plan import (
     CONTRIBUTION_DRIVERS,
     PRESSURE,
     PRESSURE_CHECKS,
-    SECOND_TALKS,
     VARIED_ASSUMPTIONS,
     VARIED_TERMS,
     PaperResults,
@@ -89,7 +88,6 @@ class CommittedEstimates(PaperResults):
         is_named_after_step = name in self.plan.studies or name in (
             *VARIED_ASSUMPTIONS,
             CONTRIBUTION_DRIVERS,
-            SECOND_TALKS,
             PRESSURE,
             *PRESSURE_CHECKS,
             *VARIED_TERMS.values(),

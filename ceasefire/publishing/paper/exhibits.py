@@ -11,7 +11,6 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.estimation.arms import YEAR
 from analysis.estimation.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.evidence.patterns import NOT_COMPARED
 from analysis.formats.named_numbers import NamedEstimate, name_of, printed
@@ -38,12 +37,12 @@ from ceasefire.publishing.paper.plan import (
 from ceasefire.publishing.paper.selections import EFFECT_COLUMNS, INCENTIVES
 from ceasefire.publishing.paper.table_numbers import validation_rows
 from ceasefire.publishing.paper.wording import WORDING
-from environment.frameworks.framework import caveats, shipped
+from environment.frameworks.framework import caveats
 from environment.frameworks.names import PLAN
 from environment.parameters import VIOLATORS
 from environment.support.formatting import short, typeset
 from experiments.designs.design import OBSERVE_ONLY
-from experiments.settings.scenario import UKRAINE_ACTS
+from experiments.settings.scenario import UKRAINE_ACTS, listed_frameworks
 
 BY_POINT: Mapping[str, Any] = tomllib.loads((SOURCES / "tables.toml").read_text("utf-8"))
 PLAIN = (*EFFECT_COLUMNS, "attacks")
@@ -108,8 +107,6 @@ def paper_tables(
             continue
         keys = [key.split(".") for key in about["columns"].values()]
         rows = [[*place, *(text(name, *key, *place) for key in keys)] for place in places]
-        if about["places"] == ["years"]:  # the study gives its horizons in days
-            rows = [[f"{float(days) / YEAR:g}", *row] for days, *row in rows]
         tables[name] = text_table((*about["places"], *about["columns"]), about["align"], rows)
     if results.is_stored(LEARNING):
         tables[LEARNING] = learning_table(numbers)
@@ -173,7 +170,7 @@ def guesses_table(numbers: Mapping[str, NamedEstimate]) -> Table:
     }
     unbound = (OBSERVE_ONLY, UKRAINE_ACTS, "none")
     rows = []
-    fair = (name for name in shipped() if not caveats([name]))
+    fair = (name for name in listed_frameworks() if not caveats([name]))
     for name in dict.fromkeys((OBSERVE_ONLY, UKRAINE_ACTS, PLAN, *fair)):
         cells = [
             _posterior(numbers, "frameworks", key, name) if key == "holds" or name not in unbound else ""

@@ -59,7 +59,7 @@ PROMISE_MARKERS: Mapping[str, _Marker] = {
     "empty": _Marker("empty promise", PURPLE, "s"),
     "underrated": _Marker("underrated promise", GREEN, "^"),
 }
-"""The marker of each promise in the figure of the study "spillover"."""
+"""The marker of each promise in the figure of the study "belief"."""
 HORIZONS: Mapping[str, str] = {"contribution": "after one year", "lasts-added": "after five years"}
 """The title of each panel in that figure, by its estimate."""
 PARTS: Mapping[str, tuple[str, str]] = {
@@ -76,7 +76,7 @@ EFFECTS: Mapping[str, str] = {
     "attacks-added": "major attacks",
 }
 """The title of each panel in the figure of that study, by its estimate."""
-MAIN_CASE = {"arrival_hours": 18, "reliability": 0.41}
+MAIN_CASE = {"arrival_hours": 36, "reliability": 0.41}
 """The design point of the study "deterrence" that has the default settings."""
 
 type Seen = Iterator[str]
@@ -155,7 +155,7 @@ def _deterrence(panels: Sequence[Axes], stored: Results, mechanisms: Results | N
         yield f"fall against {UKRAINE_ALONE} at {reliability:.0%} reliability: {ends}"
     main_result = (MAIN_CASE["arrival_hours"], -_change_in_attacks(stored).value)
     axes.plot(*main_result, "o", color=BLACK, ms=8, mfc="none", mew=0.8)
-    axes.annotate("favourable case", main_result, (6, -14), textcoords="offset points", size=8, ha="right")
+    axes.annotate("favourable case", main_result, (6, 4), textcoords="offset points", size=8)
     if mechanisms is not None:
         yield from _other_waits(axes, mechanisms)
     axes.axhline(0, color=GREY, lw=0.8)
@@ -287,7 +287,10 @@ def _spillover(panels: Sequence[Axes], stored: Results) -> Seen:
     places = range(len(spillovers))
     for axes, (key, title) in zip(panels, HORIZONS.items(), strict=True):
         for promise, marker in PROMISE_MARKERS.items():
-            cases = ({"promise": promise, "beliefs.spillover": each} for each in spillovers)
+            cases = (
+                {"promise": promise, "coalition": "any breach", "beliefs.spillover": each}
+                for each in spillovers
+            )
             rows = [SELECTIONS[key].row(stored.table, point_at(stored, case, "figure")) for case in cases]
             values, lows, highs = np.array([(row.value, row.low, row.high) for row in rows]).T
             axes.fill_between(places, lows, highs, color=marker.colour, alpha=0.15, lw=0)
@@ -405,12 +408,12 @@ FIGURES = (
     ),
     PaperFigure(
         "spillover",
-        "spillover",
+        "belief",
         "Three promises by the spillover of reputation",
         _spillover,
         len(HORIZONS),
         2.5,
-        below="spillover of reputation (unequal steps; 0 is the default)",
+        below="spillover of reputation (unequal steps; 1 is the default)",
         same_y=True,
     ),
     PaperFigure(

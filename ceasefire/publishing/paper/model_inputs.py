@@ -8,10 +8,11 @@ from typing import Any
 
 from analysis.wording.setting_words import setting_label
 from environment.data import tables
-from environment.frameworks.framework import Framework, leaves, load, shipped
+from environment.frameworks.framework import Framework, leaves, load
 from environment.frameworks.text import clauses
 from environment.parameters import defaults, schema
 from environment.support.formatting import typeset
+from experiments.settings.scenario import listed_frameworks
 from experiments.versioning.earlier_versions import without_later
 
 STATUSES = ("stated", "inferred", "assumed")
@@ -28,7 +29,7 @@ give them."""
 def frameworks() -> dict[str, Any]:
     """Return the title, summary, clauses and tier timings of every built-in framework, for quoting in the paper."""
     quoted = {}
-    for framework in map(load, shipped()):
+    for framework in map(load, listed_frameworks()):
         count = Counter((key.split(".")[0], str(leaf.status)) for key, leaf in leaves(framework).items())
         texts = {
             clause.id: {

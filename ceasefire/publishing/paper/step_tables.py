@@ -10,7 +10,7 @@ from analysis.formats.table_files import csv_text
 from analysis.sensitivity.sampled_results import SampledResults
 from analysis.storage.results_folder import open_results
 from analysis.storage.stored_tables import stored_talks
-from analysis.talks.agreement import talks_rows
+from analysis.talks.agreement import talks_table
 from experiments.storage.checksums import read_ledger
 from experiments.storage.manifest import results_digest
 
@@ -25,7 +25,7 @@ def _tables(folder: Path, digest: str) -> dict[str, bytes]:
     stored = open_results(folder)
     if stored.study.kind == "talks":
         runs, _ = stored_talks(stored)
-        frames = {"talks": with_parameters(talks_rows(runs, stored.study.varied()), stored.study)}
+        frames = {"talks": with_parameters(talks_table(runs, stored.study.varied()), stored.study)}
     else:
         frames = SampledResults.from_folder(stored).tables()
     return {f"{name}.csv": csv_text(frame).encode() for name, frame in frames.items()}

@@ -29,6 +29,7 @@ from ceasefire.solvers.design.search import SearchRun, StartProgress, evolve, ra
 from ceasefire.solvers.design.space import FOUND_BY, DesignSpace, digest, plan
 from environment.frameworks import framework as frameworks
 from environment.frameworks.framework import Framework
+from experiments.settings.scenario import listed_frameworks
 
 SHIPPED = "shipped"
 
@@ -150,7 +151,7 @@ def search_frameworks(question: Question, book: Evaluations, ear: StartProgress)
     KeyboardInterrupt
         If interrupted before the built-in frameworks are evaluated: there are no results yet.
     """
-    known = [frameworks.load(name) for name in frameworks.shipped()]
+    known = [frameworks.load(name) for name in listed_frameworks()]
     book.evaluate_all(known, SHIPPED, ear("built-in frameworks", len(known)))
     result = SearchResult(question, book, DesignSpace(question.counts, without=question.without))
     stages = {"search": _search, "changes of the plan": _changes, "robustness": _robustness}

@@ -18,6 +18,7 @@ from ceasefire.solvers.design.space import DesignSpace, digest
 from ceasefire.solvers.design.variables import Point
 from environment.errors import BadInput
 from environment.frameworks import framework as frameworks
+from experiments.settings.scenario import listed_frameworks
 
 SEARCH, RANDOM = 0, 1
 """Stream identifiers that give the genetic and the random search independent random numbers."""
@@ -51,7 +52,7 @@ def seeds(space: DesignSpace) -> tuple[list[Point], dict[str, str]]:
         The points, and the reason why each remaining built-in framework cannot be represented.
     """
     points, left_out = [], {}
-    for name in frameworks.shipped():
+    for name in listed_frameworks():
         try:
             point, other = space.encode(frameworks.load(name))
         except BadInput:

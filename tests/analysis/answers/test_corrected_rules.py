@@ -28,8 +28,8 @@ OLD_RULES = [limits.FEW_STATES, limits.EARLY_EXPIRY, limits.UNCAPPED_FORCE]
         ("multi-tier", {"state.FRA.takes_part": 0}, [SHARED_STRENGTH], [SHARED_STRENGTH]),
         ("multi-tier", SHORT_TERM, [limits.EARLY_EXPIRY], []),
         ("multi-tier-europe", {}, [SHARED_STRENGTH], [SHARED_STRENGTH, limits.COALITION_AS_MEASURE]),
-        ("forward-tripwire", {}, [limits.FORCE_ON_LINE], [limits.FORCE_ON_LINE]),
-        ("forward-tripwire", {"tripwire.in_war": 1}, [], []),
+        ("forward-tripwire", {"tripwire.in_war": 0}, [limits.FORCE_ON_LINE], [limits.FORCE_ON_LINE]),
+        ("forward-tripwire", {}, [], []),
         ("ukraine-acts", {}, [], []),
     ],
 )

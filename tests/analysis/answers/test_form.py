@@ -11,7 +11,7 @@ import pytest
 from analysis.answers.changes import ChangeResults
 from analysis.answers.without_effect import study_notes
 from analysis.wording.deciding_rules import HIDDEN_CHANGE, IN_STEP, KNOWN_RELIABILITY
-from analysis.wording.limits import SIGNATURE_TRANSLATION, US_SIGNATURE_TRANSLATION
+from analysis.wording.limits import SIGNATURE_TRANSLATION, US_SIGNATURE_FORESEEN
 from analysis.wording.notes import RESTS_ON_GOOD_FAITH, Rank
 from ceasefire import Study
 from tests.support.invented_results import invented
@@ -98,8 +98,11 @@ def test_a_paragraph_has_no_method_and_the_notes_do_not_repeat_it():
 
 @pytest.mark.slow
 def test_good_faith_is_the_basis_only_if_nothing_is_more_specific():
-    for key, basis in (("arrival_hours", RESTS_ON_GOOD_FAITH), ("reliability", KNOWN_RELIABILITY.brief)):
-        answer = with_outcomes({"parameters": {key: SETTINGS[key][:2]}}, lambda _: (0.7, 1, 0.05)).answer()
+    for parameters, basis in (
+        ({"arrival_hours": [6, 36]}, RESTS_ON_GOOD_FAITH),
+        ({"reliability": SETTINGS["reliability"][:2]}, KNOWN_RELIABILITY.brief),
+    ):
+        answer = with_outcomes({"parameters": parameters}, lambda _: (0.7, 1, 0.05)).answer()
         assert answer.paragraph.endswith(basis) and answer.text().count("good faith") == 1
 
 
@@ -168,11 +171,9 @@ def test_an_answer_says_what_russia_knows_and_how_the_partners_vote(fields, chan
 @pytest.mark.quick_cases(1)
 @pytest.mark.parametrize(
     ("key", "note"),
-    [("signature_day", SIGNATURE_TRANSLATION), ("us_signature_day", US_SIGNATURE_TRANSLATION)],
+    [("signature_day", SIGNATURE_TRANSLATION), ("us_signature_day", US_SIGNATURE_FORESEEN)],
 )
 def test_a_late_signature_says_what_russia_foresees_and_that_firmer_can_be_worse(key, note):
     answer = with_outcomes({"parameters": {key: [0, 90]}}, lambda _: (0.7, 1, 0.05)).answer()
-    assert note.brief in answer.paragraph and re.search(
-        "foresees|does not attack early to pre-empt", note.brief
-    )
+    assert note.brief in answer.paragraph and "foresees" in note.brief
     assert "firmer late guarantee can be worse" in " ".join(answer.footnotes())

@@ -35,7 +35,7 @@ def test_a_clear_interval_excludes_zero():
     [
         ({}, "reliability", 0.9, 0.41),
         ({}, "reliability", 0.41, None),
-        ({}, "arrival_hours", 72, 18),
+        ({}, "arrival_hours", 72, 36),
         ({}, "violator", "strongly", "calibrated"),
         ({}, "framework.tier_3.opens_hours", 48, 72),
         ({"incentive": "low"}, "violator", "strongly", "hardly"),

@@ -6,6 +6,7 @@ from analysis.answers.without_effect import study_notes
 from analysis.wording import limits
 from analysis.wording.deciding_rules import KNOWN_RELIABILITY
 from analysis.wording.limits import MONITORING_LIMIT, SURVIVED_ATTACK
+from analysis.wording.notes import WHY_WITHHELD
 from ceasefire import Study, compare, outlook
 from ceasefire.api.in_memory import results_in_memory
 from ceasefire.api.sweeps import comparison
@@ -59,16 +60,10 @@ def test_limits_on_what_is_shown_appear_only_with_it(chance, applies):
     study = Study(frameworks=["plan"], settings={"bad_faith": chance}, runs=80, days=60)
     results = results_in_memory(study)
     survival, retaliations = results.answer().notes, results.about("retaliations").answer().notes
-    assert (
-        limits.BAD_FAITH_INTERVAL in survival
-    ) == applies and limits.BAD_FAITH_INTERVAL not in retaliations
+    assert results.estimate("survival").is_withheld == applies
+    assert WHY_WITHHELD in survival or not applies
+    assert not results.estimate("major_attacks").is_withheld
     assert limits.RESTRAINT_LIMIT in retaliations and limits.RESTRAINT_LIMIT not in survival
-
-
-@pytest.mark.slow
-def test_too_few_runs_for_an_interval_give_no_limit_on_it():
-    results = results_in_memory(Study(frameworks=["plan"], settings={"bad_faith": 0.3}, runs=8, days=20))
-    assert limits.BAD_FAITH_INTERVAL not in [*results.answer().notes, *results.wording.shared_notes]
 
 
 def test_frameworks_that_differ_in_their_monitoring_get_the_limit(tmp_path):
@@ -84,7 +79,12 @@ def test_a_what_if_prints_the_limits_of_its_changes(tmp_path):
     what_if = compare(
         changes={"verification.success": 0.9, "bad_faith": 0.3}, runs=80, days=60, workers=1, out=tmp_path
     )
-    assert {MONITORING_LIMIT, limits.BAD_FAITH_INTERVAL} <= {*what_if.answer().notes}
+    assert MONITORING_LIMIT in what_if.answer().notes
+    assert what_if.tidy("survival").set_index("case")["p05"].isna().to_dict() == {
+        "before": False,
+        "after": True,
+        "difference": True,
+    }
 
 
 @pytest.mark.slow

@@ -25,7 +25,7 @@ from tests.support.toy_designs import with_outcomes
 
 FACTORS = {
     "reliability": [0.0, 0.2, 0.41, 0.8],
-    "arrival_hours": [6, 18, 72],
+    "arrival_hours": [6, 36, 72],
     "state.USA.withdrawal_day": [30, 90, 9000],
     "state.TUR.takes_part": [0, 1],
     "incentive": ["low", "medium", "high"],
@@ -190,7 +190,7 @@ def test_a_flag_and_not_the_number_of_runs_lifts_the_rule_of_three():
     ],
 )
 def test_an_answer_says_when_outcomes_disagree(after, to_explain):
-    design = {"parameters": {"arrival_hours": [18, 72]}, "settings": {"bad_faith": 0.1}}
+    design = {"parameters": {"arrival_hours": [36, 72]}, "settings": {"bad_faith": 0.1}}
     results = with_outcomes(
         design, lambda values: after if values["arrival_hours"] == 72 else (0.7, 1.0, 0.05), seed=3
     )
@@ -211,7 +211,7 @@ def test_an_answer_says_when_outcomes_disagree(after, to_explain):
 
 
 def test_a_ranking_says_when_the_outcomes_of_its_leader_disagree():
-    design = {"parameters": {"arrival_hours": [18, 72]}, "figure": {"ranking": "gains"}}
+    design = {"parameters": {"arrival_hours": [36, 72]}, "figure": {"ranking": "gains"}}
     answer = with_outcomes(
         design, lambda x: (0.8, 1, 0.06) if x["arrival_hours"] == 72 else (0.7, 1, 0.05)
     ).answer()
@@ -238,10 +238,10 @@ def test_a_value_without_effect_is_the_reference_and_is_called_what_it_means():
 @pytest.mark.slow
 def test_changes_are_listed_from_the_plan_as_reported():
     results = with_outcomes(
-        {"parameters": {"arrival_hours": [6, 18, 72]}}, lambda x: (0.7, x["arrival_hours"] / 20, 0.05)
+        {"parameters": {"arrival_hours": [6, 36, 72]}}, lambda x: (0.7, x["arrival_hours"] / 20, 0.05)
     )
     rows = results.about("major_attacks").answer().rows
-    assert [row[0] for row in rows if row[-1] == "reference"] == ["18 hours"]
+    assert [row[0] for row in rows if row[-1] == "reference"] == ["36 hours"]
     rivals = with_outcomes(
         {"frameworks": ["snapback", "multi-tier"]}, lambda x: (0.7, len(x["framework"]) / 3, 0.05)
     )

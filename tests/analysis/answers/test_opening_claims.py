@@ -85,7 +85,7 @@ def test_the_size_of_a_rise_or_fall_is_that_of_the_quoted_levels(cases):
     draw, sizes = random.Random(cases), set()
     for seed in range(cases):
         level = draw.uniform(12, 200)
-        means = {18: level, 72: level * draw.uniform(0.15, 2)}
+        means = {36: level, 72: level * draw.uniform(0.15, 2)}
         design = {"parameters": {"arrival_hours": [*means]}}
         text = text_of(
             toy_results(design, lambda x, means=means: means[x["arrival_hours"]], seed=seed), "incursions"
@@ -106,18 +106,18 @@ def test_a_remedy_makes_up_for_a_setback_only_if_the_table_says_so(cases):
     for seed in range(cases):
         loss, gain = draw.uniform(0.06, 0.2), draw.choice([0, 1, 1, 2]) * draw.uniform(0, 0.15)
         shares = {
-            (18, 0.41): 0.7,
-            (18, 0.9): 0.7 + gain,
+            (36, 0.41): 0.7,
+            (36, 0.9): 0.7 + gain,
             (168, 0.41): 0.7 - loss,
             (168, 0.9): 0.7 - loss + gain,
         }
-        results, table = survival_grid({"arrival_hours": [18, 168], "reliability": [0.41, 0.9]}, shares, seed)
+        results, table = survival_grid({"arrival_hours": [36, 168], "reliability": [0.41, 0.9]}, shares, seed)
         text = text_of(results)
         verb, part = re.search(
             "more reliable partners (.+) make up (?:fully )?for (?:(.+) of the harm from )?a slower response",
             text,
         ).groups()
-        plan, slow, remedied = table[18, 0.41], table[168, 0.41], table[168, 0.9]
+        plan, slow, remedied = table[36, 0.41], table[168, 0.41], table[168, 0.9]
         quoted = percentages(text)[:3]
         assert quoted == pytest.approx([100 * x for x in (plan, slow, remedied)], abs=0.51), text
         assert f"Despite a slower response, it is {quoted[2]:.0f}%" in text
@@ -141,7 +141,7 @@ def test_a_remedy_makes_up_for_a_setback_only_if_the_table_says_so(cases):
     ],
 )
 def test_only_what_is_named_and_does_harm_is_a_setback(hours, reliabilities, shares):
-    parameters = {"arrival_hours": [18, hours], "reliability": reliabilities}
+    parameters = {"arrival_hours": [36, hours], "reliability": reliabilities}
     results, _ = survival_grid(parameters, dict(zip(product(*parameters.values()), shares, strict=True)))
     assert "make up for" not in text_of(results)
 
@@ -197,7 +197,7 @@ def test_two_factors_with_alike_short_phrases_are_told_apart():
 
 SCALES = {
     "reliability": [0.1, 0.41, 0.9],
-    "arrival_hours": [6, 18, 72],
+    "arrival_hours": [6, 36, 72],
     "troops": [10_000, 22_500, 60_000],
     "army": [600_000, 800_000, 1_000_000],
 }
@@ -309,7 +309,7 @@ def test_a_multiple_is_that_of_the_quoted_levels():
 @pytest.mark.parametrize("quantity", ["major_attacks", ["cost", "major_attacks"]])
 def test_an_answer_rests_on_the_counting_of_a_rate_exactly_if_the_rate_moves_as_survival_does(quantity):
     for seed, (survival, attacks) in enumerate(product([-1, 0, 1], repeat=2)):
-        outcomes = {18: (0.7, 2, 0.05), 72: (0.7 + 0.15 * survival, 2 + attacks, 0.05)}
+        outcomes = {36: (0.7, 2, 0.05), 72: (0.7 + 0.15 * survival, 2 + attacks, 0.05)}
         design = {"parameters": {"arrival_hours": [*outcomes]}}
         results = with_outcomes(design, lambda x, outcomes=outcomes: outcomes[x["arrival_hours"]], seed=seed)
         answer = results.about(quantity).answer()
@@ -387,7 +387,7 @@ def test_figures_and_values_that_share_a_clause_have_the_same_order(key):
 def test_a_scale_loses_part_of_the_benefit_only_from_its_first_level(cases):
     draw, verdicts = random.Random(cases), set()
     for seed in range(cases):
-        hours = draw.choice([[6, 18, 72], [18, 72, 168]])
+        hours = draw.choice([[6, 36, 72], [36, 72, 168]])
         shares = dict(
             zip(hours, accumulate([0.9, *(-draw.uniform(0.03, 0.1) for _ in range(2))]), strict=True)
         )
@@ -398,7 +398,7 @@ def test_a_scale_loses_part_of_the_benefit_only_from_its_first_level(cases):
             low, high = MEANINGS[claim[1]]
             assert low <= (table.iloc[0] - table.iloc[-1]) / (table.iloc[0] - alone) <= high, text
         verdicts.add((hours[0], bool(claim)))
-    assert verdicts == {(6, False), (18, True)}
+    assert verdicts == {(6, False), (36, True)}
 
 
 @pytest.mark.parametrize("cases", SIZES)

@@ -20,7 +20,7 @@ from analysis.wording.setting_words import (
 )
 from environment.frameworks import framework as frameworks
 from environment.talks.parameters import schema as talks_schema
-from experiments.designs.study import load_study
+from experiments.designs.study import load_study, override
 from experiments.settings.keys import schema
 from experiments.settings.labels import Label, label_of
 from experiments.settings.plain_names import plain_specs
@@ -135,7 +135,11 @@ def test_a_value_whose_default_is_zero_is_stated():
     assert "0.3" in describe_settings(settings, compared_with_defaults(settings))
 
 
-def test_the_switch_for_renewed_war_points_to_the_setting_that_withholds_help():
-    study = load_study("reliability")
-    assert any("response.open_war" in note for note in study_notes(study, {"response.to_war": 0}))
-    assert not any("response.open_war" in note for note in study_notes(study))
+def test_until_version_13_the_switch_for_renewed_war_points_to_the_setting_that_withholds_help():
+    def has_pointer(study, *changes):
+        return any("response.open_war" in note for note in study_notes(study, *changes))
+
+    current = load_study("reliability")
+    earlier = override(current, "test", settings={"model_version": 13})
+    assert has_pointer(earlier, {"response.to_war": 0})
+    assert not has_pointer(earlier) and not has_pointer(current, {"response.to_war": 0})

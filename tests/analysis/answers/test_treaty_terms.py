@@ -37,7 +37,8 @@ def one_line(text):
     [
         ({"troops": 22_500, "army": 800_000, "signature_day": 0}, []),
         ({"troops": "10k..60k"}, [limits.TROOPS_TRANSLATION]),
-        ({"army": 600_000}, [limits.ARMY_ONLY_HALTS]),
+        ({"army": 600_000}, [limits.ARMY_DETERS]),
+        ({"army": 600_000, "model_version": 13}, [limits.ARMY_ONLY_HALTS]),
         ({"army": 600_000, "army_exponent": 0}, [limits.ARMY_ONLY_HALTS]),
         ({"army": 600_000, "army_exponent": "0.1..0.9"}, [limits.ARMY_DETERS]),
         ({"guarantee_years": 15}, [limits.TERM_TRANSLATION]),
@@ -179,7 +180,7 @@ def test_talks_and_solvers_name_the_alternative(use, key, value, alternative):
 @pytest.mark.parametrize(
     ("change", "question", "translation"),
     [
-        ("army=600,000", "600,000 soldiers", limits.ARMY_ONLY_HALTS),
+        ("army=600,000", "600,000 soldiers", limits.ARMY_DETERS),
         ("troops=10k", "10,000 troops", limits.TROOPS_TRANSLATION),
         ("signature_day=20", "on day 20", limits.SIGNATURE_TRANSLATION),
         ("guarantee_years=15", "15 years", limits.TERM_TRANSLATION),

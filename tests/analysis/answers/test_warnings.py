@@ -10,6 +10,8 @@ from matplotlib.text import Text
 import ceasefire
 from analysis.answers.caveats import study_warnings
 from analysis.wording.limits import (
+    ARMY_DETERS,
+    ARMY_ONLY_HALTS,
     COALITION_AS_MEASURE,
     EARLY_EXPIRY,
     FEW_STATES,
@@ -19,6 +21,8 @@ from analysis.wording.limits import (
     SHARED_STRENGTH,
     SIGNATURE_TRANSLATION,
     SMALL_COALITION,
+    US_SIGNATURE_FORESEEN,
+    US_SIGNATURE_TRANSLATION,
     scenario_warnings,
 )
 from ceasefire.api.sweeps import comparison
@@ -27,7 +31,6 @@ from ceasefire.page.request import CeasefireRequest, playback
 from environment.frameworks import framework as frameworks
 from environment.parameters import DATA
 from experiments.settings.scenario import resolve, resolve_with_ranges, shipped
-from tests.support.command_line import ceasefire as command
 from tests.support.command_line import printed
 from tests.support.corrections import EARLIER_STRENGTH, UNCORRECTED
 
@@ -53,7 +56,7 @@ def chart_has(warning, axes):
 
 
 def test_built_in_frameworks_and_scenarios_have_no_warning():
-    assert scenario_warnings(*map(resolve, frameworks.shipped())) == [FORCE_ON_LINE]
+    assert scenario_warnings(*map(resolve, frameworks.shipped())) == []
     assert scenario_warnings(*(resolve(scenario=name) for name in shipped())) == []
 
 
@@ -114,10 +117,24 @@ def test_files_and_large_designs_are_covered(tmp_path):
     assert study_warnings(study) == [FEW_STATES, EARLY_EXPIRY]
     on_line = PLAN_FILE.replace("on_line = { value = false", "on_line = { value = true")
     (tmp_path / "on-line.toml").write_text(on_line, "utf-8")
-    assert has(FORCE_ON_LINE, command("frameworks", "check", str(tmp_path / "on-line.toml")).output)
+    assert study_warnings(comparison((str(tmp_path / "on-line.toml"),), {"model_version": 13})) == [
+        FORCE_ON_LINE
+    ]
     sample = {"method": "latin-hypercube", "size": 8, "keys": {TERM: [10, 300]}}
     assert study_warnings(ceasefire.Study(sample=sample)) == []
     assert study_warnings(ceasefire.Study(sample=sample, settings=UNCORRECTED)) == [EARLY_EXPIRY]
+
+
+@pytest.mark.parametrize(
+    ("query", "current", "earlier"),
+    [
+        ("army", ARMY_DETERS, ARMY_ONLY_HALTS),
+        ("us_signature_day", US_SIGNATURE_FORESEEN, US_SIGNATURE_TRANSLATION),
+    ],
+)
+def test_explain_describes_the_default_rule_only(query, current, earlier):
+    text = printed("run", "--explain", query)
+    assert has(current, text) and not has(earlier, text)
 
 
 @pytest.mark.parametrize(
@@ -211,7 +228,8 @@ def test_the_remedy_for_an_early_expiry_leaves_ukraine_acting(tmp_path, monkeypa
 @pytest.mark.slow
 def test_a_proposal_of_design_warns(monkeypatch):
     pytest.importorskip("pymoo")
-    result = ceasefire.design(budget=2, draws=0, simulated=True, runs=2, days=30, workers=1, progress=False)
+    size = {"budget": 2, "draws": 0, "runs": 2, "days": 30, "workers": 1}
+    result = ceasefire.design(simulated=True, settings={"tripwire.in_war": 0}, progress=False, **size)
     for name, expected in (("multi-tier", False), ("forward-tripwire", True)):
         monkeypatch.setattr(type(result.search), "proposed", frameworks.load(name))
         found = replace(result, search=replace(result.search, improvement=None))

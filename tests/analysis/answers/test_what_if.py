@@ -111,7 +111,7 @@ def test_the_curves_end_at_survival_before_and_after(what_if):
 
 def test_a_memo_states_only_the_assumptions_that_are_unchanged(what_if):
     unchanged, changed = (what_if.results.reproduction(change=each).assumed for each in ({}, CHANGES))
-    assert "41%" in unchanged and "41%" not in changed and "18 hours" in changed
+    assert "41%" in unchanged and "41%" not in changed and "36 hours" in changed
 
 
 @pytest.mark.parametrize("seed", range(3))

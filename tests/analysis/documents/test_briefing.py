@@ -28,11 +28,10 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES, SPARED
 from analysis.estimation.quantity_estimates import estimate, estimate_change
 from ceasefire.api.briefings import loopholes
 from ceasefire.api.precomputed_briefings import cited_groups, simulate
-from environment.frameworks import framework as frameworks
 from environment.parameters import VIOLATORS
 from experiments.compiled import simulate_many
 from experiments.designs.design import OBSERVE_ONLY
-from experiments.settings.scenario import UKRAINE_ACTS, resolve
+from experiments.settings.scenario import UKRAINE_ACTS, listed_frameworks, resolve
 from experiments.sweep import compare_study, design_of
 from experiments.uncertainty.parameter_sets import ordered_draws, over_sets
 from experiments.versioning.identity import SEMANTICS
@@ -239,11 +238,17 @@ def test_every_answer_has_a_number():
             assert "[[" in text or "would change" in text, text
 
 
+def test_a_stored_briefing_states_the_arrival_time_that_it_simulated():
+    said = briefing_of(war_changes={"slow response": (0.001, 0.0005, 0.002)})
+    said.measured.study.named["case"]["slow response"]["response.preagreed_mean_hours"] = 36.0
+    assert "takes 42 hours on average" in said.largest_changes("war")
+
+
 def test_changes_named_are_the_largest_clear_ones():
     sure = {"slow response": (0.001, 0.0005, 0.002), "half believed": (-0.004, -0.005, -0.003)}
     unsure = {"war likelier": (0.1, -0.1, 0.3)}
     text = answer_to("war", war_changes=sure | unsure).change
-    assert text.index(CHANGES["half believed"].words) < text.index(CHANGES["slow response"].words)
+    assert text.index(CHANGES["half believed"].words) < text.index("takes 72 hours on average")
     assert "a year falls by" in text and "it rises by" in text and CHANGES["war likelier"].words not in text
     assert answer_to("war", war_changes=unsure).change.startswith(
         "these runs cannot tell whether any of the 10 changes tried"
@@ -581,7 +586,7 @@ def test_errors_of_shares_are_clustered_by_block():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", frameworks.shipped())
+@pytest.mark.parametrize("name", listed_frameworks())
 def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     again = f"`python -m analysis.documents.briefing.shipped {name}` simulates it again"
     made = shipped.load(name)
@@ -629,7 +634,7 @@ def test_the_figure_of_a_briefing_names_the_reliability_that_halves_attacks(monk
 
 def test_precomputed_briefings_are_small():
     files = list(shipped.FOLDER.iterdir())
-    assert {path.stem for path in files} == set(frameworks.shipped())
+    assert {path.stem for path in files} == set(listed_frameworks())
     assert sum(path.stat().st_size for path in files) < 300_000
 
 

@@ -223,16 +223,22 @@ def test_annexes_of_every_framework_can_be_simulated(name):
 @pytest.mark.usefixtures("in_process", "headline_only")
 def test_a_full_briefing_has_annexes_whose_numbers_trace(place, monkeypatch):
     monkeypatch.chdir(place)
-    done = ceasefire("brief", "article-5", "--full", "--runs", "20", "--out", "full", "--format", "json")
+    done = ceasefire(
+        "brief", "collective-defence", "--full", "--runs", "20", "--out", "full", "--format", "json"
+    )
     assert done.exit_code == 0, done.output
     assert "the same command resumes" in done.stderr
-    full = brief("article-5", full=True, runs=20)
+    full = brief("collective-defence", full=True, runs=20)
     numbers = full.numbers
     assert [table.key for table in full.annexes] == [*ANNEXES]
     page = (place / "full" / "brief.html").read_text("utf-8")
     assert "an unknown number" not in page + done.stdout
     assert all(table.title in html.unescape(page) for table in full.annexes)
-    names = [name for name in numbers if name.startswith(("brief-article-5-term", "brief-article-5-shares"))]
+    names = [
+        name
+        for name in numbers
+        if name.startswith(("brief-collective-defence-term", "brief-collective-defence-shares"))
+    ]
     for name in (names[0], names[-1]):
         traced = ceasefire("trace", name)
         assert traced.exit_code == 0 and "NOT EQUAL" not in traced.output.upper(), traced.output

@@ -6,6 +6,7 @@ import csv
 import json
 import re
 import shutil
+from collections import Counter
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -518,7 +519,7 @@ def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(folder, numbe
     assert all(shard["matches"] and len(shard["sha256"]) == 64 for shard in output["shards"])
     for macro in (output["macro"], "\\" + output["macro"], output["macro"] + "Interval"):
         assert json.loads(printed("trace", macro, "--report", f"{folder}/report", *as_json)) == output
-    text = numbers["little.effect.0"].text
+    [(text, _)] = Counter(number.text for number in numbers.values()).most_common(1)
     alike = [name for name, number in numbers.items() if number.text == text]
     listed = printed("trace", text, "--report", str(folder))
     assert len(alike) > 1 and all(f"  {name} " in listed for name in alike)

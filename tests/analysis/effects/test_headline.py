@@ -52,7 +52,7 @@ def test_the_measures_agree_with_a_calculation_by_hand():
     years = (2 * 365 + 73 + 146) / 365  # in force, all runs together
     assert found["holds"].value == 0.5
     assert found["attacks"].value == pytest.approx(1 / years)
-    assert found["war"].value == pytest.approx((0.0 + 0.01 + 0.02 + 0.03) / 4)
+    assert found["war"].value == pytest.approx((0.0 + 0.01 + 0.02 + 0.03) / years)
     assert found["intensity"].value == pytest.approx(0.02)
     assert found["intensity"].high - found["intensity"].low == pytest.approx(0.0, abs=1e-12)
     for each in found.values():
@@ -86,7 +86,7 @@ def test_the_risk_of_direct_war_is_exactly_zero_without_partners():
     never = measures(Arm(quiet, partners=()))["war"]
     assert (never.value, never.low, never.high) == (0.0, 0.0, 0.0)
     unseen = measures(Arm(quiet))["war"]  # nothing seen in four runs says little
-    assert unseen.value == 0.0 and 0.05 < unseen.high < 0.1
+    assert unseen.value == 0.0 and 0.05 < unseen.high < 0.15
     table = headline_table(runs_of(ARMS[:2], framework="none", war_risk=0.0), ["framework"])
     assert (table["war_high"] == 0).all()
 

@@ -9,16 +9,20 @@ from analysis.effects.mechanisms import DETERRENCE, NONE, attribute, mechanisms
 from analysis.estimation.arms import Arm
 from analysis.estimation.quantities import QUANTITIES
 from analysis.estimation.vocabulary import Measure
+from ceasefire import CeasefireModel
 from environment.parameters import schema
 from experiments.settings.scenario import resolve
 from experiments.uncertainty.parameter_sets import fixed_keys
 
 MEASURE = Measure.named("own", own_outcomes=["own"])
+AUTOMATIC = {"framework.tier_2.decision": "automatic"}
 
 
 def values(settings):
-    form = resolve(settings=dict(settings)).canonical()
-    return form["parameters"] | {f"framework.{key}": x for key, x in form["framework"].items()}
+    scenario = resolve(settings=dict(settings))
+    return {**scenario.values} | {
+        f"framework.{key}": x for key, x in scenario.canonical()["framework"].items()
+    }
 
 
 @pytest.mark.parametrize("key", mechanisms())
@@ -40,10 +44,38 @@ def test_the_switch_for_halting_covers_every_measure_of_the_partners():
 
 @pytest.mark.parametrize(
     "settings",
-    [{"reliability": 1.0}, {"reliability.tier_3": 0.99}, {"framework.tier_2.decision": "automatic"}],
+    [{"reliability": 1.0}, {"reliability.tier_3": 0.99}, AUTOMATIC | {"model_version": 13}],
 )
 def test_certain_partners_cannot_be_kept_out_of_an_open_war(settings):
     assert "does not work" in mechanisms()["open_war"].obstacle("holds", [values({}), values(settings)])
+
+
+def test_an_automatic_tier_can_be_kept_out_of_an_open_war():
+    assert not mechanisms()["open_war"].obstacle("holds", [values({}), values(AUTOMATIC)])
+
+
+@pytest.mark.parametrize("version", [9, 12, 13, 14])
+def test_every_switch_can_be_set_in_every_model_version(version):
+    for mechanism in mechanisms().values():
+        off = values({**mechanism.off, "model_version": version})
+        assert "already switched off" in mechanism.obstacle("holds", [off])
+
+
+@pytest.mark.slow
+def test_without_learning_refusals_leave_the_belief_in_the_last_tier_alone():
+    def final_belief(settings):
+        empty_promise = {
+            "believed_reliability": 0.6,
+            "reliability": 0.0,
+            "framework.deployment.half_life_days": 0,
+        }
+        model = CeasefireModel(seed=4, days=90, **empty_promise, **{"us.changes_per_year": 0}, **settings)
+        first = model.datacollector.model_vars["belief_3"][0]
+        model.run()
+        return model.datacollector.model_vars["belief_3"][-1] / first
+
+    assert final_belief({}) < 0.8
+    assert final_belief(mechanisms()["learning"].off) == pytest.approx(1.0, abs=0.01)
 
 
 def attributed(shares, noise, seed, runs=400, effect=-1.0):

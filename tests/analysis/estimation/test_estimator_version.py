@@ -4,6 +4,8 @@ Each kind of estimator is applied to fixed, invented runs. The digest of its est
 compared within a tolerance. Nothing is rounded, so a machine's last digits cannot tip it over a boundary.
 """
 
+from dataclasses import replace
+
 import numpy as np
 import pandas as pd
 import pytest
@@ -23,7 +25,7 @@ from analysis.sensitivity.morris import elementary, screening
 from analysis.sensitivity.outputs import relative
 from analysis.sensitivity.uncertainty import Uncertainty
 from analysis.storage.replays import Replays
-from analysis.talks.agreement import talks_rows
+from analysis.talks.agreement import talks_table
 from analysis.talks.experiment import talks_experiment
 from analysis.talks.terms_results import TermsResults
 from experiments.versioning.identity import ESTIMATOR
@@ -39,16 +41,16 @@ from tests.support.fixed_runs import (
 )
 
 DIGESTS = {
-    3: {
-        "levels": -5727.460902089,
-        "differences": -4016.227273756,
+    4: {
+        "levels": -5727.457032007,
+        "differences": -4016.220716607,
         "relative_changes": -3017.856436444,
-        "rare_events": -9931.111863897,
-        "posterior_intervals": -291.091913054,
+        "rare_events": -9931.081290705,
+        "posterior_intervals": -291.085149154,
         "effects_and_thresholds": 7.842089537,
         "events": -1351.609577576,
-        "talks": -2769.332899350,
-        "sampled_assumptions": -124.128676126,
+        "talks": -3468.086481013,
+        "sampled_assumptions": -124.109086656,
         "sensitivity_indices": 155.614851185,
         "validation": -1188.380867758,
     },
@@ -88,7 +90,8 @@ MORE_THAN_ALL_SETS = 2200
 
 def monte_carlo_table(size, **options):
     table = fixed_sweep(size, **options).table
-    table.withhold_set_intervals("they have a digest of their own")
+    for point in table.points.values():  # the intervals over sets have a digest of their own
+        point.arms.update({name: replace(arm, set_intervals=False) for name, arm in point.arms.items()})
     return table
 
 
@@ -194,7 +197,7 @@ def events():
 def talks():
     for size in (8, 100):
         runs = fixed_talks(size, TALKS_MEANS)
-        yield talks_rows(runs, ["talks.pressure"])
+        yield talks_table(runs, ["talks.pressure"])
     experiment = talks_experiment(fixed_study("talks.pressure", [0.0, 0.2, 0.4], runs=size), runs)
     answers = [
         TermsResults(experiment, ["agreed", "agreed_line"]),

@@ -33,6 +33,7 @@ from experiments.compiled import run, simulate_many
 from experiments.settings.scenario import resolve, without_response
 from tests.support.command_line import ceasefire
 from tests.support.event_logs import event
+from tests.support.scripted_runs import ONE_TIER
 
 
 def summary_lines(history, other=None, explanation=None):
@@ -303,7 +304,7 @@ def test_the_reason_says_where_nobody_was_bound_to_respond():
 
 def test_the_reason_names_a_missed_quorum():
     answers = answer("France", "yes", 1, strength=0.2), answer("United States", "no", 1, share=0.2)
-    found = reason(collapsed(OPENED, *answers, framework="article-5"))
+    found = reason(collapsed(OPENED, *answers, framework=ONE_TIER))
     assert found.startswith("Too few agreed to act: they had 20% of the strength, and 50% was needed.")
 
 

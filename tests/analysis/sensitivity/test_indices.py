@@ -61,7 +61,7 @@ def test_indices_without_noise_agree_with_those_of_salib(second):
 
 
 @pytest.mark.slow
-def test_no_reported_index_exceeds_one_however_noisy_or_rare_the_output_is():
+def test_no_reported_index_leaves_its_range_however_noisy_or_rare_the_output_is():
     rng = np.random.default_rng(10)
     largest_estimates, reported = [], []
     for rows in rng.choice([4, 16, 64], 60):
@@ -72,7 +72,7 @@ def test_no_reported_index_exceeds_one_however_noisy_or_rare_the_output_is():
         reported.append(reportable(found).table.filter(regex="^(first|total|interaction)"))
     table = pd.concat(reported)
     assert np.nanmax(largest_estimates) > 3
-    assert table.max(axis=None) <= 1
+    assert table.min(axis=None) >= 0 and table.max(axis=None) <= 1
     assert 0.3 < table["total"].notna().mean() < 0.9
     assert not (table["total_low"] == table["total_high"]).any()
 

@@ -14,6 +14,7 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES
 from analysis.estimation.quantity_estimates import estimate_change
 from analysis.estimation.talks_quantities import SURVIVAL, TALKS_QUANTITIES
 from analysis.talks.answer import answer_sentences
+from analysis.talks.assumed_terms import assumed_effects_in
 from environment.talks.packages import GIVEN_ISSUES, code_of, issues, options_of, space
 from environment.talks.sentences import assumed_effects
 from experiments.talks.course import Course
@@ -32,6 +33,7 @@ OPTIONS = {
     if issue.name not in GIVEN_ISSUES
 }
 SETTLEMENT, RELIEF = OPTIONS["sequence=comprehensive"], OPTIONS["sanctions=phased"]
+CAP = OPTIONS["army=600"]
 
 
 def test_one_sentence_names_exactly_the_declared_terms_of_any_package():
@@ -67,6 +69,19 @@ def test_a_package_that_cedes_land_credits_its_survival_to_the_assumed_settlemen
 def test_the_answer_about_a_deal_ends_with_its_assumed_effects():
     course = Course(meetings=[meeting(DEAL | {"sanctions": "phased"})])
     assert answer_sentences(TABLE, course)[3:] == assumed_effects([RELIEF])
+
+
+@pytest.mark.parametrize(("model_version", "is_named"), [(None, True), (14, True), (13, False), (9, False)])
+def test_a_cap_on_the_army_is_named_from_model_version_14(model_version, is_named):
+    [sentence] = assumed_effects_in(model_version, [CAP, RELIEF])
+    assert RELIEF.assumption in sentence and (CAP.assumption in sentence) == is_named
+
+
+@pytest.mark.slow
+def test_a_package_of_model_version_13_does_not_name_the_cap():
+    earlier = ceasefire.evaluate_package("army=600", runs=4, model_version=13)
+    assert CAP.assumption not in " ".join(str(earlier).split())
+    assert CAP.assumption in " ".join(str(replace(earlier, model_version=None)).split())
 
 
 def test_the_findings_and_the_survival_of_deals_name_every_assumed_effect():

@@ -13,7 +13,7 @@ from analysis.answers.several_quantities import answer_about
 from analysis.answers.words.level_words import TOO_FEW
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.estimation.talks_quantities import LISTED_QUANTITIES, talks_quantity
-from analysis.talks.agreement import talks_rows
+from analysis.talks.agreement import talks_table
 from analysis.talks.answer import WAIVER, assumption_notes
 from analysis.talks.experiment import talks_experiment
 from analysis.talks.terms_results import TermsResults
@@ -258,8 +258,8 @@ def test_an_answer_about_something_else_says_nothing_of_pressure():
 def test_the_table_of_a_few_equal_talks_has_no_interval_of_zero_width():
     runs = runs_of([ZONE] * 6, size=12)
     runs = runs.assign(**{name: 0.0 for name in OUTCOMES if name not in runs}, agreed_deployment="")
-    [row] = talks_rows(runs, ["talks.pressure"]).to_dict("records")
-    [few] = talks_rows(runs[runs["replication"] < 4], ["talks.pressure"]).to_dict("records")
+    [row] = talks_table(runs, ["talks.pressure"]).to_dict("records")
+    [few] = talks_table(runs[runs["replication"] < 4], ["talks.pressure"]).to_dict("records")
     assert not [name for name in few if name.endswith("_low") and few[name] == few[f"{name[:-4]}_high"]]
     assert (row["agreed_more_low"], row["agreed_more_high"]) == (-0.25, 0.25)  # three of twelve talks
 

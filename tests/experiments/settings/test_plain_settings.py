@@ -22,7 +22,7 @@ from tests.support.command_line import printed
 @pytest.mark.parametrize(
     ("plain", "underlying"),
     [
-        ({"arrival_hours": 18, "bad_faith": 0}, {}),
+        ({"arrival_hours": 36, "bad_faith": 0}, {}),
         ({"arrival_hours": "42"}, {EXTRA_DELAY: 36}),
         ({"arrival_hours": 4}, {EXTRA_DELAY: 0, MINIMUM_DELAY: 4}),
         ({"bad_faith": 0.3}, {"truce.unmeant": 0.3}),
@@ -95,7 +95,7 @@ def test_an_answer_with_bad_faith_does_not_claim_good_faith():
         ("drone", "ladder.deep_strike.gain"),
         ("energy", "ladder.deep_strike.gain"),
         ("France", "state.FRA.strength"),
-        ("arrival_hours", "arrival_hours = 18"),
+        ("arrival_hours", "arrival_hours = 36"),
     ],
 )
 def test_the_search_finds_everyday_words(word, key):

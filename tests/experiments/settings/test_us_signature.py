@@ -9,12 +9,11 @@ from environment.data import tables
 from environment.engine.compiled_scenario import World
 from environment.engine.what_ifs import first_period, periods
 from environment.errors import BadInput
-from environment.frameworks.framework import shipped
 from environment.log import FIRST_STATE, Event
 from experiments.compiled import run_to_array
 from experiments.designs.study import parse_study
 from experiments.settings.reduced import reduced
-from experiments.settings.scenario import resolve, resolve_with_ranges
+from experiments.settings.scenario import listed_frameworks, resolve, resolve_with_ranges
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
 from experiments.uncertainty.parameter_sets import replication_scenario
@@ -86,18 +85,32 @@ def test_all_days_share_their_baselines():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "framework", [name for name in shipped() if resolve(name).framework.us.participates.value]
+    "framework", [name for name in listed_frameworks() if resolve(name).framework.us.participates.value]
 )
-def test_before_the_signature_the_united_states_never_responds_and_russia_does_not_foresee_it(framework):
-    settings = {"reliability": 0.95, "incentive": "high", "us.initial_stance": "committed", "days": 120}
-    late = resolve(framework, settings=settings | {"us_signature_day": 60})
-    never = resolve(framework, settings=settings | {"state.USA.reliability": 0})
-    for replication in range(8):
-        log, other_log = (run_to_array(scenario, 1, replication)[0] for scenario in (late, never))
-        early, other_early = (events[events["time"] < 60 * 24 * 3_600_000] for events in (log, other_log))
-        assert early.tobytes() == other_early.tobytes()
+def test_before_the_signature_the_united_states_never_responds(framework):
+    for early in first_60_days(framework, {"us_signature_day": 60}):
         arrivals = early[early["event"] == Event.RESPONSE_ARRIVED]
         assert FIRST_STATE + USA not in arrivals["actor"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("version", "foresees"), [({}, True), ({"model_version": 13}, False)], ids=["now", "13"]
+)
+def test_russia_foresees_the_signature_from_model_version_14(version, foresees):
+    late, never = (
+        [early.tobytes() for early in first_60_days("multi-tier", version | change)]
+        for change in ({"us_signature_day": 60}, {"state.USA.reliability": 0})
+    )
+    assert (late != never) == foresees
+
+
+def first_60_days(framework, change):
+    """Return the early events of some runs in which partners are often asked."""
+    settings = {"reliability": 0.95, "incentive": "high", "us.initial_stance": "committed", "days": 120}
+    scenario = resolve(framework, settings=settings | change)
+    logs = (run_to_array(scenario, 1, replication)[0] for replication in range(8))
+    return [events[events["time"] < 60 * 24 * 3_600_000] for events in logs]
 
 
 @pytest.mark.parametrize(

@@ -6,12 +6,14 @@ import copy
 import pickle
 import re
 import warnings
+from itertools import pairwise
 from typing import Any
 
 import mesa
 import numpy as np
 import pytest
 
+from agents.reasoning.reliability import expected_deliveries
 from analysis.closed_forms import closed_forms, reliability_threshold
 from environment import log
 from environment.data import tables
@@ -156,10 +158,20 @@ def test_setting_every_state_equals_setting_the_group():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("field", "less", "more"), [("reliability", 0.05, 0.95), ("strength", 5, 60)])
-def test_a_more_reliable_or_stronger_state_makes_delivery_likelier(field, less, more):
-    low, high = (delivery({f"state.FRA.{field}": value})[1] for value in (less, more))
-    assert low < delivery({})[1] < high
+@pytest.mark.parametrize(
+    ("field", "less", "more", "others"),
+    [("reliability", 0.05, 0.95, {"cohesion.solidarity": 0}), ("strength", 5, 60, {})],
+)
+def test_a_more_reliable_or_stronger_state_makes_delivery_likelier(field, less, more, others):
+    """Solidarity rests on surprise, so a state that is almost sure to respond encourages the others less."""
+    low, high = (delivery(others | {f"state.FRA.{field}": value})[1] for value in (less, more))
+    assert low < delivery(others)[1] < high
+
+
+@pytest.mark.slow
+def test_a_more_reliable_state_raises_the_mean_strength_that_arrives():
+    worlds = (resolve(settings={"state.FRA.reliability": value}).world for value in (0.05, 0.41, 0.6, 0.95))
+    assert all(less < more for less, more in pairwise(expected_deliveries(world)[1] for world in worlds))
 
 
 @pytest.mark.slow

@@ -220,6 +220,7 @@ def test_a_side_that_loses_trust_refuses_further_talks():
     """Ukraine accepts a permanent cost only while it trusts the guarantee."""
     settings = DISTRUST | {
         "table.line": "current", "talks.uncertainty": "none", "forecast.shift": 0.0, "worth.runs": 128,
+        "table.guarantee": "multi-tier",
         "stakes.line.current.russia": 1.0, "stakes.line.current.ukraine": 0.0, "talks.parameter_sets": 0,
     }  # fmt: skip
     free = setting_of(settings)
@@ -259,6 +260,8 @@ REMEMBERING = DISTRUST | {
     "forecast.shift": 0.0,
     "beliefs.half_life_days": 120.0,
 }
+COUNTING = REMEMBERING | {"model_version": 13}
+"""In model version 13 the sides carry counts for each tier, which fade, and article-5 has a single tier."""
 
 
 @pytest.mark.long
@@ -268,7 +271,7 @@ def test_observed_responses_decay_and_carry_over_to_the_next_cease_fire():
     for replication in range(200):
         if checked >= 5 and longer >= 2 and replication >= 40:
             break
-        found = simulate_run(REMEMBERING, 1, replication, False, scenarios := [])
+        found = simulate_run(COUNTING, 1, replication, False, scenarios := [])
         assert len(scenarios) == len(found.truces)
         for before, after, scenario in zip(found.truces, found.truces[1:], scenarios[1:], strict=False):
             days = after.began / DAY - (before.began / DAY + before.days)
@@ -289,8 +292,8 @@ def test_observed_responses_decay_and_carry_over_to_the_next_cease_fire():
 
 
 @pytest.mark.slow
-def test_in_version_14_each_cease_fire_starts_with_the_reputation_of_the_earlier_ones():
-    settings = REMEMBERING | {"model_version": 14, "table.guarantee": "multi-tier"}
+def test_each_cease_fire_starts_with_the_reputation_of_the_earlier_ones():
+    settings = REMEMBERING | {"table.guarantee": "multi-tier"}
     found = _search(settings, lambda c: len(c.truces) > 1 and c.truces[0].outcomes["partners_due"] > 0)
     for number, truce in enumerate(found.truces):
         for count in ("came", "due"):
@@ -303,7 +306,7 @@ def test_in_version_14_each_cease_fire_starts_with_the_reputation_of_the_earlier
 @pytest.mark.long
 def test_trust_follows_from_the_memory_when_new_talks_are_considered():
     """Also after talks that failed, when more has faded; it is the factor under which promises are as believed."""
-    settings = REMEMBERING | {"talks.breakdown_per_year": 12.0}  # some talks must fail after a truce
+    settings = COUNTING | {"talks.breakdown_per_year": 12.0}  # some talks must fail after a truce
     worth = worth_of(setting_of(settings))
     checked = after_failure = 0
     for replication in range(600):
@@ -338,7 +341,7 @@ def test_trust_follows_from_the_memory_when_new_talks_are_considered():
 def test_memories_of_absent_tiers_decay_but_are_not_erased():
     terms = (("multi-tier", "15"), ("article-5", "15"), ("observe-only", "0"))
     setting = setting_of(
-        SHORT | {"response.by_measure": 0}
+        SHORT | {"model_version": 12}
     )  # whose beliefs have a closed form in the counts alone
     plan, one, bare = (ceasefire(setting, code_of({"guarantee": g, "term": t})) for g, t in terms)
     memory, seen = Memory(), {"stance_at_end": 1}
@@ -367,7 +370,7 @@ def test_remembered_delays_of_either_sign_fade_and_reach_the_next_truce():
     first = ceasefire(setting, code)
     delays = {"remembered_delay_2": 40.0, "remembered_delay_3": -12.0, "remembered_delay_2_ukraine": 6.0}
     memory = Memory()
-    memory.learn(first, {"stance_at_end": 1, **delays}, code, 0)
+    memory.learn(first, {"stance_at_end": 1, "partners_came": 0.0, "partners_due": 0.0, **delays}, code, 0)
     memory.fade(round(first.values["beliefs.half_life_days"] * DAY))
     second = ceasefire(setting, code, memory.settings())
     expected = np.array([[0.0, 20.0, -6.0], [0.0, 3.0, 0.0]])

@@ -201,7 +201,9 @@ def test_notes_mark_assumed_refusals_and_what_article_5_lacks():
     (note,) = assumption_notes(resolve_talks())
     assert f"{1 - 1 / 3 * 1 / 2 * 2 / 3:.0%} of the packages by assumption" in note
     for settings in ({"talks.given_framework": "article-5"}, {"table.guarantee": "none|article-5"}):
-        assert assumption_notes(resolve_talks(settings=GIVES_WAY | settings)) == caveats(["article-5"])
+        assert assumption_notes(resolve_talks(settings=GIVES_WAY | settings)) == []
+        of_13 = resolve_talks(settings=GIVES_WAY | settings | {"model_version": 13})
+        assert assumption_notes(of_13) == caveats(["article-5"])
         study = override(load_study("commitment"), "test", settings=settings)
         assert "article-5" in guarantees_of(study)
     assert guarantees_of(load_study("commitment")) == ["multi-tier"]

@@ -113,7 +113,11 @@ def as_term_and_as_setting(words, settings):
 
 @pytest.mark.parametrize(
     ("words", "settings"),
-    [({"army": "600"}, {"army": "600k"}), ({"term": "5"}, {"guarantee_years": 5})],
+    [
+        ({"army": "600"}, {"army": "600k"}),
+        ({"army": "uncapped"}, {"army": "880k"}),
+        ({"term": "5"}, {"guarantee_years": 5}),
+    ],
     ids=str,
 )
 def test_a_term_gives_the_runs_of_its_setting(words, settings):

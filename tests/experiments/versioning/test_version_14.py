@@ -75,11 +75,11 @@ def test_the_rules_of_version_12_imply_no_reputation_in_any_case():
 # Ranges
 
 
-@pytest.mark.parametrize("version", [13, 14])
+@pytest.mark.parametrize("version", [13, None], ids=["13", "current"])
 def test_every_default_lies_in_its_range(version):
     usual = version_defaults(version, defaults())
-    ranges = {key: (spec.low, spec.high) for key, spec in schema().items() if spec.plausible_range}
-    ranges |= _ranges(version)
+    current = {key: (spec.low, spec.high) for key, spec in schema().items() if spec.plausible_range}
+    ranges = _ranges(version) if version else current
     is_set = [key for key in ranges if usual[key] != schema()[key].unset]
     assert [key for key in is_set if not ranges[key][0] <= usual[key] <= ranges[key][1]] == []
 

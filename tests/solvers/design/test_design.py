@@ -51,7 +51,7 @@ from environment.frameworks.framework import Framework
 from environment.parameters import PARTNERS
 from experiments.compose import compose
 from experiments.settings.reduced import reduced
-from experiments.settings.scenario import resolve
+from experiments.settings.scenario import listed_frameworks, resolve
 from tests.solvers.design.design_problems import FRONT, WANTED, known, plain, planted
 from tests.support.command_line import ceasefire
 
@@ -101,10 +101,10 @@ def test_representable_built_in_frameworks_are_starting_points():
     points, left_out = seeds(SPACE)
     assert set(left_out) == {"none", "observe-only", "snapback", "two-sided"}
     assert "measures.Ukraine" in left_out["two-sided"] and "no tiers" in left_out["none"]
-    expressed = [name for name in frameworks.shipped() if name not in left_out]
+    expressed = [name for name in listed_frameworks() if name not in left_out]
     for name, point in zip(expressed, points, strict=True):
         assert plain_values(SPACE.decode(point)) == plain_values(frameworks.load(name)), name
-    assert set(left_out) | set(expressed) == set(frameworks.shipped())
+    assert set(left_out) | set(expressed) == set(listed_frameworks())
 
 
 def test_numbers_of_tiers_can_be_limited():
@@ -122,7 +122,7 @@ def test_starting_points_respect_the_allowed_numbers_of_tiers(counts):
     narrow = DesignSpace(counts)
     points, left_out = seeds(narrow)
     assert all(len(narrow.decode(point).tiers) in counts for point in points)
-    assert len(points) + len(left_out) == len(frameworks.shipped())
+    assert len(points) + len(left_out) == len(listed_frameworks())
 
 
 def test_measures_can_be_left_out_of_everything_that_is_proposed():
@@ -388,7 +388,7 @@ def test_the_figure_is_reproducible_in_all_three_formats(found):
     assert set(drawings) == {"front.svg", "front.png", "front.pdf"}
     assert drawings == figure.draw(found, "Evaluated by a stand-in.")
     drawn_as = drawings["front.svg"].decode()
-    assert all(f'id="name-{name}"' in drawn_as for name in (*frameworks.shipped(), "proposed"))
+    assert all(f'id="name-{name}"' in drawn_as for name in (*listed_frameworks(), "proposed"))
 
 
 def test_marker_labels_do_not_overlap():
@@ -513,7 +513,7 @@ class Interrupted:
 @pytest.mark.long
 @pytest.mark.usefixtures("unrendered", "unlabelled")
 def test_an_interruption_keeps_what_was_found():
-    shipped = len(frameworks.shipped())
+    shipped = len(listed_frameworks())
     early = search_frameworks(question(budget=60), book(Interrupted(shipped + 30)), quiet)
     assert early.interrupted == "search" and len(early.everyone) == shipped + 30
     assert "Interrupted during: search" in as_text(early, "By a stand-in.")

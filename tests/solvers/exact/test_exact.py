@@ -499,7 +499,7 @@ def test_violence_war_and_cost_are_evaluated_separately():
 @pytest.mark.usefixtures("unrendered")
 def test_the_command_reports_value_policy_regret_and_assumptions(tmp_path):
     words = (
-        "solve --framework article-5 --runs 40 --seed 2 --tolerance 20 --set opportunities.value_points=1 "
+        "solve --framework collective-defence --runs 40 --seed 2 --tolerance 20 --set opportunities.value_points=1 "
         "--set readiness.wear=0.0 --set readiness.initial=1.0 --set cohesion.fatigue_highest=0.0"
     )
     text = printed(*words.split(), "--details")
@@ -512,14 +512,14 @@ def test_the_command_reports_value_policy_regret_and_assumptions(tmp_path):
     ):
         assert part in text
     said = json.loads(printed(*words.split(), "--format", "json", "--out", str(tmp_path)))
-    found = json.loads((tmp_path / "article-5.json").read_text("utf-8"))
+    found = json.loads((tmp_path / "collective-defence.json").read_text("utf-8"))
     assert said["tidy"][0]["estimate"] == found["exploitability"]
     assert {"framework", "policy"} <= set(found) and set(found["regret"]) == set(decision_rules())
     assert found["low"] <= found["exploitability"] <= found["high"]
     for name in (
-        "article-5.npz",
-        "article-5.json",
-        "figures/article-5-policy.svg",
+        "collective-defence.npz",
+        "collective-defence.json",
+        "figures/collective-defence-policy.svg",
         "figures/exploitability.png",
     ):
         assert (tmp_path / name).is_file()

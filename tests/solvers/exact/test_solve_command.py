@@ -28,10 +28,10 @@ def invoke(*words: str) -> Result:
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_solve_writes_the_policy_without_simulating(tmp_path):
-    done = invoke("--framework", "article-5", "--game", "--out", str(tmp_path))
+    done = invoke("--framework", "snapback", "--game", "--out", str(tmp_path))
     assert done.exit_code == 0, done.output
-    assert len(load(str(tmp_path / "article-5.npz")).values) == 2
-    assert (tmp_path / "article-5-game.efg").read_text("utf-8").startswith("EFG 2 R ")
+    assert len(load(str(tmp_path / "snapback.npz")).values) == 2
+    assert (tmp_path / "snapback-game.efg").read_text("utf-8").startswith("EFG 2 R ")
 
 
 @pytest.mark.slow
@@ -40,7 +40,7 @@ def test_interrupted_solve_keeps_finished_frameworks(tmp_path, monkeypatch):
     real = pipeline.solve_framework
 
     def stopped(full: Any, *others: Any) -> Any:
-        if full.framework.name == "article-5":
+        if full.framework.name == "snapback":
             raise KeyboardInterrupt
         return real(full, *others)
 
@@ -49,7 +49,7 @@ def test_interrupted_solve_keeps_finished_frameworks(tmp_path, monkeypatch):
     for name in ("observe-only", "ad-hoc"):
         files = dict.fromkeys([f"{name}.npz", f"{name}-game.efg"], "earlier")
         export_to(tmp_path, files, kind=ExportKind(f"solution of {name}"))
-    done = invoke("--framework", "observe-only", "--framework", "article-5", "--out", str(tmp_path))
+    done = invoke("--framework", "observe-only", "--framework", "snapback", "--out", str(tmp_path))
     assert done.exit_code == 130
     assert not (tmp_path / "figures/exploitability.svg").exists()
     assert not (tmp_path / "observe-only-game.efg").exists()

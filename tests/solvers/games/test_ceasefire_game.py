@@ -33,8 +33,9 @@ from environment.rules.incidents import opportunity_value
 from experiments.compose import compose
 from experiments.settings.reduced import ALL_FIGHT, EARLIER_RULE
 from experiments.settings.scenario import Scenario, resolve
+from tests.support.scripted_runs import ONE_TIER
 
-FRAMEWORKS = ("multi-tier", "ad-hoc", "article-5", "forward-tripwire", "observe-only")
+FRAMEWORKS = ("multi-tier", "ad-hoc", "collective-defence", "forward-tripwire", "observe-only")
 SURE = {"reliability": 1.0, "reliability.ukraine": 1.0}
 """Every state responds where the game's coalition honours a tier."""
 
@@ -53,6 +54,7 @@ def scenario(framework: str = "multi-tier", **settings: object) -> Scenario:
             "response.severity": 0.0,  # the game has one chance for a tier, whatever the level
             "response.war_fear": 0.0,
             "beliefs.delay_discount": 0.0,
+            "response.preagreed_mean_hours": 12.0,  # a pre-agreed response is sure to arrive in time
             "payoff.peace_russia": 44.0,
             "halting.by_ukraine": 0.037,  # calibrated values are pinned, so that a refit does not change the game
             "ladder.deep_strike.exposure": 12.7,
@@ -165,8 +167,8 @@ def test_a_tier_whose_lead_never_fights_has_no_combat_cost_and_no_risk():
 @pytest.mark.parametrize("level", [4, 5])
 @pytest.mark.parametrize("kept", [0.0, 0.3, 1.0])
 def test_payoffs_with_one_tier_match_a_direct_calculation(level, kept):
-    """The framework is article-5, and Russia never stops."""
-    case, at = case_parameters(scenario("article-5"), levels=(level,)), shipped_stakes()
+    """Russia never stops."""
+    case, at = case_parameters(scenario(ONE_TIER), levels=(level,)), shipped_stakes()
     (hours,), severity = case.times, case.severity[level]
     slow, fast = case.base / case.resistance[level], (case.base + case.denial[0]) / case.resistance[level]
     confirmed = -math.expm1(-case.confirm_rate[level] * (hours - case.delay))
@@ -338,7 +340,7 @@ def test_violations_fall_with_the_belief_that_the_coalition_is_resolute():
 
 @pytest.mark.slow
 def test_the_reported_precision_is_the_one_reached():
-    case = case_parameters(scenario("article-5"), levels=(5,))
+    case = case_parameters(scenario(ONE_TIER), levels=(5,))
     assert in_doubt(case, 0.5, shipped_stakes(), 1.0)["precision"] == 1.0
     assert 5.0 < in_doubt(case, 0.5, shipped_stakes(), 1e6)["precision"] < 1e6
 

@@ -33,7 +33,7 @@ NOTABLE = 0.03
 MOST_LESSONS = 3
 NOTE = (
     "The stakes, and what each term does to the defence, are judgement. The sides judged each draft by partners of "
-    "ordinary reliability, whereas yours follow your doctrine and arrive within about a day. "
+    "ordinary reliability, whereas yours follow your doctrine and arrive in {hours:g} hours on average. "
     "Real partners may do neither."
 )
 
@@ -71,7 +71,7 @@ def debrief(facts: Facts, play: Play, firm: bool) -> content.Debrief:
     return {
         "sections": sections,
         "lessons": [{"title": each.title, "text": each.text} for each in chosen],
-        "note": NOTE,
+        "note": NOTE.format(hours=facts.arrival_hours),
     }
 
 
