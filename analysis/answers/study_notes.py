@@ -22,7 +22,7 @@ from analysis.wording.labels import (
     RELIABILITY,
     define_framework,
 )
-from analysis.wording.limits import failure_notes
+from analysis.wording.limits import failure_notes, limit_notes
 from analysis.wording.notes import (
     ADJUSTED,
     GOOD_FAITH,
@@ -33,6 +33,7 @@ from analysis.wording.notes import (
     Note,
     Rank,
     definitions,
+    ranked,
     unit_notes,
 )
 from analysis.wording.phrases import MONTE_CARLO, OVER_SETS, monte_carlo
@@ -128,6 +129,16 @@ class StudyNotes(StudyFacts):
     @cached_property
     def _point_settings(self) -> list[dict[str, Any]]:
         return [self.study.settings_at(row)[1] for row in self._grid]
+
+    def notes_about(self, *quantities: str) -> list[Note]:
+        """Return every note on the runs, settings and assumptions, for an answer about the keys of `quantities`.
+
+        The rank of a note says under which label an exhibit has its brief form.
+        """
+        own_note = self.study.answer.note if self.study.answer else ""
+        assumed = [note for note in self.assumptions if note != NO_FORECAST]
+        assumed = [note.with_rank(Rank.BASIS) if note.rank == Rank.STANDING else note for note in assumed]
+        return ranked([own_note, *self.caveats, *self.limit_notes, *limit_notes(shown=quantities), *assumed])
 
     @cached_property
     def caveats(self) -> list[str]:
