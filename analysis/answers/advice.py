@@ -12,7 +12,7 @@ from analysis.estimation.reported import Estimate
 from analysis.estimation.runs_needed import POSSIBLY, deciding_multiple
 from analysis.estimation.verdicts import SmallAmount, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure, Selection, vocabulary
-from analysis.wording.notes import SHORT_PERIOD, Note
+from analysis.wording.notes import ADVICE, SHORT_PERIOD, Note
 from experiments.designs.study_commands import command_in_folder, command_with_runs
 
 SIZES = (200, 400, 1000, 2000, 4000, 10_000, 20_000)
@@ -20,8 +20,6 @@ SIZES = (200, 400, 1000, 2000, 4000, 10_000, 20_000)
 MOST_RUNS = {"ceasefire": 20_000, "talks": 2000}
 """The largest practical number of runs of each case, by kind of study. Either takes minutes."""
 USUAL_QUANTITY = "survival"
-ADVICE = "advice"
-"""The topic of the note."""
 
 
 def advice_notes(

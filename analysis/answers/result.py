@@ -7,10 +7,9 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
-from analysis.answers.answer import USUAL_LIMITS, Answer
+from analysis.answers.answer import USUAL_LIMITS, BaseAnswer
 from analysis.figures.axes import RESIZABLE, ChartAxes, title_of
 from environment.support.formatting import significant
 from environment.support.plain_values import plain
@@ -63,13 +62,13 @@ class Result(ABC):
         """Return the numbers behind the answer, one for each case and quantity."""
 
     @abstractmethod
-    def answer(self) -> Answer:
+    def answer(self) -> BaseAnswer:
         """Return the short answer that the result prints.
 
         Returns
         -------
-        Answer
-            The question, up to three sentences, one table and its notes.
+        Exhibit or Answer
+            The question, the result, one table and its notes.
         """
 
     @abstractmethod
@@ -278,7 +277,7 @@ class Result(ABC):
         """Return what `to_dict` adds, by key, because neither the answer nor the tidy table can hold it."""
         return {}
 
-    def _memo_answer(self) -> Answer:
+    def _memo_answer(self) -> BaseAnswer:
         """Return the answer as a memo shows it, for readers who do not know the names of files and frameworks."""
         return self.answer()
 
@@ -293,13 +292,9 @@ class Result(ABC):
         """A note on the model version of a stored result, if it is an earlier one; otherwise empty."""
         return ""
 
-    def displayed(self) -> Answer:
+    def displayed(self) -> BaseAnswer:
         """Return the `answer` with any note on the model version of its runs."""
-        answer = self.answer()
-        notes = list(answer.notes)
-        if origin_note := self._origin_note:
-            notes.append(origin_note)
-        return replace(answer, notes=notes)
+        return self.answer().with_notes([self._origin_note])
 
     def __repr__(self) -> str:
         return self.displayed().text()

@@ -75,3 +75,20 @@ def verdict_of(difference: Estimate, small: SmallAmount) -> Verdict:
 def is_change(difference: Estimate, small: SmallAmount = SMALL_SHARE) -> bool:
     """Return whether the verdict is that a quantity rises or falls. The default suits survival."""
     return verdict_of(difference, small) is Verdict.CHANGE
+
+
+class Difference(NamedTuple):
+    """The `estimate` of a difference, with the size below which it is `small`."""
+
+    estimate: Estimate
+    small: SmallAmount = SMALL_SHARE
+
+    @property
+    def verdict(self) -> Verdict:
+        """Whether the quantity rises or falls, changes by less than the small amount, or may do either."""
+        return verdict_of(self.estimate, self.small)
+
+    @property
+    def is_change(self) -> bool:
+        """Whether the quantity rises or falls."""
+        return self.verdict is Verdict.CHANGE

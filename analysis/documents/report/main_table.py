@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.answers.advice import ADVICE
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimation.arms import YEAR
@@ -16,7 +15,7 @@ from analysis.estimation.quantities import HOLDS, QUANTITIES
 from analysis.formats.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.formats.point_columns import joined, place_cells
 from analysis.formats.tables import Cell, Table
-from analysis.wording.notes import ranked
+from analysis.wording.notes import ADVICE, ranked
 from analysis.wording.phrases import capital
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ import pandas as pd
 import pytest
 
 import ceasefire
-from analysis.answers.advice import ADVICE, advice_notes
+from analysis.answers.advice import advice_notes
 from analysis.answers.quantity_results import QuantityResults
 from analysis.answers.words.level_words import TOO_FEW
 from analysis.documents.stored_answer.answer_files import answer_files
@@ -20,7 +20,7 @@ from analysis.estimation.verdicts import SMALL_SHARE, Verdict, verdict_of
 from analysis.estimation.vocabulary import Measure
 from analysis.results import Results
 from analysis.talks.experiment import talks_experiment
-from analysis.wording.notes import SCALED_RISKS
+from analysis.wording.notes import ADVICE, SCALED_RISKS
 from experiments.designs.study import parse_study
 from experiments.designs.study_commands import command_in_folder, command_with_runs
 from tests.support.command_line import printed

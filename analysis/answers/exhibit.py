@@ -1,0 +1,131 @@
+"""The answer of an experiment: a title, labelled lines and one table, in a fixed order."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Self
+
+from analysis.answers.answer import BaseAnswer, Part
+from analysis.wording.notes import ADVICE, CONCESSIONS, Note, Rank
+
+if TYPE_CHECKING:
+    from analysis.answers.exports.number_rows import NumberRow
+
+PARTS_OF_RANKS = {
+    Rank.WARNING: "warnings",
+    Rank.BASIS: "rests_on",
+    Rank.CAVEAT: "caveats",
+    Rank.STANDING: "rests_on",
+}
+"""The field that takes a note of each rank. The other ranks belong to the method."""
+LISTS = ("results", "warnings", "also", "rests_on", "given", "caveats", "advice", "method")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Exhibit(BaseAnswer):
+    """An answer that can be boxed in a memo. Nothing is dropped or moved for want of room.
+
+    Empty and repeated lines are left out, and so is a part without lines.
+
+    Parameters
+    ----------
+    question : str
+        The title: the user's or the study's question, or else "QUANTITY, by SETTING".
+    results : sequence of str
+        One to four lines from `analysis.answers.patterns`. The first is the title of the chart.
+    warnings : sequence of str
+        Whatever can void the result.
+    heads, rows : sequence
+        The table (`analysis.answers.exhibit_table`).
+    also : sequence of str
+        Other outcomes that clearly change, the worse first.
+    rests_on : sequence of str
+        The assumptions behind the result.
+    given : sequence of str
+        The period and the user's settings, each as "label: value".
+    caveats : sequence of str
+        What is specific to this answer. Their label is "Note".
+    source : str
+        What was simulated, the runs, and what the brackets omit.
+    advice, method, numbers, to_explain
+        As for `BaseAnswer`.
+    """
+
+    question: str
+    results: Sequence[str]
+    warnings: Sequence[str] = ()
+    heads: Sequence[str] = ()
+    rows: Sequence[Sequence[str]] = ()
+    also: Sequence[str] = ()
+    rests_on: Sequence[str] = ()
+    given: Sequence[str] = ()
+    caveats: Sequence[str] = ()
+    source: str = ""
+    advice: Sequence[str] = ()
+    method: Sequence[str] = ()
+    numbers: Callable[[], Iterable[NumberRow]] = field(default=tuple, compare=False, repr=False)
+    to_explain: str = ""
+    story = ()
+
+    def __post_init__(self) -> None:
+        for name in LISTS:
+            lines = dict.fromkeys(line for line in getattr(self, name) if line)
+            object.__setattr__(self, name, list(lines))
+
+    def above(self) -> list[Part]:
+        """Return the parts "Result" and "Warning"."""
+        parts = [Part("Result", self.results), Part("Warning", self.warnings)]
+        return [part for part in parts if part.lines]
+
+    def below(self, everything: bool = False) -> list[Part]:
+        """Return the parts from "Also" to "Source". They are the same with `everything`."""
+        parts = [
+            Part("Also", self.also),
+            Part("Rests on", self.rests_on),
+            Part("Given", self.given),
+            Part("Note", self.caveats),
+            Part("Source", [self.source] if self.source else []),
+        ]
+        return [part for part in parts if part.lines]
+
+    @property
+    def paragraph(self) -> str:
+        """The result, followed by the labelled warnings, other outcomes, assumptions and settings."""
+        labelled = {
+            "Warning": " ".join(self.warnings),
+            "Also": " ".join(self.also),
+            "Rests on": " ".join(self.rests_on),
+            "Given": f"{'; '.join(self.given)}." if self.given else "",
+        }
+        return " ".join([*self.results, *(f"{label}: {text}" for label, text in labelled.items() if text)])
+
+    @property
+    def notes(self) -> list[str]:
+        """Every line that qualifies the result, with the advice and the method: the key ``notes`` of JSON."""
+        boxed = [*self.warnings, *self.also, *self.rests_on, *self.caveats, self.source]
+        return [line for line in (*boxed, *self.advice, *self.method) if line]
+
+    def with_notes(self, notes: Iterable[str]) -> Self:
+        """Return the exhibit with further notes, each in the part for its rank. Plain text is a caveat.
+
+        The box gets the brief form. The rest of a note is advice if it ends with a command, and otherwise method.
+        """
+        lines = {name: list(getattr(self, name)) for name in LISTS}
+        for note in map(Note.of, filter(None, notes)):
+            part = _part_for(note)
+            if part in ("advice", "method"):
+                lines[part].append(note)
+            else:
+                lines[part].append(note.brief)
+                lines["advice" if note.command else "method"].append(note.beyond_brief)
+        return replace(self, **lines)  # type: ignore[arg-type]
+
+
+def _part_for(note: Note) -> str:
+    """Return the name of the field that takes a note."""
+    if note.topic == ADVICE:
+        return "advice"
+    if note.topic == CONCESSIONS:
+        return "rests_on"
+    return PARTS_OF_RANKS.get(note.rank, "method")

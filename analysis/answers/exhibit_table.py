@@ -1,0 +1,160 @@
+"""The table of an exhibit: each case with its level, its difference from one reference row, and other outcomes."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import Enum
+from functools import cached_property
+from typing import NamedTuple
+
+from analysis.estimation.verdicts import Difference, Verdict
+from analysis.wording.number_format import NumberFormat
+from environment.support.formatting import MISSING, filled
+
+REFERENCE, SAME, UNCLEAR = "reference", "about the same", "unclear"
+VERDICT_WORDS = {Verdict.SMALL: SAME, Verdict.UNDECIDED: UNCLEAR}
+CASE_LETTERS, HEAD_LETTERS = 28, 14
+"""The widths at which the heading of the cases, and any other heading, wrap."""
+
+
+class Bracket(Enum):
+    """The kind of interval that follows every difference in a table, by the words in its heading."""
+
+    RANGE = "90% range"
+    NOISE = "95% interval"
+    NONE = ""
+
+
+OMISSIONS = {
+    Bracket.RANGE: "The ranges hold most assumptions fixed.",
+    Bracket.NOISE: "The intervals cover only simulation noise.",
+}
+
+
+class Row(NamedTuple):
+    """A case with its `level`, which is NaN if it has none, and its `difference`, which is None for the reference.
+
+    `is_baseline` marks Ukraine alone and monitoring only, which do not decide the kind of bracket.
+    """
+
+    label: str
+    level: float
+    difference: Difference | None
+    is_baseline: bool = False
+
+
+class Column(NamedTuple):
+    """A further column, with a formatted cell for each row."""
+
+    head: str
+    cells: Sequence[str]
+
+    @classmethod
+    def of_levels(cls, head: str, unit: str, levels: Sequence[float]) -> Column:
+        """Return a column with the levels of another outcome."""
+        numbers = NumberFormat.of(unit, levels)
+        return cls(head, [numbers.level(level) for level in levels])
+
+
+@dataclass(frozen=True, kw_only=True)
+class ExhibitTable:
+    """Plain estimates, from which the headings and the cells follow.
+
+    Parameters
+    ----------
+    case_head, level_head
+        The headings of the first two columns. Without the second, the table has no levels.
+    numbers
+        The format of the levels, which the result lines share.
+    cases
+        The rows.
+    further
+        At most two more columns.
+    has_ranges
+        Whether the runs have enough parameter sets for 90% ranges.
+    """
+
+    case_head: str
+    level_head: str
+    numbers: NumberFormat
+    cases: Sequence[Row]
+    further: Sequence[Column] = ()
+    has_ranges: bool = True
+
+    @cached_property
+    def _differences(self) -> list[Difference]:
+        return [row.difference for row in self.cases if row.difference and row.difference.estimate.is_known]
+
+    @cached_property
+    def bracket(self) -> Bracket:
+        """The 90% range if a case has one and so has every clear difference; otherwise simulation noise."""
+        of_cases = [row.difference for row in self.cases if row.difference and not row.is_baseline]
+        some_case_has_range = any(map(_has_range, of_cases or self._differences))
+        all_clear_have_range = all(_has_range(each) for each in self._differences if each.is_change)
+        if self.has_ranges and some_case_has_range and all_clear_have_range:
+            return Bracket.RANGE
+        if any(each.estimate.low < each.estimate.high for each in self._differences):
+            return Bracket.NOISE
+        return Bracket.NONE
+
+    @cached_property
+    def difference_numbers(self) -> NumberFormat:
+        """The format of the differences, in which none that is clear reads as zero, or has an interval of no width."""
+        clear = [each.estimate for each in self._differences if each.is_change]
+        from_zero = [(0.0, estimate.value) for estimate in clear]
+        ends = [estimate.bounds(self.bracket is Bracket.RANGE) for estimate in clear]
+        return self.numbers.telling_apart([*from_zero, *ends])
+
+    @property
+    def heads(self) -> list[str]:
+        """The headings, with line breaks."""
+        heads = [filled(self.case_head, CASE_LETTERS)]
+        if self.level_head:
+            heads.append(filled(self.level_head, HEAD_LETTERS))
+        if self._differences:
+            name = "difference, points" if self.numbers.is_in_points else "difference"
+            heads.append(name if self.bracket is Bracket.NONE else f"{name}\n({self.bracket.value})")
+        return [*heads, *(filled(column.head, HEAD_LETTERS) for column in self.further)]
+
+    @property
+    def rows(self) -> list[list[str]]:
+        """The cells of each row."""
+        rows = []
+        for position, row in enumerate(self.cases):
+            cells = [row.label]
+            if self.level_head:
+                cells.append(self.numbers.level(row.level))
+            if self._differences:
+                cells.append(self._difference_cell(row.difference))
+            rows.append([*cells, *(column.cells[position] for column in self.further)])
+        return rows
+
+    def _difference_cell(self, difference: Difference | None) -> str:
+        if difference is None:
+            return REFERENCE
+        estimate, word = difference.estimate, VERDICT_WORDS.get(difference.verdict)
+        if not estimate.is_known:
+            return MISSING
+        if estimate.value == 0 and word == SAME:
+            return SAME
+        cell = self.difference_numbers.signed(estimate.value)
+        low, high = estimate.bounds(self.bracket is Bracket.RANGE)
+        if low < high and math.isfinite(high - low):
+            cell = f"{cell} ({self.difference_numbers.span(low, high)})"
+        return f"{cell}, {word}" if word else cell
+
+    def source(self, subject: str, size: str) -> str:
+        """Return the line "Source" for a `subject` ("the plan", or empty) and a `size` ("2,000 runs, seed 1")."""
+        simulation = f"Simulation of {subject}" if subject else "Simulation"
+        sentences = [f"{simulation} ({size}), not a forecast."]
+        if self.bracket in OMISSIONS:
+            sentences.append(OMISSIONS[self.bracket])
+        if self._differences and self.level_head:
+            sentences.append("Differences are taken before rounding.")
+        return " ".join(sentences)
+
+
+def _has_range(difference: Difference) -> bool:
+    return difference.estimate.p05 < difference.estimate.p95

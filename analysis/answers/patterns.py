@@ -1,0 +1,80 @@
+"""The closed list of sentences with which an exhibit states its result.
+
+A gap takes only a label, a value with its unit, or a number. If a line reads badly, mend the label, and add no pattern.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import Enum
+
+from analysis.estimation.verdicts import Difference, Verdict
+from analysis.wording.number_format import NumberFormat
+
+AVERAGED = "averaged"
+"""The value of another factor over which a change is averaged."""
+
+
+class Pattern(Enum):
+    """A sentence with named gaps. `others` is empty, or has the other factors in brackets after a space."""
+
+    RAISES = "Changing {setting} from {start} to {end}{others} raises {quantity} from {before} to {after}."
+    LOWERS = "Changing {setting} from {start} to {end}{others} lowers {quantity} from {before} to {after}."
+    SAME = "Changing {setting} from {start} to {end}{others} leaves {quantity} about the same ({level})."
+    UNCLEAR = (
+        "Changing {setting} from {start} to {end}{others} makes no clear difference to {quantity} "
+        "({before} and {after})."
+    )
+    ASSUMED = "At {value}, as assumed, it is {level}."
+    PEAKS = "It peaks at {value}, with {level}."
+    DIPS = "It dips at {value}, with {level}."
+    BASELINE = "With {case}, it is {level}."
+    LEVEL = "With {case}, {quantity} is {level}."
+    ASSUMPTIONS = (
+        "With all {count} assumptions varied, the difference averages {difference} (90% range {span})."
+    )
+
+    def line(self, **gaps: str) -> str:
+        """Return the sentence with its gaps filled.
+
+        >>> Pattern.BASELINE.line(case="Ukraine alone", level="60%")
+        'With Ukraine alone, it is 60%.'
+        """
+        return self.value.format(**gaps)
+
+
+def change_line(
+    *,
+    setting: str,
+    values: tuple[str, str],
+    quantity: str,
+    levels: tuple[float, float],
+    difference: Difference,
+    numbers: NumberFormat,
+    others: Mapping[str, str] | None = None,
+) -> str:
+    """Return the line on a change of a `setting` between two `values`, whose verb follows from the verdict.
+
+    `levels` are those of the `quantity` at these values, and `others` has the value of each other factor by its label.
+    """
+    start, end = values
+    before, after = levels
+    listed_others = "; ".join(f"{label}: {value}" for label, value in (others or {}).items())
+    return _pattern_for(difference).line(
+        setting=setting,
+        start=start,
+        end=end,
+        others=f" ({listed_others})" if others else "",
+        quantity=quantity,
+        before=numbers.level(before),
+        after=numbers.with_unit(after),
+        level=numbers.with_unit(before),
+    )
+
+
+def _pattern_for(difference: Difference) -> Pattern:
+    if difference.verdict is Verdict.SMALL:
+        return Pattern.SAME
+    if difference.verdict is Verdict.UNDECIDED:
+        return Pattern.UNCLEAR
+    return Pattern.RAISES if difference.estimate.value > 0 else Pattern.LOWERS
