@@ -10,7 +10,7 @@ from typing import Any, Protocol
 from ceasefire.api.margin import check_margin, run_to_margin
 from ceasefire.api.running import WITHOUT_WHAT_IF, Execution, SampledSweep, Sweep
 from environment.errors import BadInput, CeasefireError
-from experiments.designs.study import Study, stored_request
+from experiments.designs.study import Study, stored_request, with_stored_question
 from experiments.running.progress import announce, showing_progress
 
 
@@ -46,7 +46,7 @@ def run_study(
     """
     with showing_progress(execution.progress), execution.with_folder(study) as placed:
         # 1. Start: settle what is to be run, and check it.
-        study = _with_resumed_what_if(study, placed)
+        study = _as_resumed(study, placed)
         if margin is not None:
             check_margin(margin, study, precision=precision, assumptions=study.assumptions)
             study, placed = run_to_margin(study, placed, margin, most_runs=runs)
@@ -74,18 +74,19 @@ def run_part(study: Study, execution: Execution, part: tuple[int, int], limited:
     return Sweep(study, execution, limited).simulate(part)
 
 
-def _with_resumed_what_if(study: Study, execution: Execution) -> Study:
-    """Return a comparison with the what-if of the folder that it resumes, unless it has its own."""
-    if study.is_what_if or not study.compares_frameworks() or not (execution.resume or execution.recheck):
+def _as_resumed(study: Study, execution: Execution) -> Study:
+    """Return a study with the what-if and the title of the folder that it resumes, unless it has its own."""
+    if not (execution.resume or execution.recheck):
         return study
     folder = Path(str(execution.out))
     try:
         stored = stored_request(folder)
     except (OSError, CeasefireError):  # resuming starts a missing folder, and reports a damaged one
         return study
-    if stored.is_what_if:
+    if stored.is_what_if and study.compares_frameworks() and not study.is_what_if:
         announce(f"{folder}: resuming with the what-if that this folder holds")
-    return study.model_copy(update={"changes": stored.changes, "assumptions": stored.assumptions})
+        study = study.model_copy(update={"changes": stored.changes, "assumptions": stored.assumptions})
+    return with_stored_question(study, stored)
 
 
 def _job(study: Study, execution: Execution, limited: bool) -> Job[Any]:

@@ -65,7 +65,7 @@ def threshold(
     framework : str, Path or Framework, default "plan"
         The framework whose setting is varied.
     settings, **keywords
-        Further settings, and the options of `sweep` such as ``out``, ``days`` and ``runs`` (2,000 by default).
+        Further settings, and the options of `sweep` such as ``question``, ``out`` and ``runs`` (2,000 by default).
 
     Returns
     -------

@@ -197,6 +197,7 @@ quantity_option = option(
     "`ceasefire list quantities` shows all.",
     metavar="NAME",
 )
+question_option = option("--question", help="Give the answer your own title.", metavar="TEXT")
 baseline_option = option(
     "--baseline",
     help="Compare the quantity with ukraine-alone, which shows what the partners add, or with monitoring-only.",
@@ -275,6 +276,7 @@ SWEEP = (
         metavar="POINTS",
     ),
     quantity_option,
+    question_option,
     setting,
     option(
         "--seed",
@@ -284,7 +286,7 @@ SWEEP = (
     option(
         "--all",
         "everything",
-        help="Also print every note, and tables on attacks, violence and the parts of the effect. A comparison, and "
+        help="Also print the method, and tables on attacks, violence and the parts of the effect. A comparison, and "
         "the studies reliability and frameworks, then also simulate a low and a high incentive to attack.",
         is_flag=True,
     ),
@@ -318,3 +320,4 @@ class Options:
     margin: float | None = None
     quantity: str | Sequence[str] | None = None
     baseline: str | None = None
+    question: str | None = None

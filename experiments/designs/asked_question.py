@@ -7,8 +7,10 @@ user's own and attached to another quantity.
 
 from __future__ import annotations
 
+import unicodedata
 from typing import TYPE_CHECKING
 
+from environment.errors import BadInput
 from environment.support.formatting import listed
 
 if TYPE_CHECKING:
@@ -19,6 +21,29 @@ COMPARE, COMPARE_QUESTION = (
     "How many cease-fires last under each framework, and at what risk of direct war?",
 )
 LONGEST_QUESTION = 4000
+
+
+def checked_question(question: object) -> str:
+    """Return a user's title as one line, or an empty text for None; raise `BadInput` if it cannot be one.
+
+    >>> checked_question(" Is the army   large enough? ")
+    'Is the army large enough?'
+    """
+    if question is None:
+        return ""
+    line = " ".join(question.split()) if isinstance(question, str) else ""
+    has_controls = any(unicodedata.category(letter) in ("Cc", "Cs") for letter in line)
+    if not line or has_controls or len(line) > LONGEST_QUESTION:
+        allowed = f"a text of at most {LONGEST_QUESTION:,} characters, without control characters"
+        raise BadInput("question", question, allowed)
+    return line
+
+
+def with_question(study: Study, question: object) -> Study:
+    """Return a study whose answer has the user's own title; None keeps the study's question."""
+    if title := checked_question(question):
+        return study.model_copy(update={"question": title, "own_question": True})
+    return study
 
 
 def quantity_question(study: Study) -> str:

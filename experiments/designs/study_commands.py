@@ -33,7 +33,9 @@ TYPED_FIELDS = {
     "fixed_parameters",
 }
 """The fields of a study that the options of ``ceasefire sweep`` give."""
-INCIDENTAL_FIELDS = {"name", "title", "question", "figure", "outcomes", "arms", "violators", "ukraine_alone"}
+INCIDENTAL_FIELDS = {
+    "name", "title", "question", "own_question", "figure", "outcomes", "arms", "violators", "ukraine_alone",
+}  # fmt: skip
 """The fields that do not affect the estimates in an answer."""
 
 
@@ -50,6 +52,8 @@ def sweep_again(study: Study) -> str:
         update={"marks": study.figure.marks}
     )  # releases differ in these
     changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
+    if study.own_question:
+        changes |= {"question": study.question, "own_question": True}
     more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}
     if override(shipped, "shipped study", **changes, settings=more) != study:
         return FROM_FILE
@@ -69,6 +73,8 @@ def compare_again(study: Study, *more: str) -> str:
     free = {"seed", "days", "precision", "fixed_parameters", "arms", "files", "violators", "quantity"}
     options = study.answer or AnswerOptions()
     free |= set() if options.reference or options.note else {"answer"}
+    if study.own_question:
+        free |= {"question", "own_question"}
     free |= set() if study.incentive_runs else {"runs", "incentive_runs"}
     if compare_study(names, study.settings, study.scenario).model_dump(exclude=free) != study.model_dump(
         exclude=free
@@ -129,6 +135,19 @@ def command_with_runs(
         return ""
     options = [*as_options("--change", change), *_question_options(quantity, baseline)]
     return f"{command} {shell_join(options)}".rstrip()
+
+
+def command_with_options(study: Study) -> str:
+    """Return the command ``sweep --vary`` that gives a study's answer; an empty text if it needs a study file."""
+    options = study.answer or AnswerOptions()
+    has_usual_outcomes = study.kind == "talks" or study.outcomes == Study.model_fields["outcomes"].default
+    if options.reference or options.note or study.ukraine_alone is False or not has_usual_outcomes:
+        return ""
+    command = _vary_again(study.model_copy(update={"quantity": None, "answer": None}))
+    words = _question_options(study.quantity or "", study.baseline)
+    for quantity in options.also:
+        words += ["--quantity", quantity]
+    return command and f"{command} {shell_join(words)}".rstrip()
 
 
 def command_in_folder(study: Study, runs: int, quantity: str = "", baseline: str = "") -> str:

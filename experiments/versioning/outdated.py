@@ -26,7 +26,7 @@ from experiments.versioning import identity
 from experiments.versioning.model_record import departures, digest_of
 from experiments.versioning.probe import probe_digest
 
-WORDING = {"title", "question", "quantity", "answer", "figure"}
+WORDING = {"title", "question", "own_question", "quantity", "answer", "figure"}
 """The fields of a study that affect no number."""
 PROSE = {
     "assumed_points", "assumption", "disputed", "label", "meaning", "note", "reason", "said", "source", "status",

@@ -10,7 +10,7 @@ import click
 
 EVERYDAY = (
     "--vary", "--change", "--assumptions", "--quantity", "--baseline", "--set", "--framework", "--scenario", "--days",
-    "--runs", "--out", "--resume",
+    "--runs", "--question", "--out", "--resume",
 )  # fmt: skip
 ADVICE = "ceasefire.advice"
 """The key under which a context keeps the line that follows a refusal."""
