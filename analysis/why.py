@@ -32,6 +32,7 @@ from analysis.storage.stored_tables import first_failure
 from environment.errors import CeasefireError, RunFailed
 from environment.support.plain_values import plain, whole_number
 from environment.support.platforms import shell_join
+from experiments.designs.asked_question import checked_question, with_question
 from experiments.designs.design import FRAMEWORK, OBSERVE_ONLY, Group
 from experiments.designs.study import Study, baseline_named, parse_study
 from experiments.designs.study_commands import baseline_option
@@ -65,10 +66,12 @@ def explain(
     baseline: str | None,
     where: Mapping[str, Any] | None,
     runs: int | None,
+    question: str | None,
     workers: int | None,
     progress: bool,
 ) -> WhyResults:
     """Return the answer of `analysis.results.Results.why`, which has the same arguments."""
+    checked_question(question)
     if runs is not None:
         runs = whole_number("runs", runs, least=1)
     if workers is not None:
@@ -104,7 +107,7 @@ def explain(
     )
     if effect.verdict is not Verdict.CHANGE:
         advice = advice_notes(experiment, effect.judged, effect.small, effect.measure)
-        return replace(unexplained, notes=[*advice, *warnings])
+        return replace(unexplained, notes=[*advice, *warnings]).titled(question)
 
     # Choose the mechanisms that can be switched off, and run the effect's cases without each.
     group_settings = [_settings_of(group) for group in groups.values()]
@@ -139,7 +142,9 @@ def explain(
         )
     with showing_progress(progress):
         warm()
-        with locked_sweep(switch_study, workers=workers, progress=progress) as folder:
+        with locked_sweep(
+            with_question(switch_study, question), workers=workers, progress=progress
+        ) as folder:
             runs_by_switch = _runs_by_switch(_estimates_of(folder), effect, groups, tested_keys)
             explanation = replace(
                 unexplained,
@@ -147,7 +152,7 @@ def explain(
                 runs=switch_study.runs,
                 folder=folder,
                 notes=notes + warnings,
-            )
+            ).titled(question)
             store_answer(folder, explanation)
     return explanation
 

@@ -22,7 +22,7 @@ from environment.support.platforms import shell_join
 from environment.support.spellings import CLASS_REFERENCE, class_name
 from environment.support.user_files import numbered
 from experiments.designs.study import Study, parse_study
-from experiments.designs.study_commands import FROM_FILE, as_options, compare_again
+from experiments.designs.study_commands import FROM_FILE, as_options, command_with_options, compare_again
 from experiments.designs.toml_text import study_toml
 from experiments.running.plan import CLASSES
 from experiments.settings.keys import rule_file
@@ -100,6 +100,8 @@ class Reproduction:
         study = reproduction._shared_study(study)
         change_options = as_options("--change", reproduction.settings(change))
         reproduction.command = compare_again(study, *change_options, *options)
+        if reproduction.command == FROM_FILE and not (change or options):
+            reproduction.command = command_with_options(study) or FROM_FILE
         if reproduction.command == FROM_FILE:
             reproduction.files = {STUDY_FILE: study_toml(study), **reproduction.files}
         return reproduction

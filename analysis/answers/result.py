@@ -7,13 +7,14 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
+from copy import copy
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, Self
 
 from analysis.answers.answer import USUAL_LIMITS, BaseAnswer
+from analysis.answers.exports.notebook import notebook_html
 from analysis.figures.axes import RESIZABLE, ChartAxes, title_of
 from environment.support.formatting import significant
 from environment.support.plain_values import plain
-from environment.support.user_files import write_file, write_new_file
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
     from analysis.answers.exports.call import RecordedCall
+    from analysis.answers.exports.memo import MemoEntry
     from analysis.answers.reproduction import Reproduction
     from analysis.estimation.estimates import Estimate
     from analysis.formats.tables import Table
@@ -56,6 +58,7 @@ class Result(ABC):
     limits: ClassVar[str] = USUAL_LIMITS
     """What a memo says about the limits of this kind of result, besides those of the whole model."""
     _call: RecordedCall | None = None
+    _own_title = ""
 
     @abstractmethod
     def estimate_rows(self) -> Iterable[EstimateRow]:
@@ -139,7 +142,7 @@ class Result(ABC):
         return [row for row in rows if row.quantity in chosen_names]
 
     def memo(self, path: str | Path | None = None) -> Path:
-        """Write a Word memo: the answer, your settings, the table, the chart, the limits and how to reproduce it.
+        """Write a Word memo: the answer in a box, its chart, the limits and how to reproduce it.
 
         Parameters
         ----------
@@ -163,17 +166,22 @@ class Result(ABC):
         >>> ceasefire.compare(runs=8, days=30, workers=1).memo(folder / "plan.docx").name
         'plan.docx'
         """
-        from analysis.answers.exports.memo import memo_path
+        from analysis.answers.exports.memo import write_memo
 
-        if path is None:
-            return write_new_file("memo.docx", self.memo_content())
-        return write_file(memo_path(path), self.memo_content())
+        return write_memo(self.memo_content, path)
 
     def memo_content(self) -> bytes:
         """Return the Word file that `memo` writes."""
         from analysis.answers.exports.memo import memo_content
 
-        return memo_content(self._memo_answer(), self.plot, self._reproduction(), self.limits)
+        return memo_content([self.memo_entry()])
+
+    def memo_entry(self) -> MemoEntry:
+        """Return what a memo takes from this result."""
+        from analysis.answers.exports.memo import MemoEntry
+
+        answer = self._with_title_and_origin(self._memo_answer())
+        return MemoEntry(answer, self.plot, self._reproduction(), self.limits)
 
     def to_latex(self, caption: str = "", label: str = "") -> str:
         r"""Return the table of the answer for a LaTeX document that loads the package ``booktabs``.
@@ -198,7 +206,7 @@ class Result(ABC):
         """
         table = self.paper_table()
         if caption or label:
-            return table.latex_float(str(caption or self.answer().question), str(label or ""))
+            return table.latex_float(str(caption or self.displayed().question), str(label or ""))
         return table.narrow_tabular()
 
     def to_markdown(self) -> str:
@@ -292,15 +300,34 @@ class Result(ABC):
         """A note on the model version of a stored result, if it is an earlier one; otherwise empty."""
         return ""
 
+    @property
+    def _study_title(self) -> str:
+        """The question of the study that the result answers; empty if the answer words its own title."""
+        return ""
+
+    def titled(self, question: str | None) -> Self:
+        """Return a copy of the result whose answer has the user's own title; for None, the result itself."""
+        if question is None:
+            return self
+        from experiments.designs.asked_question import checked_question
+
+        result = copy(self)
+        object.__setattr__(result, "_own_title", checked_question(question))  # results may be frozen
+        return result
+
     def displayed(self) -> BaseAnswer:
-        """Return the `answer` with any note on the model version of its runs."""
-        return self.answer().with_notes([self._origin_note])
+        """Return what every output shows: the `answer` with the user's title, and any note on its model version."""
+        return self._with_title_and_origin(self.answer())
+
+    def _with_title_and_origin(self, answer: BaseAnswer) -> BaseAnswer:
+        title = self._own_title or self._study_title or answer.question
+        return answer.with_notes([self._origin_note]).with_question(title)
 
     def __repr__(self) -> str:
         return self.displayed().text()
 
     def _repr_html_(self) -> str:
-        return self.displayed().html()
+        return notebook_html(self.displayed())
 
 
 def _cell_text(value: object) -> str:

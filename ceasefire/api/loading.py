@@ -11,7 +11,7 @@ from ceasefire.api.errors import names_arguments
 
 
 @names_arguments
-def load(folder: str | Path) -> Results | Any:
+def load(folder: str | Path, *, question: str | None = None) -> Results | Any:
     """Open a results folder, and return what the call that made it returned.
 
     Every estimate is computed from the stored runs, whichever release made them. Opening a folder neither changes it
@@ -21,6 +21,8 @@ def load(folder: str | Path) -> Results | Any:
     ----------
     folder : str or Path
         A folder that `compare`, `sweep` or `threshold` wrote, from Python or the command line.
+    question : str, optional
+        Another title for the answer. The folder keeps its own.
 
     Returns
     -------
@@ -44,4 +46,4 @@ def load(folder: str | Path) -> Results | Any:
     >>> ceasefire.load("results/plan").tidy().equals(made.tidy())
     True
     """
-    return open_result(folder)
+    return open_result(folder).titled(question)

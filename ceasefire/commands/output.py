@@ -62,7 +62,7 @@ def print_place(folder: Path, result: Result, everything: bool, runs: WithRuns |
     from experiments.storage.folder import RESULTS
 
     if not everything:
-        print("Add --all to print every note and table.")
+        print("Add --all for the definitions, the method and further tables.")
     offer_explanation(folder, result)
     print(describe_place(folder, stored_chart(folder), runs=runs))
     command = ["ceasefire", "app"]
@@ -80,7 +80,7 @@ def offer_explanation(folder: str | Path, result: Result, *options: str) -> None
 
 
 def print_answer(result: Result, everything: bool) -> None:
-    """Print the answer of a result as text; `everything` adds all its notes."""
+    """Print the answer of a result as text; `everything` adds its definitions and its method."""
     print(result.displayed().text(everything), end="\n\n", flush=True)
 
 

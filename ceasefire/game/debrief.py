@@ -12,6 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from analysis.answers.answer import Answer
+from analysis.answers.exports.notebook import notebook_html
 from analysis.estimation.reported import NORMAL_95
 from ceasefire.game import orders, wording
 from ceasefire.game.hidden import FIXED, REDRAWN, Futures, RecordedChoice
@@ -138,7 +139,7 @@ class Debrief:
         return self.answer().text()
 
     def _repr_html_(self) -> str:
-        return self.answer().html()
+        return notebook_html(self.answer())
 
 
 def _rows(decision: Mapping[str, Any], with_cost: bool) -> list[list[str]]:

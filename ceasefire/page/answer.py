@@ -9,31 +9,32 @@ from typing import Any
 from matplotlib.figure import Figure
 from matplotlib.text import Text
 
+from analysis.answers.answer import words_and_command
 from analysis.answers.result import Result
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.figures.axes import RESIZABLE, title_of
 from analysis.figures.frame import FORMS, house_style, printable, rendered
 from analysis.formats.table_files import signed_csv
-from analysis.wording.assumptions import long_list
-from analysis.wording.notes import SAME_DAYS
 
 
-def answer_words(result: Result) -> dict[str, Any]:
-    """Return the question, the sentences, the tables and the notes of a result, as Python prints them."""
+def answer_words(result: Result, with_advice: bool = True) -> dict[str, Any]:
+    """Return the question, the parts and the tables of a result's answer, as Python prints them.
+
+    Of the advice, only commands are kept. The rest names options and keywords, which a visitor cannot type.
+    """
     answer = result.displayed()
+    advice = map(words_and_command, answer.advice if with_advice else ())
     return {
         "question": answer.question,
-        "lead": answer.lead,
-        "settings": long_list(answer.settings),
-        "heads": answer.heads,
-        "rows": answer.rows,
-        "effects": answer.effects,
-        "notes": [note for note in answer.footnotes() if note != SAME_DAYS],  # a visitor has no such option
+        "above": [part._asdict() for part in answer.above()],
+        "tables": answer.tables,
+        "below": [part._asdict() for part in answer.below()],
+        "advice": [{"words": words, "command": command} for words, command in advice if command],
     }
 
 
 def answer_chart(result: Result) -> dict[str, str]:
-    """Return the ``chart`` of a result as SVG, its ``title``, and an ``untitled`` copy to show beside the sentences."""
+    """Return the ``chart`` of a result as SVG, its ``title``, and an ``untitled`` copy to show below the answer."""
     with house_style():
         figure = Figure(layout="constrained", label=RESIZABLE)
         axes = result.plot(figure.subplots())

@@ -173,10 +173,24 @@ def html_tables(text):
 
 
 def memo_parts(content):
-    """Return the tables and the text of a memo."""
-    document = Document(io.BytesIO(content))
-    tables = [[[cell.text for cell in row.cells] for row in table.rows] for table in document.tables]
-    return tables, flat(" ".join(paragraph.text for paragraph in document.paragraphs))
+    """Return the tables of cases in a memo's boxes, and all its other text."""
+    tables, texts = [], []
+    for block in Document(io.BytesIO(content)).iter_inner_content():
+        if not hasattr(block, "rows"):
+            texts.append(block.text)
+            continue
+        was_case = False
+        for row in block.rows:
+            cells = [cell.text for cell in dict.fromkeys(row.cells)]
+            is_case = row.cells[0].grid_span == 2 and len(cells) > 1
+            if is_case and not was_case:
+                tables.append([])
+            if is_case:
+                tables[-1].append(cells)
+            else:
+                texts += cells
+            was_case = is_case
+    return tables, flat(" ".join(texts))
 
 
 def in_chart(figure):

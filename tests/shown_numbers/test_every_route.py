@@ -56,15 +56,19 @@ def shown_by(result):
     }, title_of(axes)
 
 
+def first_line(result):
+    return result.displayed().above()[0].lines[0]
+
+
 def in_memo(content, result):
     tables, text = reading.memo_parts(content)
-    assert reading.flat(result.answer().lead) in text
+    assert reading.flat(first_line(result)) in text
     return table_numbers(tables, text)
 
 
 def in_folder(result):
     words = (result.folder / "answer.md").read_text("utf-8")
-    assert reading.flat(result.answer().lead) in reading.flat(words)
+    assert reading.flat(first_line(result)) in reading.flat(words)
     return {
         "answer.md": table_numbers(reading.markdown_tables(words), words),
         "answer.csv": csv_numbers((result.folder / "answer.csv").read_bytes()),
@@ -78,10 +82,10 @@ def in_browser(folder, result, about=""):
     route = load_endpoints(folder.resolve().parent, print)["stored"].answer
     request = {"folder": folder.name, "about": about}
     screen = route(request)
-    assert screen["lead"] == result.answer().lead
-    tables = filter(None, [[screen["heads"], *screen["rows"]], screen["effects"]])
+    assert screen["above"][0]["lines"][0] == first_line(result)
+    notes = " ".join(line for part in screen["below"] for line in part["lines"])
     return {
-        "screen": table_numbers(tables, " ".join(screen["notes"])),
+        "screen": table_numbers(screen["tables"], notes),
         "downloaded numbers": csv_numbers(screen["numbers"].encode()),
         "downloaded tidy table": reading.in_tidy(pd.read_csv(io.StringIO(screen["csv"]))),
         "downloaded memo": in_memo(base64.b64decode(route(request | {"memo": True})["memo"]), result),
@@ -111,7 +115,9 @@ def test_each_number_stands_under_its_case_its_unit_and_its_interval(name, tmp_p
     monkeypatch.chdir(tmp_path)
     # Charts are read from their figures, so no picture is rendered.
     monkeypatch.setattr("ceasefire.page.tools.folders.answer_chart", lambda result: {})
-    monkeypatch.setattr("analysis.answers.exports.memo._Page.add_chart", lambda *arguments: None)
+    monkeypatch.setattr(
+        "analysis.answers.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
+    )
     # Invented runs ignore the evenly spread draws, so their errors need no allowance for those.
     monkeypatch.setattr("analysis.estimation.arms.Arm.even_sets", None)
     kind = KINDS[name]

@@ -90,7 +90,9 @@ def test_the_numbers_over_the_assumptions_are_in_every_file(capped):
 
 
 def test_every_text_has_the_same_findings(capped, tmp_path, monkeypatch):
-    monkeypatch.setattr("analysis.answers.exports.memo._Page.add_chart", lambda *arguments: None)
+    monkeypatch.setattr(
+        "analysis.answers.exports.word_document.WordDocument.add_chart", lambda *_, **__: None
+    )
     answer = capped.answer()
     assert not answer.is_long
     low, high = (f"{100 * end.value:.1f}" for end in capped.over_assumptions.deciding[0][1:3])

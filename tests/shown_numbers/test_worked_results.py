@@ -7,12 +7,9 @@ import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
-from analysis.answers.answer import Answer
 from analysis.answers.assumption_ranking import AssumptionRanking
-from analysis.answers.exports.memo import memo_content
 from analysis.answers.exports.number_rows import effect_rows, level_rows
 from analysis.answers.outlook_results import News, OutlookResults
-from analysis.answers.reproduction import Reproduction
 from analysis.answers.why_results import WhyResults
 from analysis.documents.stored_answer.answer_table import answer_table
 from analysis.effects.mechanisms import MeasuredEffect
@@ -20,7 +17,6 @@ from analysis.estimation.estimates import Estimate, Paired
 from analysis.estimation.vocabulary import Measure
 from analysis.talks.agreement import MEANS, SHARES, talks_table
 from experiments.settings.scenario import resolve
-from tests.shown_numbers.reading import memo_parts
 from tests.support.invented_results import invented
 from tests.support.toy_designs import toy_results
 
@@ -46,14 +42,6 @@ def test_exported_levels_include_both_baselines(attacks):
     levels = {row.case["framework"]: row.estimate.value for row in level_rows(attacks)}
     assert levels["Ukraine alone"] == pytest.approx(15, abs=0.5)
     assert levels["monitoring only"] == pytest.approx(20, abs=0.5)
-
-
-def test_a_memo_has_every_row_of_its_table(monkeypatch):
-    monkeypatch.setattr("analysis.answers.exports.memo._Page.add_chart", lambda *arguments: None)
-    table = [["Case", "Survival"], ["Monitoring only", "45%"], ["The plan", "74%"]]
-    answer = Answer("Does it last?", ["It often does."], table[0], table[1:])
-    content = memo_content(answer, plot=None, reproduction=Reproduction.of_new_runs(None), limits="")
-    assert memo_parts(content)[0] == [table]
 
 
 def test_the_band_of_a_threshold_is_the_95_per_cent_interval():

@@ -61,7 +61,7 @@ def change_table(data: ReportContext, changed: ChangeResults) -> Table:
 
 def with_change(text: Content, data: ReportContext, changed: ChangeResults) -> Content:
     """Return the content of a comparison's report with its what-if in front."""
-    answer = changed.answer()
+    answer = changed.displayed()
     chart = Drawing(CHANGE, changed.basis_note(), changed.figure_files())
     again = (
         [("Simulate the runs before and after the change", changed.command)] if data.commands.sweep else []

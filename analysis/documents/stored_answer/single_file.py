@@ -6,10 +6,10 @@ import json
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
-from textwrap import wrap
 
 from analysis.answers.result import Result
-from analysis.documents.stored_answer.answer_files import SHEET_LETTERS, markdown_paragraphs
+from analysis.documents.stored_answer.answer_files import sheet_lines
+from analysis.documents.stored_answer.answer_markdown import answer_markdown
 from analysis.documents.stored_answer.answer_table import answer_table, case_table
 from analysis.formats.table_files import signed_csv, workbook
 from environment.errors import BadInput
@@ -23,10 +23,9 @@ def _chart(kind: str, result: Result) -> bytes:
 
 
 def _workbook(result: Result) -> bytes:
-    """Return a sheet with the sentences, a row for each case and the notes, and a second with every number."""
+    """Return a sheet with the result, a row for each case and the notes, and a second with every number."""
     answer = result.displayed()
-    above = [answer.question, *wrap(answer.paragraph, SHEET_LETTERS)]
-    below = [line for note in answer.footnotes(everything=True) for line in wrap(note, SHEET_LETTERS)]
+    above, below = sheet_lines(answer)
     return workbook({"answer": case_table(answer), "numbers": answer_table(answer)}, above, below)
 
 
@@ -36,7 +35,7 @@ RENDERERS: Mapping[str, Callable[[Result], str | bytes]] = {
     ".csv": lambda result: signed_csv(answer_table(result.displayed())),
     ".json": lambda result: json.dumps(result.to_dict(), indent=2) + "\n",
     ".docx": lambda result: result.memo_content(),
-    ".md": lambda result: "\n\n".join(markdown_paragraphs(result.displayed(), "#")) + "\n",
+    ".md": lambda result: "\n\n".join(answer_markdown([result.displayed()])) + "\n",
     ".txt": lambda result: result.displayed().text(everything=True) + "\n",
     ".tex": lambda result: result.to_latex(),
 }

@@ -13,6 +13,7 @@ from ceasefire.commands.options import (
     fixed_parameters_option,
     format_option,
     quantity_option,
+    question_option,
     seed_option,
     setting,
     workers_option,
@@ -24,6 +25,7 @@ from ceasefire.commands.stopping import guarded
 @click.argument("folder", metavar="DIR")
 @quantity_option
 @baseline_option
+@question_option
 @option(
     "--by",
     help="Break a count down by week, month, quarter or year, or by tier, actor, sector or level. Replays the runs.",
@@ -99,7 +101,7 @@ from ceasefire.commands.stopping import guarded
     type=Choice(SECTIONS),
     help=f"Print a section instead of the answer (may be repeated): {', '.join(SECTIONS)}.",
 )
-@option("--all", "everything", help="Print the answer with all its notes, and every section.", is_flag=True)
+@option("--all", "everything", help="Print the answer with its method, and every section.", is_flag=True)
 @format_option
 @guarded
 def effects(**options: Any) -> None:
@@ -117,15 +119,17 @@ def effects(**options: Any) -> None:
 
 
 @click.command()
-@click.argument("folder", metavar="DIR")
+@click.argument("folders", metavar="DIR ...", nargs=-1, required=True)
 @option("--out", help="Folder for the report. [default: report/ in the results folder]", metavar="DIR")
 @option(
     "--memo",
-    help="Write a one-page Word memo instead of the report. [default FILE: memo.docx, numbered if it exists]",
+    help="Write a Word memo instead of the report, with a page for each DIR. "
+    "[default FILE: memo.docx, numbered if it exists]",
     metavar="[FILE]",
     is_flag=False,
     flag_value="",
 )
+@option("--question", help="Give the memo your own title.", metavar="TEXT")
 @option(
     "--tidy",
     help="Write the estimates as a tidy table (.csv, .xlsx or .dta) instead of the report. "
@@ -146,10 +150,10 @@ def effects(**options: Any) -> None:
 @format_option
 @guarded
 def report(**options: Any) -> None:
-    """Write an HTML and PDF report of a results folder.
+    """Write a report of a results folder, or a memo of several.
 
-    DIR is a folder written by `sweep` or `compare`. The report comes with its figures, tables for LaTeX, Word and
-    spreadsheets, and a LaTeX macro for every number.
+    DIR is a folder written by `sweep` or `compare`. The report, in HTML and PDF, comes with its figures, tables for
+    LaTeX, Word and spreadsheets, and a LaTeX macro for every number.
     """
     from ceasefire.commands.report import report_command
 

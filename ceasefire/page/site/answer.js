@@ -24,17 +24,28 @@ function downloads({ chart, numbers, csv, code }, { memo, failed }) {
     button("Python code", () => save("ceasefire_question.py", code)));
 }
 
+function partView({ label, lines, items }) {
+  return make("div", { className: "part" }, label ? make("b", {}, label) : "",
+    make("div", {}, ...lines.map((line) => make("p", {}, line)),
+      items.length ? make("ul", {}, ...items.map((item) => make("li", {}, item))) : ""));
+}
+
+/** Return an answer in its box. */
+export function exhibitView({ question, above, tables, below }) {
+  return make("div", { className: "exhibit" },
+    make("h3", { className: "finding" }, question),
+    make("div", { className: "lead" }, ...above.map(partView)),
+    ...tables.map(([heads, ...rows]) => table(heads, rows)),
+    make("div", { className: "below" }, ...below.map(partView)));
+}
+
 /** Return the elements of an answer. A provisional one has no `csv`, and so gets no downloads. */
 export function answerView(answer, actions) {
-  const { question, lead, settings, heads, rows, effects, notes, untitled, title, csv } = answer;
+  const { advice, untitled, title, csv } = answer;
   return [
-    make("div", { className: "words-and-chart" },
-      make("div", {},
-        make("h3", { className: "finding" }, question), make("p", { className: "lead" }, lead),
-        settings.length ? make("ul", {}, ...settings.map((each) => make("li", {}, each))) : "",
-        csv ? downloads(answer, actions) : ""),
-      untitled ? make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(untitled)}`, alt: title })) : ""),
-    ...[[heads, ...rows], effects].filter((each) => each.length > 1).map(([first, ...rest]) => table(first, rest)),
-    make("p", { className: "note" }, notes.join(" ")),
+    exhibitView(answer),
+    ...advice.map(({ words, command }) => make("div", { className: "advice" }, make("p", {}, words), make("pre", {}, make("code", {}, command)))),
+    csv ? downloads(answer, actions) : "",
+    untitled ? make("div", { className: "chart", tabIndex: 0 }, make("img", { src: `data:image/svg+xml,${encodeURIComponent(untitled)}`, alt: title })) : "",
   ];
 }

@@ -81,7 +81,7 @@ def _opened(folder: Path, last_change: int) -> ExperimentResults:
 
 @lru_cache(maxsize=MOST_FOLDERS)
 def _question(folder: Path, last_change: int) -> str:
-    return open_result(folder).answer().question
+    return open_result(folder).displayed().question
 
 
 def _asked(results: ExperimentResults, about: str | None, quantities: Topics) -> Result:

@@ -2,25 +2,24 @@
 
 from __future__ import annotations
 
-import io
 import random
 import re
 from itertools import chain
 
 import pandas as pd
 import pytest
-from docx import Document
 from matplotlib.collections import PolyCollection
 from matplotlib.figure import Figure
 
 import ceasefire
-from analysis.answers.exports.memo import memo_content
+from analysis.answers.exports.memo import MemoEntry, memo_content
 from analysis.answers.reproduction import Reproduction
 from analysis.estimation.reported import Estimate
 from analysis.estimation.verdicts import Verdict
 from analysis.estimation.vocabulary import vocabulary
 from analysis.figures.change_rows import ChangeRow, Forest
 from analysis.wording.notes import SURVIVORS, WHY_WITHHELD
+from tests.shown_numbers.reading import memo_parts
 from tests.support.toy_designs import toy_results
 
 FACTORS = {
@@ -92,8 +91,8 @@ def test_the_title_the_tables_and_the_chart_cover_the_exported_cases():
     assert [float(row[2].split()[0]) for row in rows] == pytest.approx(effects["change"].tolist(), abs=0.05)
     _, forest = about.plot(Figure(layout="constrained").subplots()).figure.axes
     assert [line.get_xdata()[0] for line in forest.lines] == effects["change"].tolist()
-    memo = memo_content(about.answer(), about.plot, Reproduction({}), about.limits)
-    assert len(Document(io.BytesIO(memo)).tables[1].rows) == 5
+    memo = memo_content([MemoEntry(about.answer(), about.plot, Reproduction({}), about.limits)])
+    assert len(memo_parts(memo)[0][1]) == 5
 
 
 def test_no_effect_is_averaged_across_either_of_two_interactions():

@@ -1,0 +1,61 @@
+"""Lay out an answer as paragraphs of Markdown, in which no text is read as markup."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from textwrap import indent
+
+from analysis.answers.answer import METHOD, BaseAnswer, Part, words_and_command
+from analysis.formats.tables import MARKS, markdown_table
+
+
+def answer_markdown(answers: Sequence[BaseAnswer], chart: str = "") -> list[str]:
+    """Return an answer with its `chart` and its advice, then any further `answers`, and last the method of all."""
+    first, *further = answers
+    paragraphs = _boxed(first, "#")
+    if chart:
+        paragraphs.append(f"![The chart, {chart}]({chart})")
+    paragraphs += map(_paragraph, first.advice)
+    for answer in further:
+        paragraphs += [*_boxed(answer, "##"), *map(_paragraph, answer.advice)]
+    method = dict.fromkeys(line for answer in answers for line in answer.method)
+    if method:
+        paragraphs += [f"## {METHOD}", _bullets(method)]
+    return paragraphs
+
+
+def _boxed(answer: BaseAnswer, heading: str) -> list[str]:
+    paragraphs = [f"{heading} {_escaped(answer.question)}"]
+    for part in answer.above():
+        paragraphs += _part(part)
+    for heads, *rows in answer.tables:
+        paragraphs.append(markdown_table(heads, rows, "l" * len(heads)).rstrip())
+    for part in answer.below(everything=True):
+        paragraphs += _part(part)
+    return paragraphs
+
+
+def _part(part: Part) -> list[str]:
+    if not part.label:
+        paragraphs = [_paragraph(line) for line in part.lines]
+    elif len(part.lines) == 1:
+        paragraphs = [f"**{part.label}:** {_paragraph(part.lines[0])}"]
+    else:
+        paragraphs = [f"**{part.label}:**", _bullets(part.lines)]
+    if part.items:
+        paragraphs.append(_bullets(part.items))
+    return paragraphs
+
+
+def _bullets(lines: Iterable[str]) -> str:
+    return "\n".join(f"- {_escaped(line)}" for line in lines)
+
+
+def _paragraph(line: str) -> str:
+    """Return a line with any command as a block of code, so that it can be copied from the file."""
+    words, command = words_and_command(line)
+    return f"{_escaped(words)}\n\n{indent(command, '    ')}" if command else _escaped(words)
+
+
+def _escaped(text: str) -> str:
+    return MARKS.sub(r"\\\g<0>", " ".join(text.split()))
